@@ -2,6 +2,7 @@ import type { Extension } from '@codemirror/state'
 import type { Readable } from '../ui/store.ts'
 import { isTouch } from '../ui/touch.ts'
 import { copying } from './clipboard/copy.ts'
+import { carriedDefinitions } from './clipboard/definitions.ts'
 import { type PastePorts, pasting } from './clipboard/paste.ts'
 import { completion } from './completion.tsx'
 import { cursorRoom } from './cursor-room.ts'
@@ -40,6 +41,7 @@ export function writingTools(
     input.click()
   }
   return [
+    carriedDefinitions,
     vimKeys(usesVimKeys),
     completion,
     tables,

@@ -41,3 +41,13 @@ export function spansBefore(edits: readonly Edit[], spans: readonly Span[]): Spa
   }
   return spans.map(({ from, to }) => ({ from: sourceOf(from).from, to: sourceOf(to - 1).to }))
 }
+
+/** Appends each block behind an empty line. A text that ended with a line break still does. */
+export function withBlocks(text: string, blocks: readonly string[], lineBreak: string): string {
+  return blocks.reduce((before, block) => {
+    const isEnded = before.endsWith('\n')
+    const isApart = before === '' || /\n\r?\n$/.test(before)
+    const gap = isApart ? '' : lineBreak.repeat(isEnded ? 1 : 2)
+    return before + gap + block + (isEnded && !block.endsWith('\n') ? lineBreak : '')
+  }, text)
+}

@@ -352,6 +352,7 @@ const gate = [
   'renderer/editor/block-builder.test.ts',
   'renderer/editor/bounded-markdown.test.ts',
   'renderer/editor/commands-in-tables.test.ts',
+  'renderer/editor/definitions/random-pastes.test.ts',
   'renderer/editor/inline-builder.test.ts',
   'renderer/editor/table-edits.test.ts',
   'renderer/editor/typed-marks.test.ts',

@@ -10,6 +10,7 @@ import { tableCommand } from '../tables/table-commands.ts'
 import { countReplaced, fillCells } from '../tables/table-edits.ts'
 import { addressAt } from '../tables/table-model.ts'
 import { markdownType } from './copy.ts'
+import { pastingCells, receive } from './definitions.ts'
 import { pastedItems } from './pasted-items.ts'
 import {
   addressIn,
@@ -101,7 +102,8 @@ class Pasting {
     const table = activeCell(state)?.table
     if (values === null || table === undefined || from < table.from || from > table.to) return false
     const address = addressAt(table, from)
-    if (!tableCommand(() => fillCells(values)(table, address))(this.#view)) return false
+    const fill = tableCommand(() => fillCells(values)(table, address))
+    if (!pastingCells(fill)(this.#view)) return false
     const after = this.#view.state.doc
     const count = after.eq(state.doc) ? 0 : countReplaced(table, address, values)
     if (count > 0) this.#ports.onCellsReplaced(count, state.doc, after)
@@ -201,6 +203,12 @@ export function pasting(ports: PastePorts): Extension {
       },
       keyup({ shiftKey }) {
         this.isPlain &&= shiftKey
+      },
+      paste(event) {
+        if (!this.isPlain) receive(event, event.clipboardData)
+      },
+      drop(event) {
+        receive(event, event.dataTransfer)
       },
       blur() {
         this.isPlain = false

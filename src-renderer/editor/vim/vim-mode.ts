@@ -1,6 +1,7 @@
 import { type Extension, Prec } from '@codemirror/state'
 import { CodeMirror, Vim, vim } from '@replit/codemirror-vim'
 import { redoWithGroups, undoWithGroups } from '../../session/undo-groups.ts'
+import { registerDefinitions } from './registers.ts'
 import './vim.css'
 
 // The editor's own undo keeps what other devices have typed meanwhile.
@@ -9,4 +10,4 @@ CodeMirror.commands.redo = ({ cm6 }) => void redoWithGroups(cm6)
 // Every key is saved already, but fingers type these anyway.
 for (const name of ['wq', 'xit']) Vim.defineEx(name, name === 'xit' ? 'x' : name, () => undefined)
 
-export const vimMode: Extension = Prec.highest(vim({ status: true }))
+export const vimMode: Extension = [Prec.highest(vim({ status: true })), registerDefinitions]

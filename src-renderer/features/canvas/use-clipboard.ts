@@ -2,6 +2,8 @@ import { type RefObject, useEffect } from 'react'
 import { readCanvas, writeCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { markdownOf } from '../../../src-shared/canvas/cards.ts'
 import { excerptOf, removing, selectionOf } from '../../../src-shared/canvas/edits.ts'
+import { joinPassages, withDefinitions } from '../../../src-shared/markdown/moved-definitions.ts'
+import { definitionsType } from '../../editor/clipboard/definitions.ts'
 import { nameByTime } from '../../editor/media/file-store.ts'
 import { useOpenCanvas } from './board-context.ts'
 import { isInControl } from './parts.ts'
@@ -25,7 +27,7 @@ export function useClipboard(surface: RefObject<HTMLElement | null>, actions: Ac
       if (cards.nodes.length === 0) return
       event.preventDefault()
       const texts = cards.nodes.map(markdownOf).filter((text) => text !== '')
-      clipboardData.setData('text/plain', texts.join('\n\n'))
+      clipboardData.setData('text/plain', joinPassages(texts))
       clipboardData.setData(cardsType, writeCanvas(cards))
       if (event.type !== 'cut' || !canWrite) return
       surface.current?.focus()
@@ -37,11 +39,16 @@ export function useClipboard(surface: RefObject<HTMLElement | null>, actions: Ac
       const cards = readCanvas(event.clipboardData?.getData(cardsType) ?? '')
       const files = [...(event.clipboardData?.files ?? [])]
       const text = event.clipboardData?.getData('text/plain') ?? ''
+      const definitions = event.clipboardData?.getData(definitionsType) ?? ''
       // A key on the card that has the focus would select that one again.
       surface.current?.focus()
       if (cards !== null && cards.nodes.length > 0) actions.addCopies(cards)
       else if (files.length > 0) void actions.attach(files.map(nameByTime))
-      else if (text !== '') actions.addCard(actions.center(), text.replaceAll('\r\n', '\n'))
+      else if (text !== '')
+        actions.addCard(
+          actions.center(),
+          withDefinitions(text, definitions).replaceAll('\r\n', '\n'),
+        )
     }
     const listening = new AbortController()
     document.addEventListener('copy', copy, listening)

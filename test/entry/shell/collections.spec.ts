@@ -71,6 +71,32 @@ function assistantAnswer(machine: Machine, collection: string, query: string): s
   return execFileSync(process.execPath, args, { input, env: machine.env, encoding: 'utf8' })
 }
 
+test('a sentence that is cut in one collection brings its footnote into another', async ({
+  machine,
+}) => {
+  const { display } = machine
+  const work = await withWork(machine)
+  const show = async (name: string, dataDir: string, body: string) => {
+    machine.start(['--collection', name])
+    await display.focus(await display.window(`${name} · Quire`))
+    await display.type(body)
+    const api = await reach(dataDir)
+    const text = async () => {
+      const [note] = (await api.call('GET /v1/notes')).notes
+      return note && (await api.call('GET /v1/notes/{id}', { id: note.id })).body
+    }
+    await expect.poll(text).toBe(body)
+    return text
+  }
+  const home = await show('Home', machine.notes, 'Kestrels\n[^1]: Brown\n\nThey hover.[^1]')
+  await display.keys('shift+Home', 'ctrl+x')
+  await expect.poll(home).toBe('Kestrels\n[^1]: Brown\n\n')
+  const owls = 'Owls\n[^1]: Smith\n\nThey hoot.[^1] '
+  const other = await show('Work', work, owls)
+  await display.keys('ctrl+v')
+  await expect.poll(other).toBe(`${owls}They hover.[^1-2]\n\n[^1-2]: Brown`)
+})
+
 test('two paired collections sync without windows and after a restart, and share no word', async ({
   machine,
 }) => {

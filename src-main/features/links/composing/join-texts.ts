@@ -3,29 +3,19 @@
 import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import { headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import { namedHeadingsOf } from '../../../../src-shared/links/heading-names.ts'
-import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
+import { applyEdits, type Edit, withBlocks } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
+import { firstFree, relabelingEdits } from '../../../../src-shared/markdown/labels.ts'
 import { blockIdsOf, headingsOf } from '../../../../src-shared/markdown/structure.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
 import { plainLine } from '../../../../src-shared/notes/title.ts'
 import { joinProperties } from './join-properties.ts'
-import { firstFree, relabelingEdits } from './labels.ts'
 
 export interface Section {
   /** With its front matter. */
   readonly text: string
   /** The block ids that have changed, by their folded old ones. */
   readonly blocks: ReadonlyMap<string, string>
-}
-
-/** Appends each block behind an empty line. A text that ended with a line break still does. */
-export function withBlocks(text: string, blocks: readonly string[], lineBreak: string): string {
-  return blocks.reduce((before, block) => {
-    const isEnded = before.endsWith('\n')
-    const isApart = before === '' || /\n\r?\n$/.test(before)
-    const gap = isApart ? '' : lineBreak.repeat(isEnded ? 1 : 2)
-    return before + gap + block + (isEnded && !block.endsWith('\n') ? lineBreak : '')
-  }, text)
 }
 
 /** The source as a section of `target`: below its title, and with names that the target does not use. */

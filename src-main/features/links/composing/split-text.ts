@@ -1,12 +1,17 @@
 /** Splits a text into a selection and the rest. Each part gets the footnotes and link definitions that it uses. Pure. */
 import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
+import { applyEdits, type Edit, withBlocks } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
+import {
+  definitionsFor,
+  definitionText,
+  isWithin,
+  type Label,
+  labelsOf,
+} from '../../../../src-shared/markdown/labels.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { withBlocks } from './join-texts.ts'
-import { definitionsFor, isWithin, labelsOf } from './labels.ts'
 
 export interface SplitText {
   /** What has left the text. */
@@ -45,7 +50,7 @@ export function splitText(
   const needed = definitionsFor(labels, staying)
   const removals = taken.filter((each) => !needed.includes(each)).map((at) => removal(text, at))
 
-  const sourceOf = ({ from, to }: Span): string => text.slice(from, to)
+  const sourceOf = (definition: Label): string => definitionText(text, definition)
   const lineBreak = lineBreakOf(text)
   const words = withBlocks(unindent(text, span) + lineBreak, taken.map(sourceOf), lineBreak)
   const lead = leadOf(text, span)
