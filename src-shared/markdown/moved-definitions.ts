@@ -99,6 +99,15 @@ export function addingEdits(
   return [{ from: above, to: above, insert: (isApart ? '' : lineBreak) + blocks + gap }]
 }
 
+/** Some brackets are a link only if their label is defined, so the text is read with the definitions that are to come. */
+function pastedLabels(
+  text: string,
+  passages: readonly Span[],
+  definitions: string,
+): readonly Label[] {
+  return labelsOf(`${text}\n\n${definitions}`).filter((each) => isIn(each, passages))
+}
+
 const endOfDefinition = /[ \t]*(?:\r?\n[ \t]*(?:\r?\n|\[[^\]\n]+\]:|$)|$)/y
 
 /** A pasted passage that ends in a whole definition gets an empty line, or the words behind it would become part of that. */
@@ -120,7 +129,7 @@ export function separatingEdits(
     return { from: end, to: end, insert: lineBreak.repeat(isAtLineEnd ? 1 : 2) }
   })
   // Code takes the text as it is.
-  const isProse = edits.length > 0 && labelsOf(text).some((each) => isIn(each, passages))
+  const isProse = edits.length > 0 && pastedLabels(text, passages, definitions).length > 0
   return isProse ? edits : []
 }
 
@@ -133,7 +142,7 @@ export interface Adoption {
 
 /** Binds the labels in the passages, which have just been pasted into `text`, to the `definitions` that they came with. */
 export function adopt(text: string, passages: readonly Span[], definitions: string): Adoption {
-  const pasted = labelsOf(text).filter((each) => isIn(each, passages))
+  const pasted = pastedLabels(text, passages, definitions)
   if (pasted.length === 0) return { edits: [], added: [] }
   const rest = without(text, passages)
   const existing = definitionsIn(rest, labelsOf(rest))

@@ -25,6 +25,12 @@ test.each([
     '‸\n\n%%\n\n[^a]: Brown\n\n%%',
     'Kestrels hover.[^1]‸\n\n%%\n\n[^a]: Brown\n\n%%\n\n[^1]: Brown',
   ],
+  [
+    'a link with marks in its words',
+    '«[`a`][m][^1]»\n\n[m]: /x\n[^1]: y',
+    '‸',
+    '[`a`][m][^1]‸\n\n[m]: /x\n\n[^1]: y',
+  ],
   ['an empty note', kestrels, '‸', 'Kestrels hover.[^1]‸\n\n[^1]: Brown'],
   [
     'the same text under another label',
@@ -199,6 +205,8 @@ test.each([
     const before = note.text
     const copied = note.cut()
     expect(note.text).toBe(rest)
+    expect(note.undo().text).toBe(before)
+    note.cut()
     expect(note.paste(copied).text).toBe(before)
   },
 )

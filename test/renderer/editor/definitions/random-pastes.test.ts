@@ -15,6 +15,7 @@ const citations = [
   '[^1-2]',
   '[^9]',
   ' [map][1]',
+  ' [*old* map][1][^2]',
   ' ![atlas]',
 ]
 const sentence = /S\d+ hovers.*?;/g
