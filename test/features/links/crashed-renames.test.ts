@@ -77,7 +77,12 @@ function vaultWith(given: Names) {
     `\`\`\`base\n${base(given)}\`\`\``,
   ]
   const some = () => Array.from({ length: 4 }, () => dice.pick(lines))
-  const bodies = [lines, some(), some(), [`---\ntags: [${tag}/old]\n---`, ...some()]]
+  const bodies = [
+    lines,
+    some(),
+    some(),
+    [`---\ntags: [${tag}/old]\ncover: ./${file} # old\n---`, ...some()],
+  ]
   const notes = [
     // A heading's rename that ran twice would take the second C.
     { title: note, notebook, tags: [tag], body: `## C++\n## ${heading}\n[[#${heading}]]\n## C` },

@@ -95,9 +95,25 @@ const tagged = '---\ntags: [home, work]\n---\nKeep.\n\nSee #home/roof today.'
 const house = retag('home', 'house')
 const section = 'Keep.\n\nSee [[Garden#Tools]] today.'
 const gear = reheading('Tools', 'Hand gear')
+const book = '---\nyear: 1965\ncover: a.png\n---\nKeep.'
+const quotedCover = rename({ 'a.png': '"no #1.png"' })
 
 test.each<[string, string, readonly Step[], readonly Step[], string]>([
   ['a deleted paragraph stays deleted', note, [yard], [deletion], 'Keep.'],
+  [
+    'a deleted cover stays deleted',
+    book,
+    [quotedCover],
+    [replace('cover: a.png\n', '')],
+    '---\nyear: 1965\n---\nKeep.',
+  ],
+  [
+    'another cover stays',
+    book,
+    [quotedCover],
+    [replace('a.png', 'b.png')],
+    book.replace('a.png', 'b.png'),
+  ],
   [
     'a deleted link stays deleted',
     note,
