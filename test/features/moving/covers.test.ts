@@ -103,6 +103,16 @@ test('a duplicate and a merge keep a cover whose name another folder has too', a
   )
 })
 
+test('a merge links to a cover that the joined properties cannot hold', async () => {
+  await home.attach('dune.gif', sand)
+  await home.attach('solaris.gif', sea)
+  const id = await home.add(book('cover:\n  image: dune.gif'))
+  const into = await home.add(book('cover:\n  image: solaris.gif', 'Solaris'))
+  value(await run(home.device, 'links/merge', { id, into }))
+  expect(await textOf(into)).toMatch(/ {2}image: dune\.gif\n```\n\n\[\[dune\.gif]]\n$/)
+  expect((await hashesOn(home.device, into)).sort()).toEqual([sha256(sand), sha256(sea)].sort())
+})
+
 test('a second import with other pictures at the same paths leaves each note its cover', async () => {
   await importVault(home.device, { 'Dune.md': book('cover: "cover.gif"'), 'cover.gif': sand })
   await importVault(home.device, {

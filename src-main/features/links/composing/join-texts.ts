@@ -1,10 +1,13 @@
 /** Appends one note's text to another's, so that each footnote, block and heading can still be told from the others. Pure. */
 
 import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
+import type { FileNames, LinkHome } from '../../../../src-shared/files/links.ts'
 import { headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import { namedHeadingsOf } from '../../../../src-shared/links/heading-names.ts'
+import { fileLinkSource } from '../../../../src-shared/links/link-spelling.ts'
 import { applyEdits, type Edit, withBlocks } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
+import { frontMatterLinksOf } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { firstFree, relabelingEdits } from '../../../../src-shared/markdown/labels.ts'
 import { blockIdsOf, headingsOf } from '../../../../src-shared/markdown/structure.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
@@ -85,4 +88,22 @@ export function joinTexts(target: string, section: string, title: string): strin
   const lineBreak = lineBreakOf(text)
   const added = (section.slice(start, titleEnd) + block + gap + below).replace(/\r?\n/g, lineBreak)
   return withBlocks(text, added === '' ? [] : [added], lineBreak)
+}
+
+/** A block of YAML uses no file, so each file that only such a block names now gets a link at the end. */
+export function withLeftoverFiles(
+  joined: string,
+  section: string,
+  files: FileNames,
+  home: LinkHome,
+): string {
+  const used = new Set(files.filesUsedBy(joined, home))
+  const links = frontMatterLinksOf(section).flatMap((link) => {
+    const file = files.resolve(link, home)
+    if (file === null || used.has(file)) return []
+    used.add(file)
+    const path = fileLinkSource({ ...link, quote: null, isAngled: false }, link.path)
+    return link.kind === 'wiki' ? `[[${path}]]` : `[${link.label}](${path})`
+  })
+  return withBlocks(joined, links, lineBreakOf(joined))
 }

@@ -10,7 +10,7 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { blockIdsOf, headingsOf } from '../../../../src-shared/markdown/structure.ts'
 import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
-import { asSection, joinTexts } from './join-texts.ts'
+import { asSection, joinTexts, withLeftoverFiles } from './join-texts.ts'
 import { isWithin } from './labels.ts'
 import { chainTo, headingIndex, type Places, redirectEdits, type TextMove } from './redirect.ts'
 import { splitText } from './split-text.ts'
@@ -115,7 +115,8 @@ export function planMerge(
   const added = moveText(vault, { ...source, text: section.text }, target, move)
   if (added === null) return fail('attachment')
   const own = applyEdits(target.text, redirectEdits(target.text, placesOf(vault, target), move))
-  return ok({ text: joinTexts(own, added, title), move })
+  const text = withLeftoverFiles(joinTexts(own, added, title), added, vault.files, target.home)
+  return ok({ text, move })
 }
 
 /** `to`: the note that gets the text, if it moves. */
