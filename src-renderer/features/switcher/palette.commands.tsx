@@ -1,5 +1,9 @@
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
-import { type CommandId, allCommands as entries } from '../../../src-shared/ipc/commands.ts'
+import {
+  type CommandId,
+  allCommands as entries,
+  isCommandId,
+} from '../../../src-shared/ipc/commands.ts'
 import { type CommandTable, useCommands } from '../../commands/commands.ts'
 import { notebookRows, sidebarCountsOf, titleOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
@@ -8,8 +12,10 @@ import { useOrganize } from '../../notes/organize.ts'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
+import { createStoredList } from '../../ui/stored.ts'
 import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import type { Services } from '../../workspace/services.ts'
+import { rankCommands, withRecent } from './command-ranking.ts'
 import { namedLists } from './named-lists.ts'
 import { useIsLoading, useNoteChoices } from './switcher.commands.tsx'
 
@@ -25,6 +31,12 @@ const keywords: Partial<Record<CommandId, string>> = {
   'task.date': msg('task time repeat recurring deadline remind me'),
 }
 
+/** The commands that were last chosen here. Those that run by their keys would crowd them out. */
+const recent = createStoredList(
+  'quire.recent-commands',
+  (value): value is CommandId => typeof value === 'string' && isCommandId(value),
+)
+
 export function commands({ dialogs }: Services): CommandTable {
   return { 'app.commands': () => dialogs.open(Palette) }
 }
@@ -38,35 +50,28 @@ function Palette({ onClose }: DialogProps) {
   // In the drawer, a command for the open note would change one that the user cannot see.
   const hidesNote = useSelected(useLayout(), (state) => isHandheld(state) && state.pane !== 'main')
   const choices = (typed: string): readonly PickerItem[] => {
-    const terms = typed.toLowerCase().split(/\s+/)
-    const found = entries
+    const offered = entries
       .filter(({ id }) => id !== 'app.commands' && has(id))
       .filter(({ needs }) => !hidesNote || (needs !== 'note' && needs !== 'text'))
       .map(({ id, label }) => ({
         id,
         label: labelOf(id),
-        english: [label, keywords[id] ?? []].flat(),
-      }))
-      // The manual names commands in English, so those names find them in every language.
-      .filter(({ label, english }) =>
-        terms.every((word) =>
-          [label, ...english, ...english.map((each) => t(each))]
-            .join(' ')
-            .toLowerCase()
-            .includes(word),
-        ),
-      )
-      .map(({ id, label }) => ({
-        key: id,
-        label,
+        // The manual names commands in English, so those names find them in every language.
+        otherNames: inBothLanguages(label),
+        keywords: inBothLanguages(keywords[id]),
         blocked: disabledReason(id),
-        run: () => run(id),
-        ...(keysOf(id) === null ? {} : { hint: <kbd>{keysOf(id)}</kbd> }),
       }))
-    if (typed.trim() === '') return found
-    const available = found.filter(({ blocked }) => blocked === null)
-    const unavailable = found.filter(({ blocked }) => blocked !== null)
-    return [...available, ...unavailable, ...lists(typed), ...named(typed)]
+    const found = rankCommands(offered, typed, recent.get()).map(({ id, label, blocked }) => ({
+      key: id,
+      label,
+      blocked,
+      run: () => {
+        recent.set(withRecent(recent.get(), id))
+        run(id)
+      },
+      ...(keysOf(id) === null ? {} : { hint: <kbd>{keysOf(id)}</kbd> }),
+    }))
+    return typed.trim() === '' ? found : [...found, ...lists(typed), ...named(typed)]
   }
   return (
     <Picker
@@ -78,6 +83,10 @@ function Palette({ onClose }: DialogProps) {
       onClose={onClose}
     />
   )
+}
+
+function inBothLanguages(english: string | undefined): readonly string[] {
+  return english === undefined ? [] : [english, t(english)]
 }
 
 function useListChoices(): (typed: string) => readonly PickerItem[] {
