@@ -9,6 +9,7 @@ import {
   type Rolldown,
 } from 'vite'
 import { drawingAssets } from './drawing-assets.config.ts'
+import { manualAssets } from './manual-assets.config.ts'
 import { pdfAssets } from './pdf-assets.config.ts'
 
 const here = fileURLToPath(new URL('.', import.meta.url))
@@ -25,6 +26,7 @@ export default defineConfig({
     katexWoff2Only(),
     pdfAssets(),
     drawingAssets(),
+    manualAssets(),
     iconShapes(),
   ],
   // The server replaces this with a fresh nonce for every page, as the content security policy requires.

@@ -22,6 +22,7 @@ import { importFeature, phoneDropFeature } from '../features/import/feature.tsx'
 import { linksFeature } from '../features/links/feature.tsx'
 import { confirmAddress } from '../features/links/link-dialog.tsx'
 import { listFeature } from '../features/list/feature.ts'
+import { manualFeature } from '../features/manual/feature.tsx'
 import { noteFeature } from '../features/note/feature.ts'
 import { outlineFeature } from '../features/outline/feature.ts'
 import { pdfViewer } from '../features/pdf/viewer.tsx'
@@ -125,6 +126,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       backupFeature,
       assistantsFeature,
       pictureTextFeature,
+      manualFeature(services),
     ]),
     ...(services.bridge.shell === 'phone' ? [phoneDropFeature(attach)] : []),
     ...(isTouch() ? [keyboardBarFeature(attach)] : []),

@@ -1,7 +1,8 @@
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 
-/** Whether the command would act on what a dialog covers. Undo and Redo act in the dialog's own field. */
+/** Whether the command would act on what a dialog covers. Undo and Redo act in the dialog's own field, and the manual opens above it. */
 export function isBehindDialog(command: CommandId): boolean {
+  if (command === 'help.manual') return false
   const isOfField = (command === 'edit.undo' || command === 'edit.redo') && isInField()
   return !isOfField && [...document.getElementsByTagName('dialog')].some(({ open }) => open)
 }

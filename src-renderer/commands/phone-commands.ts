@@ -30,6 +30,8 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'go.past',
   'note.history',
   'note.origin',
+  // Its pages and pictures would be downloaded with every update.
+  'help.manual',
   // They need a member of the group.
   'note.purge',
   'trash.empty',

@@ -14,7 +14,7 @@ export function renderBlocks(rendering: Rendering, parent: SyntaxNode): readonly
   })
 }
 
-/** The inline content of a node, or of its part between two positions. Line breaks are kept, as in the editor. */
+/** The inline content of a node, or of its part between two positions. A note's line breaks are kept, as in the editor. */
 export function renderInlines(
   rendering: Rendering,
   parent: SyntaxNode,
@@ -29,7 +29,7 @@ export function renderInlines(
   const appendText = (end: number): void => {
     const lines = rendering.read(at, end).split('\n')
     for (const [index, line] of lines.entries()) {
-      if (index > 0) append(element('br'))
+      if (index > 0) append(rendering.ports.isWrapped === true ? ' ' : element('br'))
       if (line !== '') append(index > 0 ? line.replace(/^[ \t]+/, '') : line)
     }
   }

@@ -47,6 +47,8 @@ export interface RenderPorts {
   view?(source: string, language: ViewLanguage): Node | undefined
   /** Leaves formulas, diagrams and HTML blocks as source, for a caller that cannot wait. */
   readonly isImmediate?: boolean
+  /** The source's lines are wrapped, so a line break in a paragraph is a space. */
+  readonly isWrapped?: boolean
   /** For paper and files: folded parts are open, diagrams are light, and footnotes link to their text. */
   readonly isDocument?: boolean
 }

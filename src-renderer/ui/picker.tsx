@@ -28,6 +28,8 @@ type Choosing = KeyboardEvent | MouseEvent
 interface PickerProps extends DialogProps {
   readonly title: string
   readonly placeholder: string
+  /** In the field at first, and selected. */
+  readonly initial?: string
   readonly choices: (typed: string) => readonly PickerItem[]
   readonly nothing: (typed: string) => string
   /** More choices are coming. If there is none yet, Enter waits for them. */
@@ -35,8 +37,9 @@ interface PickerProps extends DialogProps {
 }
 
 /** A dialog with an input and a filtered list, used by the switcher, the palette and other pickers. */
-export function Picker({ title, placeholder, choices, nothing, isLoading, onClose }: PickerProps) {
-  const [typed, setTyped] = useState('')
+export function Picker(props: PickerProps) {
+  const { title, placeholder, initial = '', choices, nothing, isLoading, onClose } = props
+  const [typed, setTyped] = useState(initial)
   /** The key of the choice that the user has moved to. */
   const [active, setActive] = useState<string | null>(null)
   const id = useId()
@@ -91,12 +94,13 @@ export function Picker({ title, placeholder, choices, nothing, isLoading, onClos
         aria-autocomplete="list"
         // Not at first: a screen reader must meet the field, to name the dialog and to let letters through.
         aria-activedescendant={
-          at < 0 || (typed === '' && active === null) ? undefined : `${id}-${at}`
+          at < 0 || (typed === initial && active === null) ? undefined : `${id}-${at}`
         }
         placeholder={placeholder}
         value={typed}
         spellCheck={false}
         {...first}
+        onFocus={(event) => typed === initial && event.target.select()}
         onChange={(event) => {
           setTyped(event.target.value)
           setActive(null)

@@ -10,6 +10,7 @@ import type { VaultSetting } from '../../src-shared/ipc/periodic.ts'
 import type { CommandTable } from '../commands/commands.ts'
 import type { NoteSession } from '../session/session.ts'
 import { createService, type Provider } from '../ui/service.ts'
+import type { ManualSection } from './manual-sections.ts'
 import type { NotePage, Page } from './tabs.ts'
 
 /** What a feature adds to the window. Features know each other only through these extension points, and through commands. */
@@ -40,6 +41,8 @@ export interface SettingsPage {
   readonly command: CommandId
   readonly title: string
   readonly icon: LucideIcon
+  /** Where the manual explains it. */
+  readonly section: ManualSection
   readonly Content: ComponentType
 }
 

@@ -223,6 +223,7 @@ export const commands = [
   entry('view', 'look.appearance', msg('Appearance…')),
   entry('view', 'settings.language', msg('Language…')),
   entry('view', 'settings.shortcuts', msg('Keyboard shortcuts…')),
+  entry('view', 'help.manual', msg('Manual'), 'F1'),
 
   entry('devices', 'devices.open', msg('Devices')),
   entry('devices', 'devices.add', msg('Add a device…')),

@@ -24,7 +24,15 @@ const lock = join(root, '.build.lock')
 const waitMsMax = 180_000
 const denialsMax = 20
 let denials = 0
-const sources = ['src-shared', 'src-main', 'src-renderer', 'package-lock.json', 'LICENSE']
+const sources = [
+  'src-shared',
+  'src-main',
+  'src-renderer',
+  'docs',
+  'README.md',
+  'package-lock.json',
+  'LICENSE',
+]
 
 /** A fingerprint of everything that a build reads: names, sizes and times, and the Node that compiles it. */
 function fingerprint(): string {

@@ -33,7 +33,7 @@ function restart(): void {
 
 restart()
 let timer: NodeJS.Timeout | undefined
-for (const folder of ['src-shared', 'src-main', 'src-renderer']) {
+for (const folder of ['src-shared', 'src-main', 'src-renderer', 'docs']) {
   watch(join(root, folder), { recursive: true }, () => {
     clearTimeout(timer)
     timer = setTimeout(restart, quietMs)

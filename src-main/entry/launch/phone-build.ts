@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 
 const serviceWorker = 'service-worker.js'
-/** The pages, which differ with each request, and what no browser asks for. */
-const unlisted = /^\/(index\.html|phone\.html|service-worker\.js|modules\.json)$/
+/** The pages, which differ with each request, what no browser asks for, and the manual, which a phone does not offer. */
+const unlisted = /^\/(index\.html|phone\.html|service-worker\.js|modules\.json|manual\/.*)$/
 const listing = /^const quireBuild = .*\n/
 
 /** Writes the list of the built window's files into its service worker, as the `Build` of src-renderer/phone/service-worker/app-cache.ts. */

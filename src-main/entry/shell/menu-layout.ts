@@ -37,7 +37,7 @@ export function menuBar(isMac: boolean): readonly Submenu[] {
     menu(
       'help',
       tIn('menu', 'Help'),
-      ['settings.shortcuts'],
+      ['help.manual', 'settings.shortcuts'],
       ['data-folder', 'licenses'],
       isMac ? [] : ['about'],
     ),

@@ -8,5 +8,13 @@ const Content = defer(async () => (await import('./assistants-page.tsx')).Assist
 })
 
 export const assistantsFeature: Feature = {
-  settings: [{ command: 'assistants.open', title: t('Assistants'), icon: Bot, Content }],
+  settings: [
+    {
+      command: 'assistants.open',
+      title: t('Assistants'),
+      icon: Bot,
+      section: 'assistants',
+      Content,
+    },
+  ],
 }

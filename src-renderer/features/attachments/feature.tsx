@@ -17,7 +17,15 @@ const Content = defer(async () => (await import('./picture-text-page.tsx')).Pict
 
 /** Not on a phone, which reads no pictures. */
 export const pictureTextFeature: Feature = {
-  settings: [{ command: 'pictures.open', title: t('Text in images'), icon: ScanText, Content }],
+  settings: [
+    {
+      command: 'pictures.open',
+      title: t('Text in images'),
+      icon: ScanText,
+      section: 'pictureText',
+      Content,
+    },
+  ],
 }
 
 export function attachmentsFeature(

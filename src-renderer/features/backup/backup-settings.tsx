@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
-import { type CallError, errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
+import { type CallError, causeOf, readField, type Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backups.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
@@ -8,6 +8,7 @@ import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
+import { Explained } from '../../workspace/manual-link.tsx'
 import { backupTime, summaryOf } from './backup-time.ts'
 import { EncryptionSettings } from './encryption-settings.tsx'
 import { FolderField } from './fields.tsx'
@@ -23,7 +24,7 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
   const bridge = useBridge()
   const [folder, setFolder] = useState(status.folder ?? status.lastFolder ?? '')
   const [restoring, setRestoring] = useState<BackupInfo | null>(null)
-  const [result, setResult] = useState<{ text: string; isError: boolean } | null>(null)
+  const [result, setResult] = useState<{ text: Text; isError: boolean } | null>(null)
   const now = useNow()
   const path = folder.trim()
   // Each backup or verification changes the list.
@@ -40,7 +41,7 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
     print(busy)
     call.then(
       (outcome) =>
-        outcome.ok ? print(done) : setResult({ text: errorText(outcome.error), isError: true }),
+        outcome.ok ? print(done) : setResult({ text: causeOf(outcome.error), isError: true }),
       unlessLost,
     )
   }
@@ -51,7 +52,7 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
   const summary = summaryOf(status, now)
   const noFolder = path === '' ? t('Choose a folder first.') : null
   const isScheduled = status.folder !== null && (status.folder === path || path === '')
-  const problem = fieldText(status, 'error') ?? fieldText(status, 'cleanupError')
+  const problem = readField(status, 'error') ?? readField(status, 'cleanupError')
   const message = result ?? (problem === null ? null : { text: problem, isError: true })
   return (
     <div className="backups">
@@ -82,7 +83,7 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
         </Button>
       </div>
       <p className={classes('backup-message', message?.isError && 'attention')} role="status">
-        {message?.text}
+        <Explained text={message?.text} />
       </p>
       <EncryptionSettings
         isEncrypted={status.isEncrypted}

@@ -5,6 +5,7 @@ import { describeMissing } from '../../../src-shared/ipc/backup-missing.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { Button, ShowMore } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
+import { ManualLink } from '../../workspace/manual-link.tsx'
 import { backupTime } from './backup-time.ts'
 
 /** The others are behind a button. */
@@ -47,6 +48,7 @@ export function DamageReport({ damage: { missing, older }, onOpen }: DamageRepor
           </li>
         ))}
       </ul>
+      <ManualLink section="damagedBackup" />
       {count === 0 && offer === null ? null : (
         <div className="backup-actions">
           <ShowMore count={count} onClick={() => setExpanded(true)} />

@@ -8,7 +8,19 @@ const Mirror = defer(async () => (await import('./mirror-settings.tsx')).MirrorP
 
 export const backupFeature: Feature = {
   settings: [
-    { command: 'backups.open', title: t('Backups'), icon: DatabaseBackup, Content: Backups },
-    { command: 'mirror.open', title: t('Mirror'), icon: FolderSync, Content: Mirror },
+    {
+      command: 'backups.open',
+      title: t('Backups'),
+      icon: DatabaseBackup,
+      section: 'backups',
+      Content: Backups,
+    },
+    {
+      command: 'mirror.open',
+      title: t('Mirror'),
+      icon: FolderSync,
+      section: 'mirror',
+      Content: Mirror,
+    },
   ],
 }

@@ -1,11 +1,12 @@
 import { useState } from 'react'
-import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
+import { errorText, fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
+import { Explained } from '../../workspace/manual-link.tsx'
 import { FolderField } from './fields.tsx'
 import './backup.css'
 
@@ -39,7 +40,7 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
         {summaryOf(status)}
       </p>
       <p className="mirror-pause" role="status">
-        {status && fieldText(status, 'error')}
+        <Explained text={status && readField(status, 'error')} />
       </p>
       <p className="mirror-pause attention" role="status">
         {status && fieldText(status, 'warning')}

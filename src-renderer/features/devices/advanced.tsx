@@ -5,6 +5,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
+import { ManualLink } from '../../workspace/manual-link.tsx'
 import { DestructiveDialog } from './destructive-dialog.tsx'
 import { JoinerCode } from './joiner-code.tsx'
 
@@ -28,7 +29,8 @@ export function Advanced() {
       <p>
         {t(
           'If too many of your devices are lost for good, syncing stops. This device can start a new group with its notes, and you can add your other devices again.',
-        )}
+        )}{' '}
+        <ManualLink section="recover" />
       </p>
       <Button blocked={isStranded ? null : notNeeded} onClick={() => setOpen(true)}>
         {t('Recover with this copy…')}

@@ -1,11 +1,12 @@
 import { CircleAlert, CircleCheck, CircleX } from 'lucide-react'
 import { useState } from 'react'
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { DoctorReport, Finding } from '../../../src-shared/ipc/devices.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { relativeTimePhrase, useNow } from '../../ui/time.ts'
+import { Explained } from '../../workspace/manual-link.tsx'
 
 const results = {
   good: { Icon: CircleCheck, label: tIn('result', 'OK') },
@@ -59,7 +60,13 @@ function FindingLine({ finding }: { readonly finding: Finding }) {
       <span>
         <span className="finding-title">{fieldText(finding, 'what')}</span>
         <span className="visually-hidden">{label}: </span>
-        <span className="finding-detail">{fieldText(finding, 'detail')}</span>
+        <span className="finding-detail">
+          {state === 'good' ? (
+            fieldText(finding, 'detail')
+          ) : (
+            <Explained text={readField(finding, 'detail')} />
+          )}
+        </span>
       </span>
     </li>
   )

@@ -2,7 +2,14 @@ import { CircleCheck } from 'lucide-react'
 import { type SubmitEvent, useState } from 'react'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail } from '../../../src-shared/basics/outcome.ts'
-import { type CallError, errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
+import {
+  type CallError,
+  causeOf,
+  errorText,
+  fieldText,
+  readField,
+  type Text,
+} from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CollectionsText } from '../../../src-shared/ipc/devices.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
@@ -11,6 +18,7 @@ import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Explained, ManualLink } from '../../workspace/manual-link.tsx'
 import { CodeField, isWhole } from './code-field.tsx'
 import { isDeadlocked } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
@@ -27,7 +35,7 @@ interface CodeDialogProps extends DialogProps {
 }
 
 type Step =
-  | { readonly kind: 'code'; readonly problem: string | null }
+  | { readonly kind: 'code'; readonly problem: Text | null }
   | { readonly kind: 'connecting' }
   /** The new device has notes: ask the user whether to bring them along. The code stays valid. */
   | { readonly kind: 'has-notes'; readonly error: CallError }
@@ -79,7 +87,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
     if (added.error.kind === 'to-confirm')
       return setStep({ kind: 'mismatch', warning: errorText(added.error) })
     setCode('')
-    setStep({ kind: 'code', problem: errorText(added.error) })
+    setStep({ kind: 'code', problem: causeOf(added.error) })
   }
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
@@ -122,7 +130,8 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
         <p>
           {t(
             'To add the other device to this group instead, cancel, choose “Show a code” on it, and enter that code here. If you have recovered your group on that device, leave and join it.',
-          )}
+          )}{' '}
+          <ManualLink section="addDevice" />
         </p>
       </Confirm>
     )
@@ -166,7 +175,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
             role="status"
             aria-live="polite"
           >
-            {isConnecting ? t('Connecting…') : (step.problem ?? '')}
+            {isConnecting ? t('Connecting…') : <Explained text={step.problem} />}
           </p>
           {isConnecting ? <PairingStall /> : null}
         </div>
@@ -194,7 +203,11 @@ function Queued({ added, onClose }: AddedProps) {
     <Dialog title={t('Code accepted')} onClose={onClose}>
       <div className="dialog-body" role="status">
         <CollectionsLine of={added} />
-        {addition === undefined ? null : <p>{fieldText(addition, 'detail')}</p>}
+        {addition === undefined ? null : (
+          <p>
+            <Explained text={readField(addition, 'detail')} />
+          </p>
+        )}
         <p>{t('You won’t need another code.')}</p>
       </div>
       <DialogActions>

@@ -1,8 +1,11 @@
 /** What removing, recovering or erasing would do, as the device explains it. */
+
 import { translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Consequences } from '../../../src-shared/ipc/devices.ts'
 import type { Response } from '../../bridge/use-call.ts'
+import { ManualLink } from '../../workspace/manual-link.tsx'
+import { remedyOf } from '../../workspace/manual-sections.ts'
 
 type Explained = Consequences & { readonly confirm?: string }
 
@@ -16,8 +19,10 @@ export function ConsequenceList({ of }: { readonly of: Consequences | null }) {
   if (of === null) return <p>{t('Checking…')}</p>
   return (
     <ul className="consequences">
-      {of.lines.map((line) => (
-        <li key={line}>{line}</li>
+      {of.lines.map((line, at) => (
+        <li key={line}>
+          {line} <ManualLink section={remedyOf(of.linesI18n?.[at])} />
+        </li>
       ))}
     </ul>
   )

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { isJoining, listedMembers, useStatus } from '../../bridge/status.ts'
@@ -7,6 +7,8 @@ import { useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
 import { focusWhenShown } from '../../ui/keep-focus.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
+import { Explained, ManualLink } from '../../workspace/manual-link.tsx'
+import { remedyOf } from '../../workspace/manual-sections.ts'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
@@ -24,8 +26,6 @@ import { QueuedAdditions } from './queued-additions.tsx'
 import { RemovedPart } from './removed-part.tsx'
 import { VotingPart } from './voting-part.tsx'
 import { WaitingChangesPart } from './waiting-changes.tsx'
-import './adding.css'
-import './devices.css'
 
 /** Lists the members, and lets the user add a device or join another group. */
 export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
@@ -68,11 +68,20 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
               )}
               {blocked === null || status === null || isJoining(status) ? null : (
                 <p className="devices-blocked" role="status">
-                  {describeBlocked(status, blocked)}
+                  {describeBlocked(status, blocked)}{' '}
+                  <ManualLink
+                    section={
+                      isDeadlocked(status)
+                        ? 'copied'
+                        : (remedyOf(status.troubleI18n) ?? 'notSyncing')
+                    }
+                  />
                 </p>
               )}
               {status?.awaitedUpdate === undefined ? null : (
-                <p className="devices-lead">{fieldText(status, 'awaitedUpdate')}</p>
+                <p className="devices-lead">
+                  <Explained text={readField(status, 'awaitedUpdate')} />
+                </p>
               )}
               <ul className="member-cards">
                 {listedMembers(status).map((member) => (
@@ -123,12 +132,17 @@ function RemovedDevices({ status }: { readonly status: Status | null }) {
       <ul className="removed-list">
         {removed.map((member) => (
           <li key={member.id}>
-            {member.isCopied
-              ? t(
+            {member.isCopied ? (
+              <>
+                {t(
                   '{name}, because a computer came with an older copy of its data. Add each computer again with a new code.',
                   { name: member.name },
-                )
-              : member.name}
+                )}{' '}
+                <ManualLink section="copied" />
+              </>
+            ) : (
+              member.name
+            )}
           </li>
         ))}
       </ul>

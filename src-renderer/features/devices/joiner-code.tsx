@@ -1,12 +1,13 @@
 import { CircleCheck } from 'lucide-react'
 import { useState } from 'react'
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import { formatJoinProgress } from '../../../src-shared/ipc/join-progress.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
+import { Explained } from '../../workspace/manual-link.tsx'
 import { JoinByCode } from './add-device.tsx'
 import { usePairing } from './devices-store.ts'
 import { CollectionsLine } from './other-collection.tsx'
@@ -107,7 +108,7 @@ function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
   return (
     <div className="pairing-code is-joining">
       <p className="pairing-code-status" role="status">
-        {fieldText(pairing, 'detail') ?? t('Code accepted. Syncing your notes…')}
+        <Explained text={readField(pairing, 'detail') ?? t('Code accepted. Syncing your notes…')} />
       </p>
       <CollectionsLine of={pairing} />
       <SyncProgress

@@ -1,13 +1,14 @@
 import { useState } from 'react'
 import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { readField, type Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MemberStatus } from '../../../src-shared/ipc/status.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
+import { Explained } from '../../workspace/manual-link.tsx'
 import { InlineForm } from './parts.tsx'
 
 /** It is shown only while the member is as online or offline as when the address was entered. */
-type Result = Outcome<string, string> & { readonly isOnline: boolean }
+type Result = Outcome<Text, string> & { readonly isOnline: boolean }
 
 /** Shows a member's last known address. The user can enter another, also one that is meant for a different network. */
 export function MemberAddress({ member }: { readonly member: MemberStatus }) {
@@ -19,7 +20,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
   const check = async (address: string): Promise<void> => {
     setState('connecting')
     const reached = await attempt(call('devices/reach', { id: member.id, address }))
-    const outcome = reached.ok ? ok(fieldText(reached.value, 'detail')) : reached
+    const outcome = reached.ok ? ok(readField(reached.value, 'detail')) : reached
     setResult({ ...outcome, isOnline })
     setState(reached.ok ? 'idle' : 'typing')
   }
@@ -58,7 +59,7 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
       )}
       {result === null || result.isOnline !== isOnline ? null : (
         <p className={result.ok ? 'member-card-state' : 'problem'} role="status">
-          {result.ok ? result.value : result.error}
+          <Explained text={result.ok ? result.value : result.error} />
         </p>
       )}
     </>

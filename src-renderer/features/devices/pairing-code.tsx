@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../../src-shared/ipc/firewall.ts'
@@ -9,6 +9,7 @@ import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useSeconds } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
+import { Explained, ManualLink } from '../../workspace/manual-link.tsx'
 import { usePairing } from './devices-store.ts'
 import { CollectionsLine } from './other-collection.tsx'
 import { Problem } from './parts.tsx'
@@ -34,7 +35,7 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
       <CollectionsLine of={pairing} />
       {pairing.detail === null ? null : (
         <p className="pairing-code-detail" role="status">
-          {fieldText(pairing, 'detail')}
+          <Explained text={readField(pairing, 'detail')} />
         </p>
       )}
       <p className="pairing-code-meta">
@@ -59,7 +60,8 @@ export function PairingCode({ pairing, children }: PairingCodeProps) {
               )
             : richText('If a firewall blocks the other device, allow it with: {command}', {
                 command: <code>{pairing.opening}</code>,
-              })}
+              })}{' '}
+          <ManualLink section="firewall" />
         </p>
       )}
       <Button variant="quiet" onClick={store.closePairing}>
@@ -95,10 +97,10 @@ const endings: Partial<Record<PairingState['state'], string>> = {
 export function PairingEnded({ pairing }: { readonly pairing: PairingState }) {
   const { isHost, state } = pairing
   const message =
-    fieldText(pairing, 'detail') ?? (isHost && state !== 'expired' ? undefined : endings[state])
+    readField(pairing, 'detail') ?? (isHost && state !== 'expired' ? undefined : endings[state])
   return message === undefined ? null : (
     <p className="pairing-last" role="status">
-      {message} {fieldText(pairing, 'collections')}
+      <Explained text={message} /> {fieldText(pairing, 'collections')}
     </p>
   )
 }
@@ -106,7 +108,7 @@ export function PairingEnded({ pairing }: { readonly pairing: PairingState }) {
 /** Why a pairing makes no progress, whichever device shows the code. */
 export function PairingStall() {
   const pairing = useStore(usePairing())
-  return <Problem text={(pairing && fieldText(pairing, 'stall')) ?? null} />
+  return <Problem text={(pairing && readField(pairing, 'stall')) ?? null} />
 }
 
 /** "123 456", or "123 456 7890". */

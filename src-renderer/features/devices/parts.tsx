@@ -1,12 +1,15 @@
 /** Small pieces that the sections of the devices screen share. */
+
 import { type InputHTMLAttributes, type SubmitEvent, useState } from 'react'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
+import { Explained } from '../../workspace/manual-link.tsx'
 
-export function Problem({ text, id }: { readonly text: string | null; readonly id?: string }) {
+export function Problem({ text, id }: { readonly text: Text | null; readonly id?: string }) {
   return text === null ? null : (
     <p id={id} className="problem" role="alert">
-      {text}
+      <Explained text={text} />
     </p>
   )
 }

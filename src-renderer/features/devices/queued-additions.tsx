@@ -7,6 +7,8 @@ import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { calendarDate } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
+import { ManualLink } from '../../workspace/manual-link.tsx'
+import { remedyOf } from '../../workspace/manual-sections.ts'
 import { Problem } from './parts.tsx'
 
 /** The additions that wait for a majority, on the member and on the new device alike. */
@@ -26,6 +28,9 @@ function QueuedLine({ addition }: { readonly addition: QueuedAddition }) {
     <section className="queued-addition" aria-label={t('Pairing with {name}', { name })} ref={box}>
       <div>
         <p role="status">{fieldText(addition, 'detail')}</p>
+        {state === 'waiting' ? (
+          <ManualLink section={remedyOf(addition.detailI18n) ?? 'rarelyTogether'} />
+        ) : null}
         {expiresAt === null ? null : (
           <p className="pairing-code-meta">
             {t('Waits until {date}', { date: calendarDate(expiresAt) })}

@@ -1,12 +1,13 @@
 import { useState } from 'react'
 import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
+import { Explained } from '../../workspace/manual-link.tsx'
 import { Advanced } from './advanced.tsx'
 import { DestructiveDialog } from './destructive-dialog.tsx'
 import { JoinerCode } from './joiner-code.tsx'
@@ -17,7 +18,9 @@ export function RemovedPart({ status }: { readonly status: Status }) {
   const files = status.replacements?.filter(({ noteId }) => noteId === undefined) ?? []
   return (
     <>
-      <p className="devices-lead">{fieldText(status, 'sentence')}</p>
+      <p className="devices-lead">
+        <Explained text={readField(status, 'sentence')} />
+      </p>
       {status.copy === 'current' || status.copy === 'older' ? (
         <p>
           {t(

@@ -1,6 +1,7 @@
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useStatus } from '../../bridge/status.ts'
+import { ManualLink } from '../../workspace/manual-link.tsx'
 
 /** The changes that wait for a majority: a list for this device, and a line for each other one. */
 export function WaitingChangesPart() {
@@ -30,6 +31,7 @@ export function WaitingChangesPart() {
           </div>
         )
       })}
+      <ManualLink section="waiting" />
     </section>
   )
 }

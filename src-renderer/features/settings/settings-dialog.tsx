@@ -8,6 +8,8 @@ import { Dialog, type DialogProps } from '../../ui/dialog.tsx'
 import { type Store, useStore } from '../../ui/store.ts'
 import type { SettingsPage } from '../../workspace/feature.tsx'
 import { useLayout } from '../../workspace/layout-store.ts'
+import { ManualLink } from '../../workspace/manual-link.tsx'
+import type { ManualSection } from '../../workspace/manual-sections.ts'
 import { AppearancePage } from './appearance-page.tsx'
 import { DesktopPage } from './desktop-page.tsx'
 import { EditorPage } from './editor-page.tsx'
@@ -23,7 +25,13 @@ interface SettingsDialogProps extends DialogProps {
   readonly others: readonly SettingsPage[]
 }
 
-type Page = readonly [id: string, title: string, icon: LucideIcon, content: ReactNode]
+type Page = readonly [
+  id: string,
+  title: string,
+  icon: LucideIcon,
+  content: ReactNode,
+  section: ManualSection,
+]
 
 /** Must agree with settings.css. */
 const narrow = matchMedia('(width < 620px)')
@@ -52,19 +60,27 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
     t('Keyboard shortcuts'),
     Keyboard,
     <ShortcutsPage key="page" bridge={bridge} />,
+    'shortcuts',
   ]
   const pages: Page[] = [
-    ['appearance', t('Appearance'), Palette, <AppearancePage key="page" />],
-    ['editor', t('Editor'), PenLine, <EditorPage key="page" onLeave={leave} />],
-    ['language', t('Language'), Languages, <LanguagePage key="page" bridge={bridge} />],
+    ['appearance', t('Appearance'), Palette, <AppearancePage key="page" />, 'appearance'],
+    ['editor', t('Editor'), PenLine, <EditorPage key="page" onLeave={leave} />, 'editor'],
+    ['language', t('Language'), Languages, <LanguagePage key="page" bridge={bridge} />, 'language'],
     ...(has('settings.shortcuts') ? [shortcuts] : []),
     ...others.map(
-      ({ command, title, icon, Content }): Page => [command, title, icon, <Content key="page" />],
+      ({ command, title, icon, Content, section }): Page => [
+        command,
+        title,
+        icon,
+        <Content key="page" />,
+        section,
+      ],
     ),
   ]
   const { desktop } = bridge
   const ofDesktop = desktop && <DesktopPage key="page" desktop={desktop} />
-  if (ofDesktop) pages.push(['desktop', t('Desktop app'), AppWindow, ofDesktop])
+  if (ofDesktop) pages.push(['desktop', t('Desktop app'), AppWindow, ofDesktop, 'desktop'])
+  const [, , , , section = null] = pages.find(([id]) => id === page) ?? []
   return (
     <Dialog title={t('Settings')} placement="wide" onClose={onClose}>
       <Tabs.Root
@@ -92,6 +108,7 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
           </Tabs.Panel>
         ))}
       </Tabs.Root>
+      <ManualLink section={section} label={t('Read about this page in the manual')} />
     </Dialog>
   )
 }

@@ -1,6 +1,5 @@
 import { CircleAlert, Info, KeyRound } from 'lucide-react'
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
-import { translate } from '../../../src-shared/i18n/message.ts'
+import { readField, translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
@@ -8,6 +7,8 @@ import { type Shell, unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { type Readable, useSelected, useStore } from '../../ui/store.ts'
+import { ManualLink } from '../../workspace/manual-link.tsx'
+import { remedyOf } from '../../workspace/manual-sections.ts'
 import './failure-strip.css'
 
 interface FailureStripProps {
@@ -29,17 +30,22 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
   // The count changes twice with every key, and matters only without a connection.
   const hasUnsent = useSelected(unsent, (count) => isLost && count > 0)
   const otherName = useStore(otherDevice)
-  const loss = status && fieldText(status, 'loss')
+  const loss = status && readField(status, 'loss')
   const keptNotes = keptNotesMessage(status?.keptNotes ?? [])
-  const keptNotesText = keptNotes && translate(keptNotes)
-  const message = isLost
-    ? disconnectedMessage(hasUnsent, bridge.shell)
-    : ((status && fieldText(status, 'trouble')) ??
+  const ofDevice = isLost
+    ? null
+    : ((status && readField(status, 'trouble')) ??
       loss ??
-      keptNotesText ??
-      (status && fieldText(status.diagnostics.store, 'failure')) ??
-      (otherName === null ? null : otherDeviceMessage(otherName)))
-  const staysUntilRead = message === loss || message === keptNotesText
+      keptNotes ??
+      (status && readField(status.diagnostics.store, 'failure')) ??
+      null)
+  const ofWindow = isLost
+    ? disconnectedMessage(hasUnsent, bridge.shell)
+    : otherName === null
+      ? null
+      : otherDeviceMessage(otherName)
+  const message = ofDevice === null ? ofWindow : translateText(ofDevice)
+  const staysUntilRead = ofDevice !== null && (ofDevice === loss || ofDevice === keptNotes)
   const advice = message === null && status !== null ? adviceOf(status) : null
   /** The notice was read, and is not shown again on this device. */
   const dismiss = (notice: 'caution' | 'loss' | 'upgrade' | 'keptNotes'): void =>
@@ -49,7 +55,8 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
       {advice === null ? null : (
         <div className="banner is-advice takes-room">
           <advice.Icon size={17} aria-hidden />
-          <p>{advice.text}</p>
+          <p>{translateText(advice.text)}</p>
+          <ManualLink section={remedyOf(advice.text)} />
           <Button onClick={() => dismiss(advice.kind)}>{t('OK')}</Button>
         </div>
       )}
@@ -57,9 +64,10 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
         <div className={staysUntilRead ? 'banner takes-room' : 'banner'}>
           <CircleAlert size={17} aria-hidden />
           <p>{message}</p>
+          <ManualLink section={remedyOf(ofDevice)} />
           {isLost ? <Button onClick={() => bridge.retryNow()}>{t('Try again')}</Button> : null}
           {staysUntilRead ? (
-            <Button onClick={() => dismiss(message === loss ? 'loss' : 'keptNotes')}>
+            <Button onClick={() => dismiss(ofDevice === loss ? 'loss' : 'keptNotes')}>
               {t('OK')}
             </Button>
           ) : null}
@@ -70,9 +78,9 @@ export function FailureStrip({ unsent, otherDevice }: FailureStripProps) {
 }
 
 function adviceOf(status: Status) {
-  const upgrade = fieldText(status, 'upgrade')
+  const upgrade = readField(status, 'upgrade')
   if (upgrade) return { kind: 'upgrade', text: upgrade, Icon: Info } as const
-  const caution = fieldText(status, 'caution')
+  const caution = readField(status, 'caution')
   return caution ? ({ kind: 'caution', text: caution, Icon: KeyRound } as const) : null
 }
 

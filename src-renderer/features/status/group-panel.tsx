@@ -14,6 +14,8 @@ import { focusSoon } from '../../ui/held-keys/focus-soon.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredFlag } from '../../ui/stored.ts'
 import { useNow } from '../../ui/time.ts'
+import { ManualLink } from '../../workspace/manual-link.tsx'
+import { remedyOf } from '../../workspace/manual-sections.ts'
 import { noRoom, roomFor, type Summary } from './group-state.ts'
 import { leaderLabel, memberLabel, withLeader } from './member-label.ts'
 import { useSummary } from './use-summary.ts'
@@ -73,6 +75,7 @@ export function GroupPanel() {
           aria-expanded={isOpen}
           onClick={() => showsDevices.set(!isOpen)}
         />
+        <ManualLink section={isLost ? null : remedyOf(status?.steady.sentenceI18n)} />
       </div>
       <ul className="members">
         {isOpen ? lines.map((line) => <MemberLine key={line.member.id} {...line} />) : null}

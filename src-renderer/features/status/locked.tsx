@@ -2,6 +2,7 @@ import { type SubmitEvent, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
+import { ManualLink } from '../../workspace/manual-link.tsx'
 import './locked.css'
 
 /** Shown when the page has no token, or a token from an earlier start. */
@@ -44,6 +45,7 @@ export function Locked() {
         <Button type="submit" variant="main">
           {t('Reconnect')}
         </Button>
+        <ManualLink section="notStarting" />
       </form>
     </main>
   )

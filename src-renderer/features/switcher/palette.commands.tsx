@@ -27,6 +27,7 @@ const keywords: Partial<Record<CommandId, string>> = {
   'go.calendar': msg('month tomorrow daily note due'),
   'go.week': msg('weekly note review'),
   'go.today': msg('daily note journal'),
+  'help.manual': msg('help documentation guide'),
   'look.appearance': msg('theme dark light mode font size accent color line width'),
   'task.date': msg('task time repeat recurring deadline remind me'),
 }

@@ -14,8 +14,9 @@ testOnPosix('a build in a read-only folder fails at once and names the cause', a
     chmodSync(folder, 0o700)
     rmSync(folder, { recursive: true })
   })
-  for (const name of ['src-shared', 'src-renderer']) mkdirSync(join(folder, name))
-  for (const name of ['package-lock.json', 'LICENSE']) writeFileSync(join(folder, name), '')
+  for (const name of ['src-shared', 'src-renderer', 'docs']) mkdirSync(join(folder, name))
+  for (const name of ['package-lock.json', 'LICENSE', 'README.md'])
+    writeFileSync(join(folder, name), '')
   // Bundled, because another user may not be able to read this checkout.
   await build({
     configFile: false,

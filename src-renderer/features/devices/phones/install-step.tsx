@@ -6,6 +6,7 @@ import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { Button } from '../../../ui/button.tsx'
 import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { ManualLink } from '../../../workspace/manual-link.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
 
@@ -79,7 +80,8 @@ export function SetupAddress({ listener }: Pick<InstallStepProps, 'listener'>) {
               : t(
                   'Follow the guide that opens. If none does, check that the phone is on this network and that no firewall blocks port {port}.',
                   { port },
-                )}
+                )}{' '}
+            <ManualLink section="phoneConnection" />
           </p>
         </div>
       </div>

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { fieldText } from '../../../../src-shared/i18n/fields.ts'
+import { readField } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Phone, PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
@@ -12,7 +12,6 @@ import { Dot } from '../../../ui/dot.tsx'
 import { exactTime, relativeTimePhrase, useNow } from '../../../ui/time.ts'
 import { Problem } from '../parts.tsx'
 import { turnPhonesOn, usePhones } from './use-phones.ts'
-import './phones.css'
 
 /** The phones that this device serves. */
 export function PhonesPart() {
@@ -22,7 +21,7 @@ export function PhonesPart() {
   const [revoking, setRevoking] = useState<Phone | null>(null)
   const [failure, setFailure] = useState<string | null>(null)
   const phones = state?.phones ?? []
-  const problem = state && fieldText(state, 'problem')
+  const problem = state && readField(state, 'problem')
   const isOn = state !== null && (state.listener !== null || problem !== null)
   const turnOff = async () => setFailure(await errorMessageOf(bridge.call('phones/off', null)))
   const turnOn = async () => setFailure(await turnPhonesOn(bridge))

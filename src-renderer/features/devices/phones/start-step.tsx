@@ -1,5 +1,5 @@
 import { type SubmitEvent, useState } from 'react'
-import { fieldText } from '../../../../src-shared/i18n/fields.ts'
+import { readField } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PhonesState } from '../../../../src-shared/ipc/phones.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
@@ -67,7 +67,7 @@ export function StartStep({ state, onDone, onClose }: StartStepProps) {
             {t('Phones that were added under another address will stop syncing. Sync them first.')}
           </p>
         ) : null}
-        <Problem text={failure ?? fieldText(state, 'problem')} />
+        <Problem text={failure ?? readField(state, 'problem')} />
       </StepBody>
       <DialogActions>
         <Button onClick={onClose}>{t('Cancel')}</Button>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type Highlight, matchesOf } from '../../../src-shared/notes/search-matches.ts'
+import { type Highlight, matchesOf } from '../../src-shared/notes/search-matches.ts'
 
 /** Highlights the search terms in the text. */
 export function highlightMatches(text: string, highlights: readonly Highlight[]): ReactNode[] {

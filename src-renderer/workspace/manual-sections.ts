@@ -1,0 +1,124 @@
+/** The sections of the manual that the window links to, and the messages whose remedies they explain. */
+import type { Text } from '../../src-shared/i18n/fields.ts'
+
+export const manualSections = {
+  start: 'getting-started.md',
+  appearance: 'settings.md',
+  editor: 'settings.md#editor',
+  language: 'settings.md#language',
+  desktop: 'settings.md#desktop-app',
+  shortcuts: 'shortcuts.md#change-a-shortcut',
+  backups: 'backup.md',
+  mirror: 'mirror.md',
+  assistants: 'assistants.md',
+  pictureText: 'search.md#text-in-pictures',
+  addDevice: 'devices.md#add-a-device',
+  waiting: 'devices.md#working-offline',
+  rarelyTogether: 'devices.md#when-your-devices-are-rarely-on-together',
+  unmet: 'devices.md#replace-a-laptop',
+  recover: 'devices.md#when-too-many-devices-are-lost',
+  rejoin: 'devices.md#a-device-that-comes-back',
+  copied: 'devices.md#copying-a-data-folder',
+  diskSpace: 'devices.md#when-a-disk-is-too-small',
+  firewall: 'devices.md#firewalls-and-networks',
+  farApart: 'work-and-home.md#if-it-doesnt-connect',
+  addPhone: 'phone.md#add-a-phone',
+  phoneConnection: 'phone.md#if-it-doesnt-connect',
+  update: 'upgrading.md',
+  firstRelease: 'upgrading.md#from-the-first-release',
+  keyFile: 'security.md#what-is-protected',
+  notStarting: 'troubleshooting.md#it-does-not-start',
+  notSyncing: 'troubleshooting.md#it-does-not-sync',
+  damagedFile: 'troubleshooting.md#a-file-is-damaged',
+  damagedBackup: 'backup.md#if-a-backup-is-damaged',
+  encryption: 'backup.md#encrypt-backups',
+} as const
+
+export type ManualSection = keyof typeof manualSections
+
+/** Codes of the device's messages, or their starts. Of a text with several, the earliest row counts. */
+export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[] = [
+  ['firstRelease', 'upgrade.pair-again', 'upgrade.direction'],
+  [
+    'update',
+    'trouble.outdated',
+    'trouble.update-first',
+    'status.awaited',
+    'attachment.replacement-needs-update',
+    'attachment.needs-update',
+    'removal.move-needs-update',
+    'backup.newer',
+    'mirror.newer',
+    'phones.newer',
+    'phone-certificates.newer',
+    'pairing.incompatible',
+    'pairing.history-left',
+    'pairing.update-first',
+    'recover.update-first',
+    'relink.update-first',
+    'joining.stalled-leader',
+    'doctor.update-for-names',
+  ],
+  ['copied', 'status.copied', 'status.older-copy', 'trouble.clone', 'trouble.forked'],
+  [
+    'recover',
+    'status.recover',
+    'status.deadlock-advice',
+    'trouble.disputed',
+    'removal.needs-both',
+    'removal.no-majority',
+    'queue.last-resort',
+    'pairing.deadlocked',
+  ],
+  [
+    'rejoin',
+    'status.saved-until-added',
+    'status.removed',
+    'trouble.rejoin-advice',
+    'recover.removed',
+    'relink.not-member',
+    'group.rejoin',
+    'removal.removes',
+    'device.out-of-group',
+    'device.removed-read-only',
+  ],
+  ['unmet', 'status.unmet', 'status.unknown-caller', 'doctor.unmet'],
+  [
+    'diskSpace',
+    'room.',
+    'trouble.disk-full',
+    'write.disk-full',
+    'joining.no-room',
+    'pairing.newcomer-full',
+  ],
+  ['farApart', 'doctor.probe-no-name', 'reach.no-name', 'pairing.stalled'],
+  [
+    'firewall',
+    'status.firewall',
+    'pairing.firewall',
+    'doctor.blocked',
+    'doctor.discovery',
+    'doctor.permission',
+    'doctor.probe-silent',
+  ],
+  ['rarelyTogether', 'pairing.host-no-majority', 'pairing.added-no-majority', 'joining.queued'],
+  ['notSyncing', 'trouble.disk-read-only'],
+  ['damagedFile', 'loss.edits', 'upgrade.damaged'],
+  ['addPhone', 'phone-certificates.', 'phones.damaged'],
+  ['encryption', 'backup.key-unavailable'],
+  ['keyFile', 'key-ring.missing'],
+]
+
+/** The section that explains what the text tells the user to do; null if there is none. */
+export function remedyOf(text: Text | null | undefined): ManualSection | null {
+  const codes = codesIn(text)
+  const row = remedies.find(([, ...starts]) =>
+    starts.some((start) => codes.some((code) => code.startsWith(start))),
+  )
+  return row?.[0] ?? null
+}
+
+function codesIn(text: Text | number | null | undefined): readonly string[] {
+  if (typeof text !== 'object' || text === null) return []
+  return [text.code, ...Object.values(text.params ?? {}).flatMap(codesIn)]
+}
