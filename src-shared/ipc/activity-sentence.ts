@@ -82,6 +82,18 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
         'Deleted permanently on another device, but kept for the edits made here: {notes}. If those may be older than the deletion, the note is in Trash.',
         { notes },
       )
+    case 'link-changed':
+      return event.link === undefined
+        ? message(
+            'activity.gone-link-changed',
+            'A link in {notes} no longer opened what it was written for',
+            { notes },
+          )
+        : message(
+            'activity.link-changed',
+            'The link “{link}” in {notes} may no longer open what it was written for. Check it',
+            { link: event.link, notes },
+          )
     case 'assistant':
       return message('activity.assistant', '{client} changed {notes}', {
         client: event.assistant?.client || message('activity.unnamed-assistant', 'An assistant'),
@@ -111,7 +123,7 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
     case 'file-name-taken':
       return message(
         'activity.file-name-taken',
-        'Two devices gave one name to different files, so one is now {file}. Links that were written for it show the other file until you correct them',
+        'Two devices gave one name to different files, so one is now {file}. Quire corrects the links that were written for it',
         { file: fileOf(event) },
       )
     case 'online':

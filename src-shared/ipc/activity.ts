@@ -22,6 +22,7 @@ const noteKinds = [
   'assistant',
   'kept-both',
   'revived',
+  'link-changed',
 ] as const
 
 /** A change of an attachment that was made without a majority, and no longer fitted when there was one. */
@@ -105,6 +106,8 @@ export interface ActivityEvent {
   readonly assistant?: AssistantConnection
   /** Only for the `droppedKinds`, while the attachment exists. It is looked up when the log is listed. */
   readonly path?: string
+  /** Only for the kind `link-changed`, while one of the notes has the link: its path as it is written. It is looked up likewise. */
+  readonly link?: string
 }
 
 export interface ActivityPage<Event = ActivityEvent> {
@@ -118,5 +121,5 @@ export function isNoteKind(kind: ActivityKind): kind is NoteKind {
 }
 
 export function isProblem(kind: ActivityKind): boolean {
-  return (problemKinds as readonly string[]).includes(kind)
+  return kind === 'link-changed' || (problemKinds as readonly string[]).includes(kind)
 }

@@ -13,6 +13,7 @@ import {
 import { activityDir } from '../../core/data-dir/layout.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {
+  makeDurableDir,
   removeForGood,
   removeIfThere,
   temporarySuffix,
@@ -23,8 +24,8 @@ import type { StoredEvent } from './event-list.ts'
 
 const fileName = 'events.log'
 export const activityFile = `${activityDir}/${fileName}`
-/** In every line, so that no damage can hide it. Few lines need version 2, so most files stay open to 0.6.0. */
-const versions: readonly unknown[] = [1, 2]
+/** In every line, so that no damage can hide it. Few lines need version 2 or 3, so most files stay open to 0.6.0. */
+const versions: readonly unknown[] = [1, 2, 3]
 /** A file that would get more lines is rewritten with the present events only. */
 export const linesMax = 2 * activityEventsMax
 /** More than `linesMax` of the longest lines take. Of a larger file, only the end is read. */
@@ -48,6 +49,10 @@ const schema = z.lazy(() => {
     fileId: z
       .string()
       .regex(/^[0-9a-f]{16}$/)
+      .exactOptional(),
+    linkId: z
+      .string()
+      .regex(/^[0-9a-f]{6}$/)
       .exactOptional(),
     member: device.exactOptional(),
     index: z.int().min(0).exactOptional(),
@@ -121,6 +126,13 @@ export class ActivityFile {
     this.#lines = all.length
   }
 
+  async sync(): Promise<void> {
+    if (this.#lines === null) return
+    await makeDurableDir(this.#disk, activityDir)
+    await this.#disk.sync(activityFile)
+    await this.#disk.syncDir(activityDir)
+  }
+
   async remove(): Promise<void> {
     await removeForGood(this.#disk, activityFile)
     this.#lines = 0
@@ -137,6 +149,7 @@ function encode(events: readonly StoredEvent[]): Uint8Array {
 }
 
 function versionOf({ fileId, kind }: StoredEvent): number {
+  if (kind === 'link-changed') return 3
   return fileId === undefined && kind !== 'kept-both' && kind !== 'revived' ? 1 : 2
 }
 

@@ -41,6 +41,8 @@ export interface ActivityPorts {
   mirror(): MirrorStatus | null
   /** The events of assistants, newest first. They follow from the records for undo, and are not stored here. */
   assistants?(): Promise<readonly ActivityEvent[]>
+  /** The path of the link that has this id in one of the notes. */
+  linkIn?(notes: readonly NoteId[], linkId: string): Promise<string | undefined>
   /** The events have changed. */
   changed(): void
 }
@@ -133,6 +135,12 @@ export class Activity {
     this.check()
   }
 
+  /** Like `record`, and resolves when the event is written, durably, because nothing would report it again. */
+  async recordNow(occurrence: Occurrence): Promise<void> {
+    this.#waiting.push(occurrence)
+    await this.#inTurn(() => this.#update().then(() => this.#save({ isDurable: true })))
+  }
+
   assistantsChanged(): void {
     this.#notices.request()
   }
@@ -145,7 +153,13 @@ export class Activity {
       const files = this.#followed?.parts.machine.state.files
       const hasFiles = files !== undefined && all.some(({ fileId }) => fileId !== undefined)
       const paths = hasFiles ? pathsByFileId(files) : null
-      return all.map((event) => toShown(event, paths)).reverse()
+      const shown: ActivityEvent[] = []
+      for (const event of all.toReversed()) {
+        const isListed = shown.length < limit && event.linkId !== undefined
+        const link = isListed ? await this.#ports.linkIn?.(event.notes, event.linkId) : undefined
+        shown.push({ ...toShown(event, paths), ...(link !== undefined && { link }) })
+      }
+      return shown
     })
     const derived = await this.#ports.assistants?.().catch((error: unknown) => this.#warn(error))
     for (const event of derived ?? []) {
@@ -235,13 +249,14 @@ export class Activity {
   }
 
   /** After a failure the events stay in memory, and the next change or the close tries again. */
-  async #save(): Promise<void> {
+  async #save({ isDurable = false } = {}): Promise<void> {
     const all = this.#list?.all ?? []
     const changed = all.filter(({ id }) => this.#unsaved.has(id))
     if (changed.length === 0) return
     this.#unsaved.clear()
     try {
       await this.#file.save(changed, all)
+      if (isDurable) await this.#file.sync()
       this.#isFailing = false
     } catch (error) {
       for (const { id } of changed) this.#unsaved.add(id)
@@ -262,7 +277,7 @@ export class Activity {
 }
 
 function toShown(
-  { member: _member, index: _index, fileId = '', ...event }: StoredEvent,
+  { member: _member, index: _index, linkId: _linkId, fileId = '', ...event }: StoredEvent,
   paths: ReadonlyMap<string, string> | null,
 ): ActivityEvent {
   const path = paths?.get(fileId)

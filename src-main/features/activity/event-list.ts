@@ -30,14 +30,16 @@ export interface Occurrence {
   readonly count?: number
   /** Stands for an attachment's path. */
   readonly fileId?: string
+  /** Stands for a link's path. */
+  readonly linkId?: string
   /** The last entry that it reports. */
   readonly position?: LogPosition
 }
 
 export interface StoredEvent
-  extends Omit<ActivityEvent, 'path'>,
+  extends Omit<ActivityEvent, 'path' | 'link'>,
     Partial<LogPosition>,
-    Pick<Occurrence, 'fileId'> {}
+    Pick<Occurrence, 'fileId' | 'linkId'> {}
 
 /** The kinds of a topic are states of one thing, so the same kind twice in a row is no news. */
 const topics: Partial<Record<ActivityKind, string>> = {
@@ -84,6 +86,7 @@ export class EventList {
       count = 1,
       position,
       fileId,
+      linkId,
     } = occurrence
     if (isNoteKind(kind) && notes.length === 0) return null
     const fresh = {
@@ -96,6 +99,7 @@ export class EventList {
       count: 0,
       notes: [],
       ...(fileId !== undefined && { fileId }),
+      ...(linkId !== undefined && { linkId }),
     }
     if (this.#isKnown(fresh)) return null
     const run = this.#openRun(fresh) ?? fresh
@@ -163,7 +167,8 @@ function areAlike(one: StoredEvent, other: StoredEvent): boolean {
     one.kind === other.kind &&
     one.device === other.device &&
     one.reason === other.reason &&
-    one.fileId === other.fileId
+    one.fileId === other.fileId &&
+    one.linkId === other.linkId
   )
 }
 

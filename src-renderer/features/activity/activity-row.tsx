@@ -62,6 +62,7 @@ const icons: Readonly<Record<ActivityKind, LucideIcon>> = {
   trouble: TriangleAlert,
   'edits-lost': TriangleAlert,
   'older-copy': TriangleAlert,
+  'link-changed': TriangleAlert,
   'file-name-taken': TriangleAlert,
   'file-not-renamed': TriangleAlert,
   'file-not-trashed': TriangleAlert,

@@ -39,6 +39,7 @@ const activityEvent = namedObject('ActivityEvent', () => ({
   device: z.object({ id: string, name: stringOrNull }).nullable(),
   assistant: z.object({ id: string, client: string }).optional(),
   path: string.optional(),
+  link: string.optional(),
   count: int,
   notes: z.array(z.object({ id: string, title: stringOrNull, dataKind: dataKindSchema })),
 }))
