@@ -72,25 +72,6 @@ export function relinkingEdits(
   })
 }
 
-/** Gives the file's whole path to each link that would reach another file from `to` than from `from`. All other text stays. */
-export function rehomingEdits(
-  text: string,
-  names: FileNames,
-  from: LinkHome,
-  to: LinkHome,
-): readonly Edit[] {
-  if (!names.mayBeLinkedFrom(text)) return []
-  return relinkingEdits(text, (_, link) => {
-    const match = names.match(fileLinkOf(link), from)
-    if (match === null || match.file === names.resolve(link, to)) return null
-    if (link.kind === 'wiki') return match.file.path
-    // Without the slash, a file of that path below the new folder would go first.
-    const path = linkTo(match.file.path)
-    const isHidden = to.folder !== '' && names.find(path, to) !== match.file
-    return (isHidden ? '/' : '') + path + match.rest
-  })
-}
-
 /** The Markdown link target for a path. Escapes only characters that would end the link or be misread. */
 export function linkTo(path: string): string {
   return path.replace(/[\s()<>[\]\\%#?"*_`|]|&(?=\w+;)|(?<=^[\w+.-]+):/gu, (letter) =>
@@ -200,6 +181,12 @@ export class FileNames {
   isUniqueName(link: string): boolean {
     const name = /^\[\[([^/\\]*)\]\]$/.exec(link)?.[1]
     return name !== undefined && this.#index.findByName(name.trim()).length === 1
+  }
+
+  /** The files in any folder that have this name, or have had it. */
+  withName(name: string): readonly FileRecord[] {
+    const all = this.#withFormer?.findByName(name).map(({ item }) => item.file)
+    return [...new Set(all ?? this.#index.findByName(name).map(({ item }) => item))]
   }
 
   /** Whether a file in any folder has this name and other content, or such an attachment had it. */

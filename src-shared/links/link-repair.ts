@@ -53,12 +53,8 @@ export interface RepairContext extends RepairRules {
 }
 
 export interface RepairRules {
-  /** Only links that found their note by a former name or a number change. */
-  readonly isFormerOnly?: boolean
   /** Rewrites that go before the rules: those that undo an earlier repair. */
   readonly preferred?: readonly LinkRewrite[]
-  /** An earlier repair of this text, whose links are to keep meaning what they meant then. No other link changes. */
-  readonly earlier?: readonly LinkRewrite[]
 }
 
 interface Site {
@@ -83,13 +79,10 @@ export function planRepair(
   context: RepairContext,
 ): { readonly plan: readonly LinkRewrite[]; readonly edits: readonly Edit[] } {
   const sites = sitesOf(text)
-  const preferred = matchRewrites(sites, context.preferred ?? [], 'before')
-  const earlier = matchRewrites(sites, context.earlier ?? [], 'after')
+  const preferred = matchRewrites(sites, context.preferred ?? [])
   const all = sites.map((site): LinkRewrite => {
     const { written, around } = site
-    const meant = earlier.get(site)?.target ?? null
-    const isFree = context.earlier === undefined || meant !== null
-    const change = preferred.get(site) ?? (isFree ? rewrite(site, context, meant) : null)
+    const change = preferred.get(site) ?? rewrite(site, context)
     return {
       before: written,
       after: change?.after ?? written,
@@ -102,15 +95,8 @@ export function planRepair(
   return { plan, edits: editsOf(sites, plan) }
 }
 
-/**
- * The edits that carry out a plan; none if the text shows that it was carried out already.
- * `skipsCopies`: links that have come since the plan was made stay as they are.
- */
-export function repairEdits(
-  text: string,
-  plan: readonly LinkRewrite[],
-  skipsCopies = false,
-): readonly Edit[] {
+/** The edits that carry out a plan; none if the text shows that it was carried out already. */
+export function repairEdits(text: string, plan: readonly LinkRewrite[]): readonly Edit[] {
   const sites = plan[0]?.before[0] === 'tag' ? tagSitesOf(text) : sitesOf(text)
   const present = new Set(sites.map(({ written }) => keyOf(written)))
   const results = new Set(plan.map(({ after }) => keyOf(after)))
@@ -121,17 +107,13 @@ export function repairEdits(
     const keys = sites.map(({ written }) => keyOf(written)).filter((key) => known.has(key))
     return keys.join('\n') === sources.join('\n')
   }
-  return isUntouched || isAsPlanned() ? editsOf(sites, plan, skipsCopies) : []
+  return isUntouched || isAsPlanned() ? editsOf(sites, plan) : []
 }
 
-function editsOf(
-  sites: readonly Site[],
-  plan: readonly LinkRewrite[],
-  skipsCopies = false,
-): readonly Edit[] {
-  const rewrites = matchRewrites(sites, plan, 'before')
+function editsOf(sites: readonly Site[], plan: readonly LinkRewrite[]): readonly Edit[] {
+  const rewrites = matchRewrites(sites, plan)
   // A link that was copied meanwhile follows the last of its kind. A further tag is the user's own.
-  const links = skipsCopies ? [] : plan.filter(({ before }) => before[0] !== 'tag')
+  const links = plan.filter(({ before }) => before[0] !== 'tag')
   const last = new Map(links.map((each) => [keyOf(each.before), each]))
   return sites.flatMap((site) => {
     const { link, written } = site
@@ -151,23 +133,21 @@ export function invertRewrites(plan: readonly LinkRewrite[]): readonly LinkRewri
 
 function rewrite(
   site: LinkSite,
-  { before, after, isFile, isFormerOnly }: RepairContext,
-  meant: NoteId | null,
+  { before, after, isFile }: RepairContext,
 ): Pick<LinkRewrite, 'after' | 'target'> | null {
   const { link, name, written } = site
   const found = before.names.resolve(before.from, name)
-  if (found?.by === 'id' || (found === null && meant === null) || isFile(link)) return null
+  if (found === null || found.by === 'id' || isFile(link)) return null
   // Such a link only happens to reach its own note. Rewriting it would replace what the user typed.
-  if (site.isFirstLine && found?.note.isDerived && found.note.id === before.from.id) return null
-  if (isFormerOnly && found?.by !== 'former' && found?.by !== 'number') return null
-  const old = meant === null ? found?.note : before.names.get(meant)
-  const note = old === undefined ? undefined : after.names.get(old.id)
-  if (old === undefined || note === undefined) return null
+  if (site.isFirstLine && found.note.isDerived && found.note.id === before.from.id) return null
+  const old = found.note
+  const note = after.names.get(old.id)
+  if (note === undefined) return null
   const now = after.names.resolve(after.from, name)
-  const isRight = now?.note.id === note.id && (now.by !== 'former' || found?.by === 'former')
+  const isRight = now?.note.id === note.id && (now.by !== 'former' || found.by === 'former')
   // A link by a title or a former name may have the new name already.
-  const isAhead = found?.by !== 'name' && now?.by === 'name'
-  const isRenamed = old.name !== note.name && found?.by !== 'alias' && !isAhead
+  const isAhead = found.by !== 'name' && now?.by === 'name'
+  const isRenamed = old.name !== note.name && found.by !== 'alias' && !isAhead
   const isIndirect = now?.by === 'former' || now?.by === 'alias'
   const plainness = plainnessOf(before, name, old)
   const isPlain = (path: string) => plainnessOf(after, { ...name, name: path }, note) >= plainness
@@ -260,15 +240,11 @@ function isChange({ before, after }: LinkRewrite): boolean {
 }
 
 /** Pairs links with the rewrites that are written like them: in order, and if their numbers differ, first by the words around. */
-function matchRewrites(
-  sites: readonly Site[],
-  plan: readonly LinkRewrite[],
-  side: 'before' | 'after',
-) {
+function matchRewrites(sites: readonly Site[], plan: readonly LinkRewrite[]) {
   const pairs = new Map<Site, LinkRewrite>()
   const groups = new Map<string, { sites: Site[]; rewrites: LinkRewrite[] }>()
   for (const each of plan) {
-    const key = keyOf(each[side])
+    const key = keyOf(each.before)
     const group = groups.get(key) ?? { sites: [], rewrites: [] }
     groups.set(key, group)
     group.rewrites.push(each)

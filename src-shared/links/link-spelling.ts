@@ -7,7 +7,7 @@ import type { MarkdownLink } from '../markdown/links.ts'
 import { exactPath, isDotted, pathFrom } from '../markdown/paths.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import type { LinkLocation, LinkName, NameTable } from './name-table.ts'
-import { type NoteNames, pathOf } from './note-names.ts'
+import { type FormerName, type NoteNames, pathOf } from './note-names.ts'
 
 /** Whether the link finds the note under a name that it has now. */
 export function reaches(names: NameTable, from: LinkLocation, link: LinkName, note: NoteNames) {
@@ -56,6 +56,13 @@ export function pathLink(
   const rooted = spellingsOf(path).flatMap((each) => (isRooted ? `/${each}` : [each, `/${each}`]))
   const isRight = (name: string) => name !== '' && reaches(names, from, { form, name }, note)
   return [...relative, ...rooted].find(isRight) ?? noteLink(note.id)
+}
+
+/** Links to `Plan (2)` must still find it when the first of that name has gone. Empty for the first. */
+export function numberedName(note: NoteNames, names: NameTable): readonly FormerName[] {
+  const { id, folder, name, since, ending } = note
+  const number = names.at(note, ending).findIndex((each) => each.id === id) + 1
+  return number > 1 ? [{ folder, name: `${name} (${number})`, since }] : []
 }
 
 /** The shortest target for a new wiki link. */

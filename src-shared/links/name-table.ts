@@ -104,12 +104,11 @@ export class NameTable {
     return this.#sharing(fullPath(path, ending))
   }
 
-  /** Whether the note's name is a former name of another note. */
-  isReusing(note: NoteNames): boolean {
-    return entriesOf(note).some(({ path }) =>
-      this.#linkable(fileNameOf(path)).some(
-        (other) => (other.kind === 'former' || other.kind === 'short') && other.note !== note,
-      ),
+  /** Whether a link to this note could be one to another: that has one of its names, or has it apart from a number. */
+  hasNamesakeOf(note: NoteNames): boolean {
+    const names = [...fileNamesOf(note)]
+    return [...names, ...names.map((name) => name.replace(/ \(\d{1,6}\)(?=\.[^.]+$)/, ''))].some(
+      (name) => this.#ownersOf(name).some(({ id }) => id !== note.id),
     )
   }
 

@@ -184,6 +184,7 @@ const preventingStart: Record<string, Planter> = {
   'names/rename-requests.json': plant,
   'names/kept-notes.json': plant,
   'names/overwritten.json': plant,
+  'names/link-meanings.json': plant,
   'renames/*.json': plant,
   'joining/invitation.json': plant,
   'queued-additions.json': plant,

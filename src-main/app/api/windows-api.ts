@@ -69,6 +69,7 @@ export class WindowsApi {
     if (pushed.ok) {
       const after = member.documents.get(request.id)
       if (before !== undefined && after !== undefined) {
+        member.links.keeper.onTyped(before, after)
         member.links.titles.onTyped(before, after, window)
         // If this is refused, the note only keeps a tag; a failed disk shows below.
         if (droppedTags(before, after).length > 0)

@@ -137,6 +137,7 @@ export class DeviceParts {
       log,
       mirror: () => this.mirror.status,
       assistants: () => this.assistants.events(),
+      linkIn: (notes, mark) => this.memberships.current.links.keeper.linkIn(notes, mark),
       changed: () => this.events.emit({ name: 'activity', event: null }),
     })
     this.contents = new Contents({ disk, warn: (line) => log.warn(line) })

@@ -30,6 +30,8 @@ export function membershipEvents(parts: DeviceParts): MembershipsPorts['events']
       parts.activity.recordDirectArrival(from, notes)
     },
     droppedChange: (change) => parts.activity.recordDropped(change),
+    linkChanged: ({ id, mark }) =>
+      parts.activity.recordNow({ kind: 'link-changed', notes: [id], linkId: mark }),
     presence: () => parts.events.presence(),
     files: () => parts.events.files(),
     removed: (removal) =>

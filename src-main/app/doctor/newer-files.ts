@@ -11,6 +11,7 @@ import { settingsFile } from '../../core/data-dir/device-settings.ts'
 import { intentFile, joiningDir } from '../../core/data-dir/layout.ts'
 import { parentFile } from '../../core/data-dir/parent-file.ts'
 import { unsentMarkFile } from '../../core/data-dir/unsent-mark.ts'
+import { meaningsFile } from '../../core/link-keeping/meanings-file.ts'
 import { keptNotesFile } from '../../core/notes/documents/kept-notes.ts'
 import { overwrittenFile } from '../../core/notes/overwritten/overwritten-file.ts'
 import {
@@ -51,6 +52,7 @@ const required: readonly JsonFile<unknown, never>[] = [
   earlierEntriesFile,
   earlierRequestsFile,
   keptNotesFile,
+  meaningsFile,
   overwrittenFile,
   pendingTrashFile,
   batchFiles,

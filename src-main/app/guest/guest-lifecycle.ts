@@ -136,6 +136,7 @@ export class GuestLifecycle {
     const parts = this.#parts
     if (parts.self.isClosed) return
     await parts.documents.flush().catch(() => undefined) // the proposer has reported the error
+    await parts.links.keeper.close()
     parts.self.isClosed = true
     parts.conditions.close()
     parts.presence.close()

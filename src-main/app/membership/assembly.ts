@@ -27,6 +27,7 @@ export async function openAssembled<Assembled extends { readonly machineEvents: 
 ): Promise<Outcome<Assembled, RecoverError>> {
   let member: Assembled | null = null
   const events: MachineEvents = {
+    beforeApply: (entries) => member?.machineEvents.beforeApply?.(entries) ?? null,
     applied: (applied, at) => member?.machineEvents.applied(applied, at),
     settled: () => member?.machineEvents.settled(),
     members: (change, confState, index) => member?.machineEvents.members(change, confState, index),
@@ -61,7 +62,7 @@ export function noteListeners(
     revisionOf: (id, text) => features().historyView.revisionOf(id, text),
     history: (id) => features().historyView.commands(id),
     checkWithin: (planned, notebooks) => features().links.checkWithin(planned, notebooks),
-    watchCreation: (connection) => features().links.watchCreation(connection),
+    keeper: () => features().links.keeper,
   }
 }
 

@@ -283,6 +283,7 @@ export class CurrentMembership {
         snapshot: () => isCurrent() && events.snapshot(),
         arrivedDirectly: (from, notes) => isCurrent() && events.arrivedDirectly(from, notes),
         droppedChange: (change) => isCurrent() && events.droppedChange(change),
+        linkChanged: (report) => isCurrent() && events.linkChanged(report),
         presence: () => isCurrent() && events.presence(),
         files: () => isCurrent() && events.files(),
         removed: ({ index, by }) =>

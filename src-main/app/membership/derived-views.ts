@@ -33,6 +33,7 @@ export function derivedViews(member: FeatureParts): NoteObserver {
     }),
     member.derived,
     member.links.index,
+    member.links.keeper,
     cacheObserver({ changed: () => member.pdfs.postpone(), replaced: () => undefined }),
     cacheObserver(member.view.searchIndex),
     cacheObserver({

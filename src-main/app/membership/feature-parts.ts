@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { Attachments } from '../../core/attachments/attachments.ts'
+import type { AttachmentsPorts } from '../../core/attachments/attachments-ports.ts'
 import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { MajorityWatch } from '../../core/cluster/majority-watch.ts'
 import { ConfirmedMemory } from '../../core/cluster/replication/confirmed-memory.ts'
@@ -61,7 +62,13 @@ export function createFeatureParts(parts: NoteParts) {
     notes: () => machine.state.notes,
     isClosed: () => parts.self.isClosed,
   })
-  const attachments = createAttachments(parts, () => pdfs.filesChanged())
+  const attachments = createAttachments(parts, {
+    changed: () => {
+      pdfs.filesChanged()
+      links.keeper.wake()
+    },
+    changing: (files, work) => links.keeper.changingFiles(files, work),
+  })
   const pdfs: PdfTexts = new PdfTexts({
     disk,
     clock,
@@ -117,7 +124,13 @@ export function createFeatureParts(parts: NoteParts) {
   const links: Links = createLinks({
     ...parts,
     log,
+    disk,
     random: parts.options.random,
+    peers: parts.carriers,
+    history: (id) => historyView.whole(id),
+    frames: (id) => history.frames(id),
+    report: async (report) => void (await events.linkChanged?.(report)),
+    released: (id) => parts.proposer.proposeHeld(id),
     attachments,
     derived,
     retagged: (id) => events.notes([id]),
@@ -214,7 +227,10 @@ async function* versionsOf(
   }
 }
 
-function createAttachments(parts: NoteParts, changed: () => void): Attachments {
+function createAttachments(
+  parts: NoteParts,
+  { changed, changing }: Pick<AttachmentsPorts, 'changed' | 'changing'>,
+): Attachments {
   const { options, machine, self, selfId, conditions, peers, replica } = parts
   const { disk, contents, clock, log, events } = options
   const attachments: Attachments = new Attachments({
@@ -253,6 +269,7 @@ function createAttachments(parts: NoteParts, changed: () => void): Attachments {
     isCutOff: () => parts.contact.isCutOff,
     catchUp: async () => (await replica.read(catchUpTicks)).ok,
     propose: (entry) => replica.propose(entry),
+    changing,
     dropped: (change) => events.droppedChange?.(change),
     changed: () => {
       parts.ticker.wakeIfIsolated()

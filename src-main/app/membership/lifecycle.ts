@@ -70,6 +70,7 @@ export class Lifecycle {
     const parts = this.#parts
     if (parts.self.isClosed) return
     await parts.documents.flush().catch(() => undefined) // the proposer has reported the error
+    await parts.links.keeper.close()
     await this.#leadership.handOver()
     parts.self.isClosed = true
     this.#goOffline()

@@ -12,6 +12,7 @@ import type { Removal } from '../../core/cluster/conf-state.ts'
 import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
+import type { LinkReport } from '../../core/link-keeping/ports.ts'
 import type { Recorder } from '../../core/notes/writes/recorder.ts'
 import type { TextLimits } from '../../core/state/text-eviction.ts'
 import type { StartProcess } from '../../core/subprocess/parent.ts'
@@ -105,6 +106,8 @@ export interface MemberEvents {
   arrivedDirectly?(from: DeviceId, notes: Iterable<NoteId>): void
   /** A pending change of an attachment no longer fitted when the group was reached. */
   droppedChange?(change: DroppedChange): void
+  /** A link no longer opens what it opened. A promise resolves when that is written down. */
+  linkChanged?(report: LinkReport): unknown
   /** Another device's open notes or cursors changed. */
   presence(): void
   /** The names of attachments changed, or which devices hold them. */

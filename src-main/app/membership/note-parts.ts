@@ -2,6 +2,7 @@ import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
+import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import type { NoteSource } from '../../core/note-files/note-outlines.ts'
 import { Carrier } from '../../core/notes/carrying/carrier.ts'
 import { parcelDelayOf } from '../../core/notes/carrying/carrier-rules.ts'
@@ -15,7 +16,7 @@ import { Proposer } from '../../core/notes/documents/proposer.ts'
 import { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
 import { memberProgress } from '../../core/notes/renaming/member-progress.ts'
 import { serveUnlogged } from '../../core/notes/renaming/rename-feed.ts'
-import { type Created, Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
+import { Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
 import { StateSaver } from '../../core/state/state-saver.ts'
 import { TextEviction } from '../../core/state/text-eviction.ts'
 import { currentMembers, isTombstoned } from '../../logic/replicated/members/table.ts'
@@ -27,7 +28,7 @@ export type NoteParts = Readonly<ReturnType<typeof createNoteParts>>
 /** None is called before the membership is complete. */
 export interface NoteListeners
   extends Required<Pick<WritesPorts, 'amend' | 'revisionOf' | 'checkWithin'>> {
-  watchCreation(connection?: AssistantConnection): Created
+  keeper(): LinkKeeper
   /** A note's pending edits have changed. */
   edited(id: NoteId): void
   halt(error: unknown): void
@@ -39,7 +40,7 @@ export const catchUpTicks = 30
 
 export function createNoteParts(
   parts: ReplicationParts,
-  { edited, halt, history, ...hooks }: NoteListeners,
+  { edited, halt, history, keeper, ...hooks }: NoteListeners,
 ) {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events, recorder } = options
@@ -64,6 +65,7 @@ export function createNoteParts(
       reachMajority: () => replica.probe(catchUpTicks),
       isContactProven: () => parts.contact.isProven,
       isRenaming: () => renames.isRenaming,
+      isHeld: (id) => keeper().isHeld(id),
     }),
     blocked: (reason) => {
       parts.blocked('outbox', reason)
@@ -114,6 +116,7 @@ export function createNoteParts(
     isCutOff: () => parts.contact.isCutOff,
     mayWrite: () => writeBlocker() === null && mayCarry(),
     maySend: () => self.maySend() && mayCarry(),
+    beforeArrival: () => keeper().beforeArrival(),
     arrived: (from, ids) => events.arrivedDirectly?.(from, ids),
   })
   const presence: PresenceExchange = new PresenceExchange({
@@ -155,7 +158,8 @@ export function createNoteParts(
       proposalBlocker,
       by,
       ...hooks,
-      watchCreation: () => hooks.watchCreation(connection),
+      onWrite: (change, how) => keeper().onWrite(change, { ...how, by: connection }),
+      inBatch: (work) => keeper().inBatch(work),
       record: connection && recorder && ((planned) => recorder.record(connection, planned)),
       purged: () => recorder?.sweep(),
       isAlone: () =>

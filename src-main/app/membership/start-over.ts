@@ -51,6 +51,7 @@ export function recoverGroup(
     const kept = isAfterCopy || awaited.length > 0 ? before.identity.credential : undefined
     const founding = await foundBeside(memberships, prepare, kept)
     const migrate = async (): Promise<void> => {
+      await founding.links.keeper.takeOver(await before.links.keeper.handOver(from.pending.keys()))
       await migratePending(from, founding)
       for (const id of awaited) {
         const { typed } = before.files.hints.lasting.entryOf(id)

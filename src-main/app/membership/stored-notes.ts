@@ -27,6 +27,7 @@ export async function startNotes(parts: FeatureParts): Promise<void> {
   parts.pdfs.start()
   parts.saver.start()
   await Promise.all([attachments.start(), parts.keptNotes.open(), parts.renames.open()])
+  await parts.links.keeper.open()
 }
 
 /** A failure in one file does not stop the others from closing. */
@@ -44,7 +45,11 @@ export async function closeFiles(parts: FeatureParts): Promise<void> {
   await parts.chosenVoters.close()
   await parts.unmet.close()
   await parts.memberReports.close()
-  await Promise.all([parts.renames.log.settled(), parts.keptNotes.settled()])
+  await Promise.all([
+    parts.renames.log.settled(),
+    parts.keptNotes.settled(),
+    parts.links.keeper.settled(),
+  ])
   const history = awaitClose('history', parts.history.close(storeCloseMs))
   await Promise.all([
     history.then(() => awaitClose('state', parts.saver.close(stateCloseMs))),

@@ -14,7 +14,7 @@ import type { FileRenames } from './file-renames.ts'
 import type { Naming } from './naming.ts'
 import type { Purges } from './purges.ts'
 
-type Ports = Pick<AttachmentsPorts, 'proposalBlocker' | 'isCutOff' | 'mayPropose'>
+type Ports = Pick<AttachmentsPorts, 'proposalBlocker' | 'isCutOff' | 'mayPropose' | 'changing'>
 
 interface Parts {
   readonly naming: Naming
@@ -69,7 +69,8 @@ export class FileMarks {
     if (waiting !== null) return fail(notNow(waiting.reason))
     if (as === 'purged' && !(await renames.purgeLeftovers(record))) return fail(notCommitted)
     const mark = () => naming.mark(record, as)
-    const isDone = await (as === 'purged' ? purges.runUserPurge(record, mark) : mark())
+    const purge = () => this.#ports.changing([record], () => purges.runUserPurge(record, mark))
+    const isDone = await (as === 'purged' ? purge() : mark())
     return isDone ? ok(null) : fail(notCommitted)
   }
 }

@@ -142,8 +142,9 @@ export class FileRenames {
     const inTheWay = this.paths.leftovers.filter((each) => fileKey(each) === fileKey(moved))
     if (!(await this.#purge(inTheWay))) return fail(notCommitted)
     const header = { client: selfId, at: clock.wall() }
-    await this.#commit([{ kind: 'files.add', ...header, files: [moved, marker] }], () =>
-      state().files.has(fileKey(marker)),
+    const command = { kind: 'files.add', ...header, files: [moved, marker] } as const
+    await this.#ports.changing([file, moved], () =>
+      this.#commit([command], () => state().files.has(fileKey(marker))),
     )
     await this.#purge(this.paths.markers)
     const now = this.#files.lookup.at(address)

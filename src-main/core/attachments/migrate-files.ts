@@ -3,10 +3,8 @@
  * bytes are on this device already.
  */
 
-import { dataKindOf, splitDataEnding } from '../../../src-shared/basics/data-kind.ts'
+import { splitDataEnding } from '../../../src-shared/basics/data-kind.ts'
 import type { ClusterId } from '../../../src-shared/basics/ids.ts'
-import { fileNameOf } from '../../../src-shared/basics/paths.ts'
-import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import {
   addressOf,
   type FileRecord,
@@ -15,33 +13,18 @@ import {
   toNamedFile,
   validatePath,
 } from '../../../src-shared/files/file.ts'
-import {
-  FileNames,
-  linksByTarget,
-  linkTo,
-  targetEdit,
-  targetOf,
-} from '../../../src-shared/files/links.ts'
 import { originalPathOf, type Replacement } from '../../../src-shared/files/replacing.ts'
-import { applyEdits } from '../../../src-shared/markdown/edits.ts'
-import type { ShownNote } from '../../logic/edits/shown-note.ts'
 import { MirrorTwins } from '../../logic/matching/mirror-twins.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import { filesLinkedFrom } from '../note-files/export-files.ts'
-import { homeOfNote } from '../notes/note-home.ts'
 import type { Attachments } from './attachments.ts'
 import type { Addition } from './carried/addition.ts'
 import type { FileChange } from './changes/change.ts'
 import { isFormerData } from './data-notes/file-versions.ts'
 import { FormerPaths, shownFiles } from './former-paths.ts'
 
-/** Rewrites a note's links to files that got a different name in the new group. */
-export type Relink = (note: Pick<ShownNote, 'text' | 'origin' | 'fields'>) => string
-
 /** The result of migrating the canvases and view specs, which happens before the other files. */
 export interface MigratedData {
-  /** The files that the old group's table lacks, such as its data notes, which are needed to resolve its links. */
-  readonly records: readonly FileRecord[]
   /** Maps the old address of each migrated canvas or view spec to its file in the new group. */
   readonly arrived: ReadonlyMap<string, NamedFile>
   /** Whether nothing is left to do for this attachment. */
@@ -77,13 +60,13 @@ interface Divergence {
   readonly newNotes?: Parameters<typeof filesLinkedFrom>[0]
 }
 
-/** On a name collision the migrated file gets the next free name, and the returned function updates the links to it. */
+/** A file whose name is taken gets its fallback name. Resolves to the files that have another address now, by their former one. */
 export async function migrateFiles(
   last: FilesFrom,
   to: FilesTo,
   since: Divergence,
   migrateData: (files: readonly NamedFile[]) => Promise<MigratedData>,
-): Promise<Relink> {
+): Promise<ReadonlyMap<string, NamedFile>> {
   const { naming } = to.attachments
   const from = await migrateCarried(last, to, since)
   const all = selectFiles(from, to, since)
@@ -102,16 +85,13 @@ export async function migrateFiles(
     .filter(
       (file) => replaced.has(fileKey(file)) || naming.statusOf(file) !== 'free' || !isTwin(file),
     )
-  const keys = new Set(files.map(fileKey))
   for (const file of files.toSorted((a, b) => Number(isFormerData(a)) - Number(isFormerData(b)))) {
     const wanted = besideOriginal(file, renamed)
     const status = naming.statusOf(wanted)
     if (status === 'free') free.push(wanted)
-    const folder = wanted.path.slice(0, -fileNameOf(wanted.path).length)
-    // The links to another incoming file keep its name, so a number must not give that to this one.
-    const isIncoming = (name: string) => keys.has(fileKey({ ...wanted, path: folder + name }))
     const isTaken = status === 'taken' || status === 'trashed'
-    const named = isTaken ? await naming.name(wanted, { isAvoided: isIncoming }) : wanted
+    const named = isTaken ? naming.fallbackFor(wanted) : wanted
+    if (isTaken && naming.statusOf(named) === 'free') await naming.assignAll([named])
     if (named !== file) renamed.set(addressOf(file), named)
   }
   await naming.assignAll(free)
@@ -134,18 +114,7 @@ export async function migrateFiles(
     }),
   )
   await naming.changes.adopt((from.fileChanges ?? []).map((each) => followNames(each, renamed)))
-  if (renamed.size === 0) return ({ text }) => text
-  const names = new FileNames([...data.records, ...shownFiles(from.state.files)])
-  return ({ text, origin, fields }) => {
-    const kind = dataKindOf(fields)
-    const edits = linksByTarget(asMarkdown(kind, text)).flatMap((link) => {
-      const file = names.resolve(link, homeOfNote(origin))
-      const now = file === null ? undefined : renamed.get(addressOf(file))
-      if (now === undefined || fileNameOf(now.path) === fileNameOf(file?.path ?? '')) return []
-      return targetEdit(link, withName(targetOf(link).text, link.kind === 'wiki', now))
-    })
-    return applyEdits(text, sourceEdits(kind, text, edits))
-  }
+  return renamed
 }
 
 /** A former content follows its canvas or view spec to a new name. Under the old one it would pass for a version of another file. */
@@ -224,13 +193,6 @@ function markersFor(
 
 /** Spread this over a `NamedFile` that is in no table to get a `FileRecord`. */
 export const placeholderMetadata = { state: 'active', client: '', at: '', changedAt: 0 } as const
-
-/** Replaces the file name in a link and keeps its folder as written. */
-function withName(target: string, isWiki: boolean, { path }: NamedFile): string {
-  const name = path.slice(path.lastIndexOf('/') + 1)
-  const isLiteral = isWiki && !/[[\]|#]/.test(name)
-  return target.slice(0, target.lastIndexOf('/') + 1) + (isLiteral ? name : linkTo(name))
-}
 
 /** The files that the group may lack. Those that it has deleted, renamed or replaced since the split are not among them. */
 function selectFiles(

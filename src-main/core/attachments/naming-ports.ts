@@ -2,7 +2,7 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
-import type { FileRecord } from '../../../src-shared/files/file.ts'
+import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
@@ -47,6 +47,8 @@ export interface NamingPorts {
   /** Once this is true nothing may be written, because another membership may have taken over the directory. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
+  /** Runs `work`, which gives these files their names or takes them away, so that links keep their targets. */
+  changing<T>(files: readonly NamedFile[], work: () => Promise<T>): Promise<T>
   dropped?(change: DroppedChange): void
   /** Called when the pending names or contents have changed. */
   changed(): void

@@ -18,7 +18,7 @@ import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { hasRecordOf } from '../../../src-shared/files/replacing.ts'
 import { syncFound } from '../../storage/disk/durable.ts'
 import { namesDir } from '../notes/stored-list.ts'
-import { type Addition, idOf } from './carried/addition.ts'
+import { type Addition, fallbackNameOf, idOf } from './carried/addition.ts'
 import { CarriedNames } from './carried/carried-names.ts'
 import { ChangeQueue } from './changes/change-queue.ts'
 import { DurableQueue } from './durable-queue.ts'
@@ -211,6 +211,15 @@ export class Naming {
     await this.#assign([file], this.#ports.state().files.has(fileKey(file)) ? undefined : at)
   }
 
+  /** The name for a file whose own is taken. Every device chooses the same. */
+  fallbackFor(file: NamedFile): NamedFile {
+    const isTaken = (key: string): boolean => {
+      const path = file.source === '' ? key : key.slice(key.indexOf('/') + 1)
+      return !['free', 'has'].includes(this.statusOf({ ...file, path }))
+    }
+    return fallbackNameOf(file, isTaken)
+  }
+
   /** See `markFile`. */
   mark(file: Parameters<typeof markFile>[1], as: FileRecord['state']): Promise<boolean> {
     return markFile(this.#ports, file, as)
@@ -297,7 +306,8 @@ export class Naming {
   async #assign(files: readonly NamedFile[], at = this.#ports.clock.wall()): Promise<Pending> {
     const { clock, selfId } = this.#ports
     const command: AddFiles = { kind: 'files.add', client: selfId, at, files }
-    const pending = this.#track(await this.#queue.save(command), command)
+    const save = async () => this.#track(await this.#queue.save(command), command)
+    const pending = await this.#ports.changing(files, save)
     if (this.#ports.mayPropose()) {
       pending.proposedAt = clock.now()
       proposeCommand(this.#ports, command)
@@ -322,7 +332,7 @@ export class Naming {
     })
   }
 
-  /** Finishes a decided command. A file whose name another device took first gets the next free name, so that it is not lost. */
+  /** Finishes a decided command. A file whose name another device took first gets its fallback name, so that it is not lost. */
   async #resolveCollisions(pending: Pending): Promise<void> {
     if (!this.#pending.delete(pending.number)) return
     this.#resolving.add(pending)
@@ -335,7 +345,7 @@ export class Naming {
     })
     try {
       for (const file of collided) {
-        const next = this.#findFreeName(file, (name) => name)
+        const next = this.fallbackFor(file)
         log.warn(
           `files: ${addressOf(file)} was already taken on another device; renamed to ${next.path}`,
         )

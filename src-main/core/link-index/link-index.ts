@@ -18,7 +18,7 @@ import type { NoteObserver } from '../notes/note-observer.ts'
 import { infoIn } from './compact-info.ts'
 import { DataLinks, type DataLinksPorts } from './data-links.ts'
 import type { NoteReader, ReadNote } from './note-reader.ts'
-import { UnreadLinks } from './unread-links.ts'
+import { UnreadLinks, unreadScannedMax } from './unread-links.ts'
 import { sliceMs, WorkQueue } from './work-queue.ts'
 
 /** The first reading waits this long, so that the list is drawn before. In ms. */
@@ -55,6 +55,8 @@ const none: readonly never[] = []
 export class LinkIndex implements NoteObserver {
   /** The notes outside the trash. Current after `waitForNames`. */
   readonly names = new NameTable()
+  /** Those in the trash. No link finds them. */
+  readonly trashedNames = new NameTable()
   readonly dataLinks: DataLinks
   readonly #ports: LinkIndexPorts
   readonly #notes = new Map<NoteId, IndexedNote>()
@@ -141,13 +143,16 @@ export class LinkIndex implements NoteObserver {
 
   /** The notes outside the trash with a link that may mean one of these. */
   sourcesOf(targets: readonly NoteNames[]): ReadonlySet<NoteId> {
+    const all = this.sourcesWith(this.#keysOf(targets))
+    return new Set([...all].filter((id) => this.#notes.get(id)?.trashed === false))
+  }
+
+  #keysOf(targets: readonly NoteNames[]): ReadonlySet<string> {
     const keys = new Set(targets.flatMap((note) => [...keysOf(note)]))
     for (const { id, dataKind } of targets) {
       if (dataKind !== undefined) keys.add(linkKey(this.dataLinks.pathOf(id)))
     }
-    return new Set(
-      [...this.sourcesWith(keys)].filter((id) => this.#notes.get(id)?.trashed === false),
-    )
+    return keys
   }
 
   /** The notes, in the trash or not, with a link that has one of these keys. */
@@ -155,12 +160,30 @@ export class LinkIndex implements NoteObserver {
     return new Set([...keys].flatMap((key) => this.#sources.get(key) ?? []))
   }
 
-  /** Whether a link may mean one of these. Answers at once, and errs towards true. */
+  /** Whether a link, also in the trash, may mean one of these. Answers at once, and errs towards true. */
   mayBeLinked(targets: readonly NoteNames[]): boolean {
     this.#fill()
+    if (this.#unreadLinks.mayExist()) return true
     return (
-      this.#unreadLinks.mayExist() || (this.#sources.size > 0 && this.sourcesOf(targets).size > 0)
+      this.#sources.size > 0 && [...this.#keysOf(targets)].some((key) => this.#sources.has(key))
     )
+  }
+
+  /** Whether another note, also in the trash, may have one of these names. Answers at once, and errs towards true. */
+  mayShareName(note: NoteNames): boolean {
+    this.#fill()
+    if (this.#unnamed.size > unreadScannedMax) return true
+    for (const id of this.#unnamed.ids()) {
+      const naming = id === note.id ? null : this.#unnamed.finish(id)
+      naming?.catch(this.#ports.failed)
+      if (naming !== null) return true
+    }
+    return this.names.hasNamesakeOf(note) || this.trashedNames.hasNamesakeOf(note)
+  }
+
+  /** The names that notes keep while their first line is being typed. */
+  get heldNames(): ReadonlyMap<NoteId, string> {
+    return this.#held
   }
 
   /** Keeps the note under this name until it is released with null. */
@@ -254,8 +277,11 @@ export class LinkIndex implements NoteObserver {
       aliasStamp,
       textStamp,
     })
-    if (trashed) this.names.delete(id)
-    else this.names.set(names)
+    const [table, other] = trashed
+      ? [this.trashedNames, this.names]
+      : [this.names, this.trashedNames]
+    other.delete(id)
+    table.set(names)
     this.namesVersion++
     this.#event.names = true
     return null
@@ -309,6 +335,7 @@ export class LinkIndex implements NoteObserver {
     this.namesVersion++
     this.#event.names = true
     this.names.delete(id)
+    this.trashedNames.delete(id)
     return null
   }
 }

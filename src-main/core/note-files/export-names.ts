@@ -26,6 +26,8 @@ export interface SavedFile {
   readonly source: string
   /** Whether the note's file is at this path now. It may have moved, or not be written yet. */
   isAt(id: NoteId, path: string): boolean
+  /** Whether the link leads to a file that has arrived together with this one. */
+  leadsToNew?(link: MarkdownLink): boolean
 }
 
 /**
@@ -93,7 +95,7 @@ export class ExportNames {
     const name = nameOf(link)
     const id = name && this.#find(name, saved.path)
     const note = id === null ? undefined : this.#inQuire.get(id)
-    if (name === null || note === undefined) return null
+    if (name === null || note === undefined || saved.leadsToNew?.(link)) return null
     if (!saved.isAt(note.id, this.#paths.get(note.id) ?? '')) return null
     const from = this.#locationOf(saved)
     if (this.#inQuire.resolve(from, name)?.note.id === note.id) return null

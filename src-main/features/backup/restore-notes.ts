@@ -4,10 +4,15 @@ import { dataKindIn, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
+import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { addressOf, fileKey, type NamedFile, toNamedFile } from '../../../src-shared/files/file.ts'
+import { FileNames } from '../../../src-shared/files/links.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { BackedUpNote, MissingPart, Restored } from '../../../src-shared/ipc/backups.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'
@@ -17,8 +22,11 @@ import { headOf } from '../../../src-shared/notes/title.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { DataIntake, type IntakeGroup } from '../../core/attachments/data-notes/data-intake.ts'
+import { shownFiles } from '../../core/attachments/former-paths.ts'
 import { type MigratedData, migrateFiles } from '../../core/attachments/migrate-files.ts'
+import { fileRespellingEdits } from '../../core/link-keeping/meanings.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
@@ -40,7 +48,7 @@ export interface RestoreParts extends IntakeGroup {
   readonly documents: Pick<Documents, 'withPending' | 'isIdTaken' | 'migrate'>
   readonly view: Pick<NotesView, 'summary'>
   readonly attachments: IntakeGroup['attachments'] &
-    Pick<Attachments, 'changes' | 'read' | 'stream'>
+    Pick<Attachments, 'changes' | 'names' | 'read' | 'stream'>
   readonly history: Pick<History, 'frames' | 'read'>
   readonly texts: Pick<TextEviction, 'wholeIfReadable' | 'note'>
   /** Fetches a note's history from the other devices. */
@@ -264,7 +272,7 @@ async function withFilesRestored(
   // The backup's state lacks the files that were only saved on its device.
   const unsynced = used.attachments.filter((file) => !state.files.has(fileKey(file)))
   const records = [...used.data.map(({ file }) => file).filter(isDataFile), ...unsynced]
-  const data = async (): Promise<MigratedData> => ({ records, arrived, isDone: () => false })
+  const data = async (): Promise<MigratedData> => ({ arrived, isDone: () => false })
   const stored: string[] = []
   try {
     for (const { path, hash } of files) {
@@ -273,7 +281,19 @@ async function withFilesRestored(
       stored.push(hash)
     }
     const from = { clusterId: identity.clusterId, state, pendingFiles: files }
-    return (await migrateFiles(from, member, { index: 0, notes: [] }, data))(shown)
+    const renamed = await migrateFiles(from, member, { index: 0, notes: [] }, data)
+    if (renamed.size === 0) return shown.text
+    const earlier = new FileNames([...records, ...shownFiles(state.files)])
+    const kind = dataKindOf(shown.fields)
+    const home = homeOfNote(shown.origin)
+    const fileOf = (link: MarkdownLink): FileRecord | null => {
+      const file = earlier.resolve(link, home)
+      const now = file && renamed.get(addressOf(file))
+      return now ? attachments.at(addressOf(now)) : null
+    }
+    const place = { files: attachments.names, home }
+    const edits = fileRespellingEdits(asMarkdown(kind, shown.text), place, fileOf)
+    return applyEdits(shown.text, sourceEdits(kind, shown.text, edits))
   } finally {
     for (const hash of stored) attachments.unpin(hash)
   }

@@ -6,7 +6,7 @@ import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
-import { linksIn, linkTo, rehomingEdits } from '../../../src-shared/files/links.ts'
+import { linksIn, linkTo } from '../../../src-shared/files/links.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import {
   type AddedFile,
@@ -24,6 +24,7 @@ import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { noSuchFile, notHere, tooManyUploads } from '../../core/attachments/errors.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
+import { movedTextEdits } from '../../core/link-keeping/meanings.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
@@ -125,7 +126,7 @@ export class FileApi {
     const member = await this.#parts()
     const kind = member.view.dataKind(note)
     const { names } = member.attachments
-    const edits = rehomingEdits(
+    const edits = movedTextEdits(
       asMarkdown(kind, text),
       names,
       homeIn(member, note),

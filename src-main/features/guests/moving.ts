@@ -10,6 +10,7 @@ import type { DataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { DataIntake, type IntakeGroup } from '../../core/attachments/data-notes/data-intake.ts'
 import { separateIdsOf } from '../../core/attachments/data-notes/file-identity.ts'
 import { versionOfText } from '../../core/attachments/data-notes/file-versions.ts'
+import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
@@ -36,6 +37,7 @@ export interface MovingGuest extends Holder, Pick<IntakeGroup, 'clock'> {
   readonly options: { readonly contents: Pick<Contents, 'hashes'> }
   readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'migrate' | 'isIdTaken'>
   readonly texts: Pick<TextEviction, 'load'>
+  readonly links: { readonly keeper: Pick<LinkKeeper, 'handOver' | 'takeOver'> }
   readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'rescueAll'>
 }
 
@@ -61,6 +63,9 @@ export async function moveUnsent(
   brought: Brought,
 ): Promise<void> {
   const documents = [...from.documents.withPending()]
+  await to.links.keeper.takeOver(
+    await from.links.keeper.handOver(documents.map(({ noteId }) => noteId)),
+  )
   await moveFiles(from, to, { hasForked: false })
   for (const document of documents) {
     const file = from.attachments.dataFiles.of(document.noteId)
@@ -96,7 +101,8 @@ export async function moveFiles(
     // The leader merges an addition into the note that has its path.
     const isMerged = status === 'taken' && attachments.dataFiles.at(fileKey(file)) !== null
     if (status === 'free' || isMerged) await attachments.naming.assignAll([file])
-    else if (status === 'taken') await attachments.naming.name(file)
+    else if (status === 'taken')
+      await attachments.naming.name(attachments.naming.fallbackFor(file), { isLinked: true })
   }
 }
 

@@ -13,17 +13,18 @@ import type { Log } from '../../consensus/replica/ports.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { replaceText } from '../../core/attachments/text-files.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
-import type { NotesByIndex } from '../../core/cluster/replication/notes-by-index.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { LinkIndex } from '../../core/link-index/link-index.ts'
 import type { Renaming } from '../../core/link-index/name-changes.ts'
 import { createNoteReader } from '../../core/link-index/note-reader.ts'
 import { sliceMs } from '../../core/link-index/work-queue.ts'
+import { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
+import type { KeepingPorts } from '../../core/link-keeping/ports.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
 import type { RenamePlan, Subject } from '../../core/notes/renaming/rename-job.ts'
-import type { Created, Writes, WritesPorts } from '../../core/notes/writes/writes.ts'
+import type { Writes, WritesPorts } from '../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -37,13 +38,14 @@ import { HeadingRenames } from './renaming/heading-renames.ts'
 import { NoteRenames } from './renaming/note-renames.ts'
 import { AllRenames, type AllRenamesPorts } from './renaming/rename-all.ts'
 import { type RenameKind, RenameRunner, type RenamesPorts } from './renaming/rename-runner.ts'
-import { watchCreation } from './renaming/reused-names.ts'
+import { withFormerName } from './renaming/text-edits.ts'
 import { TypedTitles } from './renaming/typed-titles.ts'
 
 export interface Links
   extends BacklinkPorts,
     Pick<RenamesPorts, 'write' | 'isFile'>,
     Required<Pick<WritesPorts, 'checkWithin'>> {
+  readonly keeper: LinkKeeper
   readonly renames: NoteRenames
   readonly titles: TypedTitles
   readonly allRenames: AllRenames
@@ -52,25 +54,27 @@ export interface Links
   /** Loads on first use. */
   composer(): Promise<Composer>
   progress(): RenameProgress | undefined
-  /** For `Writes`, which every local creation goes through: a new note may take a former name that links still use. */
-  watchCreation(by?: AssistantConnection): Created
   /** Resolves when the rename in progress is saved or refused. */
   settled(): Promise<void>
   /** Starts the background work, once the membership is the device's own. */
   start(emit: (event: LinksChanged) => void): void
 }
 
-export interface LinksPorts extends Pick<RenamesPorts, 'progressed'> {
+export interface LinksPorts
+  extends Pick<RenamesPorts, 'progressed'>,
+    Pick<KeepingPorts, 'disk' | 'peers' | 'history' | 'frames' | 'report' | 'released'> {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
   readonly offload: Offload
-  readonly self: Pick<LocalMember, 'isClosed' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'>
+  readonly self: Pick<
+    LocalMember,
+    'isClosed' | 'isGuest' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'
+  >
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
   readonly derived: DerivedCache
-  readonly byIndex: Pick<NotesByIndex, 'indexOf'>
   readonly attachments: Attachments
   readonly renames: BulkRenames
   readonly conditions: ConditionWaiter
@@ -118,23 +122,11 @@ export function createLinks(member: LinksPorts): Links {
     warn,
     clock,
     progressed: member.progressed,
-    appliedIndex: () => machine.index,
     bulk: member.renames,
     slices: () => timeSlices(clock, sliceMs, () => offload.pause()),
     now: () => clock.wall(),
     newToken: () => newEpoch(random),
     writeBlocker: () => member.self.writeBlocker(),
-    pendingEditTime: (id) => documents.pending(id)?.pending.commands.at(-1)?.at ?? null,
-    hasLeader: () => member.self.mayPropose,
-    indexOf: (id) => member.byIndex.indexOf(id),
-    isOwn: (id) => {
-      const parcels = documents.pending(id)?.pending.carried?.parcels ?? []
-      const authors = [
-        ...parcels.map(({ command }) => command.client),
-        ...Object.keys(machine.state.notes.get(id)?.seqs ?? {}),
-      ]
-      return authors.every((author) => author === member.selfId)
-    },
     isFile: (link, origin) =>
       splitNoteEnding(link.path).ending === '' &&
       member.attachments.names.resolve(link, homeOfNote(origin)) !== null,
@@ -178,6 +170,14 @@ export function createLinks(member: LinksPorts): Links {
   const allRenames = new AllRenames(ports, runner, renames)
   const fileRenames = new AttachmentRenames(ports, member.attachments, runner, renames)
   const { slices, write, isFile } = ports
+  const keeper = new LinkKeeper({
+    ...member,
+    ...ports,
+    runner,
+    withFormerName: (before, after, at) => withFormerName({ index }, before, after, at),
+    isGuest: member.self.isGuest,
+    isClosed: () => member.self.isClosed,
+  })
   return {
     index,
     notes,
@@ -185,6 +185,7 @@ export function createLinks(member: LinksPorts): Links {
     slices,
     write,
     isFile,
+    keeper,
     renames,
     allRenames,
     headings,
@@ -202,13 +203,13 @@ export function createLinks(member: LinksPorts): Links {
     },
     progress: () => runner.progress,
     titles: new TypedTitles(ports, renames),
-    watchCreation: (by) => watchCreation(ports, runner, by),
     checkWithin: (planned, notebooks) => checkOuterLinks(ports, planned, notebooks),
     settled: () => runner.settled(),
     start: (emit) => {
       index.start(emit)
       runner.resume()
       fileRenames.start()
+      keeper.start()
     },
   }
 }

@@ -2,7 +2,6 @@
  * A request that is limited to some notebooks must not redirect an outer link: one that stands in a note outside them, or that leads to
  * such a note or to an attachment. Any write can give a note a name or take one away, so each is checked before it is made.
  */
-import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
@@ -14,27 +13,23 @@ import {
   type NameTable,
 } from '../../../src-shared/links/name-table.ts'
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
-import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
-import { noTextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'
+import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { foldName } from '../../../src-shared/notes/scope.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
-import type { IndexedNote } from '../../core/link-index/link-index.ts'
-import { readDocument } from '../../core/link-index/note-reader.ts'
+import type { NamedNote } from '../../core/link-keeping/meanings-file.ts'
+import { namedNoteOf, withoutNames } from '../../core/link-keeping/name-changes.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { Repair } from '../../core/notes/renaming/rename-job.ts'
 import type { NoteChange } from '../../core/notes/writes/recorder.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { allowsNote, beyondLimit, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
-import type { Document } from '../../logic/edits/document.ts'
 
 export interface OuterLinkPorts extends IndexedNotes {
   readonly attachments: Pick<Attachments, 'names' | 'records' | 'dataFiles'>
 }
-
-type NamedNote = Pick<IndexedNote, 'names' | 'trashed'>
 
 /** All that a link can lead to. */
 interface Vault {
@@ -127,23 +122,14 @@ export function namesMore(before: string, after: string): boolean {
   return namesIn(after).some((name) => !known.has(name))
 }
 
-function withoutNames(note: NoteNames): NoteNames {
-  return { ...note, ...noTextNames, name: '', title: '', formerNames: [] }
-}
-
-function namedNoteOf(document: Document): NamedNote | null {
-  const note = readDocument(document)
-  if (note === null) return null
-  const inText = dataKindOf(note.fields) === null ? textNamesOf(document.text) : noTextNames
-  return { names: namesOf(note, inText), trashed: note.trashed }
-}
-
 /** The new records of a changed canvas or view spec, and of those that gain or lose a number through it. */
 function changedDataFiles(
   { attachments: { dataFiles } }: OuterLinkPorts,
-  { names, trashed }: NamedNote,
+  note: NamedNote,
 ): ReadonlyMap<NoteId, FileRecord> {
-  const all = names.dataKind === undefined ? [] : [...dataFiles.recordsWith([names], trashed)]
+  const { names } = note
+  const all =
+    names.dataKind === undefined ? [] : [...dataFiles.recordsAs(new Map([[names.id, note]]))]
   const changed = all.filter(
     ({ note, path }) => note === names.id || path !== dataFiles.of(note)?.path,
   )

@@ -15,12 +15,11 @@ import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { MetadataEdit } from '../../logic/edits/metadata-edits.ts'
+import { originalField } from '../../logic/matching/mirror-twins.ts'
 import { unwrap } from './errors.ts'
 
 /** A hash of the install whose mirror took the file in. */
 const finderField = 'foundBy'
-/** The id of the note that this one was folded into. It stays when a user restores the note, which is then left alone. */
-const originalField = 'foldedInto'
 
 const saved = { ms: 0 }
 

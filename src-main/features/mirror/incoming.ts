@@ -90,16 +90,27 @@ export class Incoming {
     if (isHeld) return lookedMs
 
     await makeRoom(this.#session, attachments, missing)
-    for (const each of await this.#afterMoves(identified)) {
-      await this.#take(each.file.path, each.file.stamp, () => takeNoteFile(this.#session, each))
-      if (skipped.isUnreadable(each.file.path)) await recordMove(this.#session, each)
+    const accepted = await this.#afterMoves(identified)
+    const takeAll = async (): Promise<void> => {
+      this.#session.savedLinks.begin([
+        ...accepted.map(({ file }) => file.path),
+        ...attachments.keys(),
+      ])
+      for (const each of accepted) {
+        await this.#take(each.file.path, each.file.stamp, () => takeNoteFile(this.#session, each))
+        if (skipped.isUnreadable(each.file.path)) await recordMove(this.#session, each)
+      }
+      const isStalled = skipped.watchFailures()
+      for (const [path, file] of attachments) {
+        if (isStalled()) postponed.add(path)
+        else
+          await this.#take(path, file.stamp, () =>
+            takeAttachment(this.#session, path, file, missing),
+          )
+      }
+      await this.#session.savedLinks.declare()
     }
-    const isStalled = skipped.watchFailures()
-    for (const [path, file] of attachments) {
-      if (isStalled()) postponed.add(path)
-      else
-        await this.#take(path, file.stamp, () => takeAttachment(this.#session, path, file, missing))
-    }
+    if (accepted.length + attachments.size > 0) await this.#session.notes.inBatch(takeAll)
     this.#moved = new Map(missing.filter(mayHaveMoved).map((path) => [path, unreadPlacesOf(path)]))
     const mayBeMoving = differences.some(
       ({ path, file }) => file !== null && this.scanner.doubts.has(path) && !skipped.has(path),

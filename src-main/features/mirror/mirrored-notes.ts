@@ -30,6 +30,8 @@ import { externalSaveOf, isMarked } from '../../core/attachments/data-notes/merg
 import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import { readText } from '../../core/attachments/text-files.ts'
 import type { NameRequest } from '../../core/link-index/name-changes.ts'
+import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
+import type { DeclaredLink } from '../../core/link-keeping/own-links.ts'
 import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
 import { decodeMarkdown, type MarkdownText } from '../../core/note-files/markdown-file.ts'
 import { capture, type NoteSource } from '../../core/note-files/note-outlines.ts'
@@ -104,6 +106,7 @@ export interface MirrorParts {
     read(id: NoteId, option: { pending: true }): Promise<{ history: NoteHistory | null } | null>
   }
   readonly links: {
+    readonly keeper: Pick<LinkKeeper, 'declare'>
     readonly renames: {
       change(requests: readonly NameRequest[]): Promise<Outcome<unknown, ApiError>>
     }
@@ -292,6 +295,11 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
       )
       return true
     },
+    /** The links in what `work` takes in mean what they mean when it has all arrived. */
+    inBatch: (work: () => Promise<void>): Promise<void> => writes.inBatch(work),
+    declareLinks: (id: NoteId, links: readonly DeclaredLink[]): Promise<void> =>
+      member.links.keeper.declare(id, links),
+    fileAt: (address: string): FileRecord | null => attachments.at(address),
     /** One change, so that links among the moved notes stay as they are. */
     async move(moves: readonly Move[]): Promise<void> {
       for (const { id } of moves) if (folding.isFolded(id)) await folding.unfold(id)

@@ -3,6 +3,7 @@
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -167,6 +168,8 @@ export async function mergeSaved(
   const noteId = isMerged
     ? id
     : await notes.create({ path, text, bom, modifiedAt, isShared: session.isShared(path) }, hadFile)
+  const texts = { inFile: saved.text, inNote: text, base: seen?.text ?? '' }
+  session.savedLinks.add(noteId, path, dataKindOfPath(path), texts)
   return {
     hash,
     stamp,
@@ -180,7 +183,7 @@ export async function mergeSaved(
 
 /** [I18] */
 function noteTextOf(
-  { layout, records }: Session,
+  { layout, records, savedLinks }: Session,
   path: string,
   text: string,
   noteId: NoteId | null,
@@ -188,7 +191,8 @@ function noteTextOf(
 ): Base {
   if (dataKindOfPath(path) !== null) return { text, links: [] }
   const isAt = (id: NoteId, at: string) => records.contents.get(at)?.noteId === id
-  const file = { path, noteId, source: mirrorSource, isAt }
+  const leadsToNew = (link: MarkdownLink) => savedLinks.leadsToNew(link, path)
+  const file = { path, noteId, source: mirrorSource, isAt, leadsToNew }
   return layout.noteTextOf(text, file, seen ?? { text: '', links: [] })
 }
 

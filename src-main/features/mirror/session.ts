@@ -12,6 +12,7 @@ import { Layout } from './layout.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import type { OwnedPath } from './note-paths.ts'
 import type { Records } from './records.ts'
+import { SavedLinks } from './saved-links.ts'
 import { SkippedFiles } from './skipped-files.ts'
 
 /** How long a path that a note has left stays reserved, so that no other note gets it. */
@@ -36,6 +37,7 @@ export class Session {
   readonly found: Set<NoteId>
   readonly kept: KeptFiles
   readonly skipped: SkippedFiles
+  readonly savedLinks = new SavedLinks(this)
   readonly #clock: Clock
   readonly #signal: AbortSignal
   readonly #slice: Slice

@@ -9,9 +9,10 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { CutLink, MovePreview, MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { linkingNotes, linkLocationOf } from '../../core/link-index/link-queries.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
+import type { Meaning } from '../../core/link-keeping/meanings.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import { failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
-import { type Meaning, meaningsIn } from './links.ts'
+import { meaningsIn } from './links.ts'
 import type { MovingParts } from './parts.ts'
 
 /** The texts of one move, in UTF-8. They travel in one request. */

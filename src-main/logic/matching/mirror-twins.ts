@@ -6,6 +6,9 @@ import { nameKey } from '../../../src-shared/markdown/paths.ts'
 /** The import source of the notes and attachments that the mirror found in its folder. */
 export const mirrorSource = 'Mirror'
 
+/** The id of the note that this one was folded into. It stays when a user restores the note, which is then left alone. */
+export const originalField = 'foldedInto'
+
 /** The same path with the same content, under the mirror's source and under an import's, is one attachment. */
 export class MirrorTwins {
   readonly #byName = new Map<string, FileRecord[]>()

@@ -47,6 +47,7 @@ export class ImportBench {
     this.desk = desk
     const { clock, machine, conditions, disk } = desk
     this.attachments = new Attachments({
+      changing: (_files, work) => work(),
       disk,
       clock,
       conditions,

@@ -32,7 +32,7 @@ test.each([false, true])(
     const renamed = Object.keys(files).find((path) => path !== 'scan.png')
     expect(new Set(await problemsOfBoth(world))).toEqual(
       new Set([
-        `Two devices gave one name to different files, so one is now “${renamed}”. Links that were written for it show the other file until you correct them`,
+        `Two devices gave one name to different files, so one is now “${renamed}”. Quire corrects the links that were written for it`,
       ]),
     )
     await world.run(10_000)

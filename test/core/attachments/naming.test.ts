@@ -23,6 +23,7 @@ function alone(
 ): Naming {
   const clock = new ManualClock()
   return new Naming({
+    changing: (_files, work) => work(),
     disk,
     clock,
     selfId: '1',
@@ -67,7 +68,7 @@ test('a committed name stays on disk until the local log records the commit', as
   expect(await afterTickAndCrash()).toEqual([])
 })
 
-test('a file whose name was taken meanwhile gets the next free name', async () => {
+test('a file whose name was taken meanwhile gets its fallback name', async () => {
   const files = new Map<string, FileRecord>()
   const naming = alone(new LyingDisk(), files)
   await naming.assignAll([soup])
@@ -83,7 +84,9 @@ test('a file whose name was taken meanwhile gets the next free name', async () =
   naming.tick()
   // Also while the new name is being written.
   expect(naming.hasPending).toBe(true)
-  await expect.poll(() => naming.pending.map(({ path }) => path)).toEqual(['soup-2.png'])
+  await expect
+    .poll(() => naming.pending.map(({ path }) => path))
+    .toEqual([`soup-${soup.hash.slice(0, 10)}.png`])
 })
 
 test('purging an image does not purge another image that now has its name', async () => {

@@ -39,6 +39,7 @@ function newWorld(first = fileWith(0), ports = {}) {
       async restart() {
         device.disk = device.disk.crash(() => false)
         const naming = new Naming({
+          changing: (_files, work) => work(),
           ...ports,
           catchUp: async () => device.index === world.log.length + 1,
           disk: device.disk,

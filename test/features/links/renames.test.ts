@@ -188,37 +188,45 @@ test('a changed first line renames the note only when the cursor leaves it', asy
   expect(await reached(device, home)).toEqual([note, plane])
 })
 
-test('a start finishes a rename that a crash interrupted, and rewrites no link twice', async () => {
-  const dir = await house.newDir()
-  let device = await house.start('Laptop', dir)
-  const draft = await create(device, { title: 'Draft' })
-  const plan = await create(device, { title: 'Plan', notebook: 'Archive' })
-  const waiting = await create(device, { title: 'Waiting', body: '[[Draft]] [[Plan]]' })
-  const done = await create(device, { title: 'Done', body: '[[Plan]] [[Archive/Plan]]' })
-  await device.notes.edit(done, { notebook: 'Elsewhere' }, wait) // makes the folder
-  await until('the move to end', () => readdirSync(join(dir, 'renames')).length === 0)
-  await house.stop(device)
-  const rewrites = [
-    { before: ['wiki', 'Draft', null], after: ['wiki', 'Plan', null], target: draft, around: '' },
-    {
-      before: ['wiki', 'Plan', null],
-      after: ['wiki', 'Archive/Plan', null],
-      target: plan,
-      around: '',
-    },
-  ]
-  const [from, to] = ['Draft', 'Plan'].map((name) => ({ folder: '', name }))
-  const changes = [{ id: draft, from, to, wishes: [{ kind: 'title', title: 'Plan' }], rivals: [] }]
-  const repairs = [waiting, done].map((id) => ({ id, rewrites }))
-  writeFileSync(join(dir, 'renames/1.json'), JSON.stringify({ version: 1, changes, repairs }))
-  writeFileSync(join(dir, 'renames/2.json'), '{"version": 1, "chan')
-  device = await house.start('Laptop', dir)
-  await until('the rename to end', () => readdirSync(join(dir, 'renames')).length === 0)
-  for (const id of [waiting, done]) {
-    expect(await text(device, id)).toBe('[[Plan]] [[Archive/Plan]]')
-    expect(await reached(device, id)).toEqual([draft, plan])
-  }
-})
+test.each(['before', 'after'])(
+  'a start finishes a rename that a crash interrupted %s its first rewrite, and rewrites no link twice',
+  async (when) => {
+    const dir = await house.newDir()
+    let device = await house.start('Laptop', dir)
+    const draft = await create(device, { title: 'Draft' })
+    const plan = await create(device, { title: 'Plan', notebook: 'Archive' })
+    // The note has its new name before any link is rewritten.
+    if (when === 'after') await device.notes.edit(draft, { title: 'Plan' }, wait)
+    const waiting = await create(device, { title: 'Waiting', body: '[[Draft]] [[Plan]]' })
+    const body = when === 'after' ? '[[Plan]] [[Archive/Plan]]' : '[[Draft]] [[Plan]]'
+    const done = await create(device, { title: 'Done', body })
+    await device.notes.edit(done, { notebook: 'Elsewhere' }, wait) // makes the folder
+    await until('the move to end', () => readdirSync(join(dir, 'renames')).length === 0)
+    await house.stop(device)
+    const rewrites = [
+      { before: ['wiki', 'Draft', null], after: ['wiki', 'Plan', null], target: draft, around: '' },
+      {
+        before: ['wiki', 'Plan', null],
+        after: ['wiki', 'Archive/Plan', null],
+        target: plan,
+        around: '',
+      },
+    ]
+    const [from, to] = ['Draft', 'Plan'].map((name) => ({ folder: '', name }))
+    const changes = [
+      { id: draft, from, to, wishes: [{ kind: 'title', title: 'Plan' }], rivals: [] },
+    ]
+    const repairs = [waiting, done].map((id) => ({ id, rewrites }))
+    writeFileSync(join(dir, 'renames/1.json'), JSON.stringify({ version: 1, changes, repairs }))
+    writeFileSync(join(dir, 'renames/2.json'), '{"version": 1, "chan')
+    device = await house.start('Laptop', dir)
+    await until('the rename to end', () => readdirSync(join(dir, 'renames')).length === 0)
+    for (const id of [waiting, done]) {
+      expect(await text(device, id)).toBe('[[Plan]] [[Archive/Plan]]')
+      expect(await reached(device, id)).toEqual([draft, plan])
+    }
+  },
+)
 
 test('the oldest former names and undos are dropped at their limits', async () => {
   const device = await house.start('Laptop')
@@ -265,7 +273,7 @@ test('concurrent offline renames keep both names, and every link keeps its targe
   await until('two to have it', () => text(two, late))
   for (const device of [one, two]) {
     expect(await reached(device, late)).toEqual([garden, garden, garden])
-    expect(await reached(device, home), await text(device, home)).toEqual([a, b])
+    await expect.poll(() => reached(device, home)).toEqual([a, b])
     expect(await reached(device, shared), await text(device, shared)).toEqual([
       garden,
       garden,

@@ -41,7 +41,11 @@ test.each([
   expect(await sharedName(world, second, world.other)).toBeNull()
   await world.reunite()
 
-  expect(await targetsOf(world, diary)).toEqual([first])
+  expect(await targetsOf(world, diary)).toEqual([second])
+  expect(await sharedName(world, first)).toBeNull()
+  const late = await create(world, { title: 'Late', body: `See [[${name}]].` })
+  await world.settle()
+  expect(await targetsOf(world, late)).toEqual([first])
   for (const on of [world.host, world.other]) {
     expect(await sharedName(world, first, on)).toMatchObject({ opened: first, other: second })
     expect(await sharedName(world, second, on)).toMatchObject({ opened: first, other: first })

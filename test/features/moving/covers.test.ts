@@ -132,7 +132,7 @@ test('two devices that each have a cover.gif keep their covers when they are joi
   await all.house.pair(home.device, other.device, true)
   await soon(() => home.notes()).toHaveLength(2)
   await all.house.settled([home.device, other.device])
-  expect(await coversOn(home)).toEqual([sha256(sand), sha256(sea)].sort())
+  await soon(() => coversOn(home)).toEqual([sha256(sand), sha256(sea)].sort())
 })
 
 test('the mirror writes the way to a cover, and an edit there leaves the value as it was', async () => {

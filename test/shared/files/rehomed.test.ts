@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { movedTextEdits } from '../../../src-main/core/link-keeping/meanings.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
-import { FileNames, rehomingEdits } from '../../../src-shared/files/links.ts'
+import { FileNames } from '../../../src-shared/files/links.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { cases } from '../../support/volume.ts'
@@ -13,8 +14,8 @@ const names = new FileNames(
 const rome = { source: 'Trips', folder: 'Rome' }
 const none = { source: '', folder: '' }
 
-function rehomed(...args: Parameters<typeof rehomingEdits>): string {
-  return applyEdits(args[0], rehomingEdits(...args))
+function rehomed(...args: Parameters<typeof movedTextEdits>): string {
+  return applyEdits(args[0], movedTextEdits(...args))
 }
 
 test('only links that would reach another file are rewritten', () => {

@@ -19,9 +19,3 @@ test('it follows the link that it looks like', () => {
     'Theirs [[Same (2)]].\n\nOurs [[Same (2)]].\n',
   )
 })
-
-test('it keeps the path if a note gives way to another', () => {
-  expect(applyEdits(text, repairEdits(text, plan, true))).toBe(
-    'Theirs [[Same]].\n\nOurs [[Same (2)]].\n',
-  )
-})

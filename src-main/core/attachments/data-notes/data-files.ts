@@ -51,6 +51,12 @@ interface Layout {
   readonly byId: ReadonlyMap<NoteId, DataFile>
 }
 
+/** Null: the note does not exist. */
+type NoteStates = ReadonlyMap<
+  NoteId,
+  { readonly names: NoteNames; readonly trashed: boolean } | null
+>
+
 export function isDataFile(record: FileRecord | null): record is DataFile {
   return record?.note !== undefined
 }
@@ -144,10 +150,9 @@ export class DataFiles implements NoteObserver {
     return this.#currentLayout().byId.values()
   }
 
-  /** The records as they would be after these renames. `trashed`: whether those notes are in Trash then; default: as now. */
-  recordsWith(renamed: readonly NoteNames[], trashed?: boolean): Iterable<DataFile> {
-    const byId = new Map(renamed.map((names) => [names.id, names]))
-    return this.#buildLayout(byId, trashed).byId.values()
+  /** The records as they would be with these notes in another state. */
+  recordsAs(states: NoteStates): Iterable<DataFile> {
+    return this.#buildLayout(states).byId.values()
   }
 
   of(id: NoteId): DataFile | null {
@@ -223,14 +228,17 @@ export class DataFiles implements NoteObserver {
   }
 
   /** Of two notes with one path, the one that had it first keeps it, and the other gets a number, as in an export. */
-  #buildLayout(renamed: ReadonlyMap<NoteId, NoteNames>, trashed?: boolean): Layout {
+  #buildLayout(states: NoteStates): Layout {
     const byKey = new Map<string, DataFile>()
     const byFormerKey = new Map<string, DataFile>()
     const byId = new Map<NoteId, DataFile>()
-    const claims = Array.from(this.#entries.values(), (entry) => ({
-      entry: trashed !== undefined && renamed.has(entry.id) ? { ...entry, trashed } : entry,
-      names: renamed.get(entry.id) ?? namesOfEntry(entry),
-    }))
+    const claims = [...this.#entries.values()].flatMap((entry) => {
+      const state = states.get(entry.id)
+      if (state === undefined) return { entry, names: namesOfEntry(entry) }
+      return state === null
+        ? []
+        : { entry: { ...entry, trashed: state.trashed }, names: state.names }
+    })
     claims.sort(
       (a, b) =>
         Number(a.entry.trashed) - Number(b.entry.trashed) ||

@@ -24,6 +24,8 @@ export interface ProposalGatePorts {
   isContactProven(): boolean
   /** A rename made on this device must reach the log before any further use of a name. */
   isRenaming(): boolean
+  /** The note's change of names is being stored, for the repair of links. */
+  isHeld?(id: NoteId): boolean
 }
 
 type Check = 'catchUp' | 'reachMajority'
@@ -52,6 +54,7 @@ export class ProposalGate {
 
   /** Whether the commands may be proposed now. If not, `retry` may be called, and the caller tries again at its next tick. */
   admits({ noteId, note }: Document, commands: readonly NoteCommand[], retry: () => void): boolean {
+    if (this.#ports.isHeld?.(noteId)) return false
     if (this.#ports.isRenaming() && commands.some(usesNames)) return false
     const state = this.#ports.state()
     const hasPurge = commands.some(({ kind }) => kind === 'note.purge')

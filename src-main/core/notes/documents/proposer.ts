@@ -195,9 +195,12 @@ export class Proposer {
     this.#resend(open)
   }
 
-  /** Tries the commands that the gate has held back, without waiting for the next tick. */
-  proposeHeld(): void {
-    for (const open of this.#pending.values()) this.#propose(open)
+  /** Tries the commands that the gate has held back, without waiting for the next tick. With `id`, only that note's. */
+  proposeHeld(id?: NoteId): void {
+    for (const each of id === undefined ? this.#pending.keys() : [id]) {
+      const open = this.#pending.get(each)
+      if (open !== undefined) this.#propose(open)
+    }
   }
 
   /** Call when a message to the leader was lost. What is in flight is then resent after `resendMs`, however large it is. */

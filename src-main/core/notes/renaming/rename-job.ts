@@ -61,7 +61,7 @@ const subject = z.discriminatedUnion('kind', [
   earlier.extend({ kind: z.literal('earlier') }),
 ])
 
-/** A note's new path. `wishes`: the edits that give it. `rivals`: the other notes that are known to have it. */
+/** A note's new path. `wishes`: the edits that give it. `rivals`: the other notes that have it, which only 0.7.0 reads. */
 const pathChange = z.object({
   id,
   from: path,

@@ -47,8 +47,10 @@ export interface WritesPorts {
   readonly by?: WindowId
   /** Adds what must be saved together with an edit of a text or a title. */
   amend?(before: Document, after: Document, at: string): Document
-  /** Called before notes are created. Its result gets their ids once they are saved, and queues the repair of links. */
-  watchCreation?(): Created
+  /** Called when a note has an edit, so that links keep their targets. */
+  onWrite?(change: NoteChange, how: WriteManner): void
+  /** Gives `work` the step that its writes share. */
+  inBatch?<T>(work: (step: number) => Promise<T>): Promise<T>
   /** Each change must pass `checkWithin` for these, and the repair of links changes only notes in them. */
   readonly notebooks?: NotebookLimit
   /** Why the change would reach beyond the notebooks; null: it would not. */
@@ -59,7 +61,12 @@ export interface WritesPorts {
   purged?(): void
 }
 
-export type Created = (ids: readonly NoteId[], notebooks?: NotebookLimit) => void
+interface WriteManner {
+  readonly step?: number | undefined
+  readonly notebooks?: NotebookLimit
+  /** The write promises to change no other note. */
+  readonly isReportOnly?: boolean | undefined
+}
 
 type Result = Outcome<Written, ApiError>
 
@@ -69,7 +76,8 @@ type Result = Outcome<Written, ApiError>
  */
 export class Writes {
   readonly #ports: WritesPorts
-  #batch: { readonly ids: NoteId[]; readonly created: Created | undefined } | null = null
+  /** Of the batch that is under way. */
+  #step: number | undefined
 
   constructor(ports: WritesPorts) {
     this.#ports = ports
@@ -109,23 +117,19 @@ export class Writes {
     if (error !== null) return fail(error)
     const created = this.#ports.documents.create(note, id)
     if (!created.ok) return fail(doesNotFit(created.error))
-    const report = this.#batch === null ? this.#ports.watchCreation?.() : undefined
-    const written = await this.#submit(created.value, created.value.document, wait)
-    if (written.ok) {
-      this.#batch?.ids.push(written.value.id)
-      report?.([written.value.id], this.#ports.notebooks)
-    }
-    return written
+    const { document } = created.value
+    return this.#submitChange(created.value, { before: null, after: document }, wait)
   }
 
-  /**
-   * From now on, the notes that these writes create count as one creation, so that links among them keep their meaning. Call
-   * again for each later part of the batch; links are repaired when `work` ends.
-   */
-  async inBatch<T>(work: () => Promise<T>): Promise<T> {
-    this.#batch ??= { ids: [], created: this.#ports.watchCreation?.() }
-    const { ids, created } = this.#batch
-    return work().finally(() => created?.(ids.splice(0)))
+  /** The writes that `work` makes here count as one, so their links mean what they mean when it has ended. */
+  inBatch<T>(work: () => Promise<T>): Promise<T> {
+    const atStep = (step?: number): Promise<T> => {
+      this.#step = step
+      return work().finally(() => {
+        this.#step = undefined
+      })
+    }
+    return this.#ports.inBatch?.(atStep) ?? atStep()
   }
 
   /** Idempotent: the caller chooses the id, so a retry creates no second note. */
@@ -198,10 +202,12 @@ export class Writes {
   }
 
   edit(id: NoteId, request: EditNote, wait: Wait): Promise<Result> {
-    return this.#edit(id, wait, (document, at) => {
+    const edit: Edit = (document, at) => {
       const edited = withNoteEdit(document, document, request, at)
       return request.keepsDate ? keepDate(document, edited, at) : edited
-    })
+    }
+    const isReportOnly = request.isPatch && request.title !== undefined
+    return this.#edit(id, wait, edit, this.#amender(), isReportOnly)
   }
 
   /** Trash, restore, purge, or forget older versions everywhere. */
@@ -252,7 +258,13 @@ export class Writes {
    * Makes one edit under the note's write lock. The user may type during any wait, for a thread or for an assistant's record, so the
    * loop then starts again from the current document.
    */
-  async #edit(id: NoteId, wait: Wait, change: Edit, amend = this.#amender()): Promise<Result> {
+  async #edit(
+    id: NoteId,
+    wait: Wait,
+    change: Edit,
+    amend = this.#amender(),
+    isReportOnly?: boolean,
+  ): Promise<Result> {
     const { documents, clock } = this.#ports
     const record = this.#admit
     let recorded: { readonly at: string; readonly confirm: Confirm } | undefined
@@ -282,7 +294,8 @@ export class Writes {
           }
           made = planned
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
-          return this.#submit(open, this.#attributeToWindow(open.document, amended), wait)
+          const after = this.#attributeToWindow(open.document, amended)
+          return this.#submitChange(open, { ...planned, after }, wait, isReportOnly)
         }
         documents.release(open)
         if (!(changed instanceof Promise)) return changed
@@ -308,6 +321,19 @@ export class Writes {
     if (by === undefined || first === after.steps.length) return after
     const steps = after.steps.map((step, at) => (at < first ? step : { ...step, author: by }))
     return { ...after, steps }
+  }
+
+  #submitChange(
+    open: OpenNote,
+    change: NoteChange,
+    wait: Wait,
+    isReportOnly?: boolean,
+  ): Promise<Result> {
+    const { onWrite, notebooks } = this.#ports
+    const submitting = this.#submit(open, change.after, wait)
+    if (change.before !== change.after)
+      onWrite?.(change, { step: this.#step, notebooks, isReportOnly })
+    return submitting
   }
 
   /** Saves the edited document, and waits up to `wait.ms` for the group to apply it. */

@@ -2,7 +2,7 @@
 import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { type FileRecord, fileKey, toNamedFile } from '../../../../src-shared/files/file.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'
+import { migrateFiles } from '../../../core/attachments/migrate-files.ts'
 import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
@@ -60,11 +60,14 @@ export class LostLog {
   /** Resolves when all is durable in the new membership. False: the host had lost nothing that was committed. */
   async bringBack(shared: number, brought: Brought): Promise<boolean> {
     const files = await this.#lostFiles(shared)
-    const relink = await this.#nameAgain(files)
+    await this.#nameAgain(files)
+    await this.#to.links.keeper.takeOver(
+      await this.#from.links.keeper.handOver(this.#doubtful(shared)),
+    )
     await moveFiles(this.#from, this.#to, { hasForked: true })
     let hasFound = files.length > 0
     for (const id of this.#doubtful(shared)) {
-      if (await this.#bringNote(id, shared, brought, relink)) hasFound = true
+      if (await this.#bringNote(id, shared, brought)) hasFound = true
     }
     if (await this.#trashAgain(shared)) hasFound = true
     this.#to.attachments.rescueAll()
@@ -95,12 +98,7 @@ export class LostLog {
     return client === selfId ? seq <= (brought[noteId] ?? 0) : machine.index <= shared
   }
 
-  async #bringNote(
-    noteId: NoteId,
-    shared: number,
-    brought: Brought,
-    relink: Relink,
-  ): Promise<boolean> {
+  async #bringNote(noteId: NoteId, shared: number, brought: Brought): Promise<boolean> {
     const from = this.#from
     const to = this.#to
     const mine = await readSide(from, noteId)
@@ -116,7 +114,7 @@ export class LostLog {
     const purged = to.machine.state.purged.get(noteId) ?? null
     const isBrought = (command: NoteCommand) => this.#isBrought(command, shared, brought)
     const sides = { mine, theirs, purged, shared, isSameGroup: this.#isSameGroup, isBrought }
-    const { list, hasLost } = lostParcels(document, sides, relink)
+    const { list, hasLost } = lostParcels(document, sides)
     await moveParcels(document, from.attachments.dataFiles.of(noteId), to, list)
     return hasLost
   }
@@ -160,14 +158,14 @@ export class LostLog {
   }
 
   /** As the pending files of a member that rejoins its group. The host may have given a name to another content. */
-  #nameAgain(files: readonly FileRecord[]): Promise<Relink> {
+  #nameAgain(files: readonly FileRecord[]): Promise<unknown> {
     const { clusterId } = this.#to.identity
     const last = {
       clusterId,
       state: this.#from.machine.state,
       pendingFiles: files.map(toNamedFile),
     }
-    const noData = { records: [], arrived: new Map(), isDone: () => false }
+    const noData = { arrived: new Map(), isDone: () => false }
     return migrateFiles(last, this.#to, { index: 0, notes: [] }, async () => noData)
   }
 }

@@ -1,8 +1,6 @@
-/** All that a guest has of one note and its host lacks, in order: lost versions, lost metadata, pending edits and repaired links. */
+/** All that a guest has of one note and its host lacks, in order: lost versions, lost metadata and pending edits. */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
-import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import type { Relink } from '../../../core/attachments/migrate-files.ts'
 import {
   type Changed,
   detailsAt,
@@ -17,7 +15,7 @@ import {
   Stamps,
 } from '../../../core/notes/diverged/note-side.ts'
 import { metadataCommands } from '../../../core/notes/diverged/repeated-commands.ts'
-import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
+import type { Document } from '../../../logic/edits/document.ts'
 import { sealQueue } from '../../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../../logic/edits/parcels/parcel.ts'
 import { appendParcels, filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
@@ -31,14 +29,12 @@ const none: ParcelList = { start: '', parcels: [] }
 export function lostParcels(
   document: Document,
   sides: Sides,
-  relink: Relink,
 ): { readonly list: ParcelList; readonly hasLost: boolean } {
   const { client } = document
   const stamps = new Stamps(sides.theirs)
   const committed =
     sides.mine === null ? none : findLostCommits(sides.mine, forNote(sides), stamps, client)
-  const all = followedBy(committed, lackingPending(document, sides, stamps))
-  const { start, parcels } = appendParcels(all, relinking(document, all, relink))
+  const { start, parcels } = followedBy(committed, lackingPending(document, sides, stamps))
   const fitted = parcels.map((parcel) => ({
     ...parcel,
     command: { ...withoutPositions(parcel.command), client },
@@ -119,24 +115,6 @@ function followedBy(committed: ParcelList, pending: ParcelList): ParcelList {
     at < end ? { ...parcel, clock: lostClock } : parcel,
   )
   return appendParcels(committed, { start: pending.start, parcels })
-}
-
-/** Follows the attachments that have got another name. */
-function relinking(document: Document, { parcels }: ParcelList, relink: Relink): ParcelList {
-  const { noteId, client, text } = document
-  const last = parcels.at(-1)
-  const shown = shownNoteOf(document)
-  if (last === undefined || shown === null) return none
-  const relinked = relink(shown)
-  if (relinked === text) return none
-  const header = { noteId, client, seq: 0, at: shown.updatedAt }
-  const command: NoteCommand = {
-    kind: 'note.change',
-    ...header,
-    base: 1,
-    changes: diff(text, relinked),
-  }
-  return { start: text, parcels: [{ command, clock: last.clock + 1 }] }
 }
 
 /** Indices and revisions of the lost log mean something else in the present one. */

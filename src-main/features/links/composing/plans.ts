@@ -1,17 +1,18 @@
 /** Works out the texts that an extraction or a merge leaves, and where links lead afterwards. Pure. */
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import { type FileNames, type LinkHome, rehomingEdits } from '../../../../src-shared/files/links.ts'
+import type { FileNames, LinkHome } from '../../../../src-shared/files/links.ts'
 import { wikiLinkTo } from '../../../../src-shared/links/link-spelling.ts'
 import type { NameTable } from '../../../../src-shared/links/name-table.ts'
 import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
 import { noTextNames, textNamesOf } from '../../../../src-shared/links/text-names.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
+import { isWithin } from '../../../../src-shared/markdown/labels.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { blockIdsOf, headingsOf } from '../../../../src-shared/markdown/structure.ts'
 import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
+import { movedTextEdits } from '../../../core/link-keeping/meanings.ts'
 import { asSection, joinTexts, withLeftoverFiles } from './join-texts.ts'
-import { isWithin } from './labels.ts'
 import { chainTo, headingIndex, type Places, redirectEdits, type TextMove } from './redirect.ts'
 import { splitText } from './split-text.ts'
 
@@ -134,7 +135,7 @@ function moveText(vault: Vault, from: PlacedText, to: PlacedText, move: TextMove
   const { files } = vault
   const text = applyEdits(from.text, [
     ...redirectEdits(from.text, placesOf(vault, from, to), move),
-    ...rehomingEdits(from.text, files, from.home, to.home),
+    ...movedTextEdits(from.text, files, from.home, to.home),
   ])
   const found = new Set(Array.from(files.filesUsedBy(text, to.home), ({ hash }) => hash))
   return [...files.filesUsedBy(from.text, from.home)].every(({ hash }) => found.has(hash))

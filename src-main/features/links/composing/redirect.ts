@@ -2,15 +2,14 @@
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { noteLink } from '../../../../src-shared/ipc/note-link.ts'
 import { type Anchor, followChain, headingSpelling } from '../../../../src-shared/links/anchors.ts'
-import { isPlainPath, pathLink, wikiLinkTo } from '../../../../src-shared/links/link-spelling.ts'
-import type { LinkLocation, LinkName, NameTable } from '../../../../src-shared/links/name-table.ts'
+import { isPlainPath } from '../../../../src-shared/links/link-spelling.ts'
+import type { LinkLocation, NameTable } from '../../../../src-shared/links/name-table.ts'
 import { anchorOf, linkNameOf } from '../../../../src-shared/links/note-links.ts'
-import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
 import { disjointEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
 import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import type { Heading } from '../../../../src-shared/markdown/structure.ts'
-import { splitNoteEnding } from '../../../../src-shared/notes/file-names.ts'
+import { pathToNote } from '../../../core/link-keeping/meanings.ts'
 import { chainSource } from '../renaming/heading-plan.ts'
 
 interface Destination extends Anchor {
@@ -58,19 +57,12 @@ function redirect(text: string, link: MarkdownLink, places: Places, move: TextMo
   const newPath = (): string => {
     if (link.isExternal) return noteLink(is.id)
     if (isOwn && (is.heading ?? is.block) !== null && link.kind !== 'html') return ''
-    return chainSource(link, [pathTo(move.after, places.after, note, name)])
+    return chainSource(link, [pathToNote(move.after, places.after, note, name)])
   }
   const path = keepsPath ? text.slice(from, pathEnd) : newPath()
   if (keepsAnchor) return { from, to: pathEnd, insert: path }
   const anchor = is.heading === null ? `^${is.block}` : chainSource(link, is.heading.split('#'))
   return { from, to, insert: `${path}#${anchor}` }
-}
-
-function pathTo(names: NameTable, from: LinkLocation, note: NoteNames, like: LinkName): string {
-  const isBare = splitNoteEnding(like.name).ending === ''
-  if (like.form === 'wiki' && isBare && !like.name.includes('/'))
-    return wikiLinkTo(names, from, note)
-  return pathLink(names, from, note, { like, ending: isBare && like.name ? '' : note.ending })
 }
 
 /** -1: the link means none of them. */

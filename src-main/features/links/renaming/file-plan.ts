@@ -65,8 +65,9 @@ function pathsOfDataNotes(
   { notes, after }: Renaming,
 ): ReadonlyMap<string, string> {
   const renamed = notes.flatMap(({ id }) => (dataFiles.of(id) && after.get(id)) ?? [])
+  const states = new Map(renamed.map((names) => [names.id, { names, trashed: false }]))
   const paths = new Map<string, string>()
-  for (const { note, path } of renamed.length === 0 ? [] : dataFiles.recordsWith(renamed)) {
+  for (const { note, path } of renamed.length === 0 ? [] : dataFiles.recordsAs(states)) {
     const file = dataFiles.of(note)
     if (file !== null && file.path !== path) paths.set(fileKey(file), path)
   }

@@ -7,6 +7,7 @@ import {
   planRepair,
   type RepairRules,
 } from '../../../../src-shared/links/link-repair.ts'
+import { numberedName } from '../../../../src-shared/links/link-spelling.ts'
 import type { NameTable } from '../../../../src-shared/links/name-table.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'
 import {
@@ -40,8 +41,6 @@ export interface LinkRepair {
 export type PlannedRepair = Repair & {
   /** Saves a second parse if the text is still this one. It is not stored. */
   readonly ready?: { readonly text: string; readonly edits: readonly Edit[] }
-  /** The note gives way, so a link to its path that arrives meanwhile means the one that keeps it. It is not stored. */
-  readonly skipsCopies?: boolean
 }
 
 export interface NotesPlan extends RenamePlan {
@@ -54,7 +53,6 @@ export interface NotesPlan extends RenamePlan {
 /** Earlier link repairs that affect a new one; see `RepairContext`. */
 export interface Precedents {
   readonly preferred?: readonly LinkRepair[]
-  readonly earlier?: readonly LinkRepair[]
 }
 
 /** Called after each note. */
@@ -163,38 +161,25 @@ function changeOf(step: Step, names: NameTable, isFew: boolean): PathChange {
   return { id: note.id, from: path(before), to: path(after), wishes: edits, rivals }
 }
 
-/** Links to `Plan (2)` must still find it when the first of that name has gone. Empty for the first. */
-function numberedName(note: NoteNames, names: NameTable): readonly FormerName[] {
-  const { id, folder, name, since, ending } = note
-  const number = names.at(note, ending).findIndex((each) => each.id === id) + 1
-  return number > 1 ? [{ folder, name: `${name} (${number})`, since }] : []
-}
-
 async function repairsOf(
   ports: PlanPorts,
   steps: readonly Step[],
   names: NameTable,
-  { preferred = [], earlier }: Precedents,
+  { preferred = [] }: Precedents,
   onProgress?: OnProgress,
 ): Promise<NotesPlan['repairs']> {
   const { index, slices } = ports
-  const byNote = (repairs: readonly LinkRepair[]) => new Map(repairs.map((r) => [r.id, r.rewrites]))
-  const preferredIn = byNote(preferred)
-  const earlierIn = byNote(earlier ?? [])
+  const preferredIn = new Map(preferred.map(({ id, rewrites }) => [id, rewrites]))
   const moved = steps.filter(({ before, after }) => before.folder !== after.folder)
   const ids = new Set([
     ...index.sourcesOf(steps.flatMap(({ before, after }) => [before, after])),
     ...moved.map(({ note }) => note.id).filter((id) => index.get(id)?.text?.links.length !== 0),
     ...preferredIn.keys(),
-    ...earlierIn.keys(),
   ])
   const slice = slices()
   const repairs: (PlannedRepair & LinkRepair)[] = []
   for (const [at, id] of [...ids].entries()) {
-    const rules = {
-      preferred: preferredIn.get(id) ?? [],
-      ...(earlier === undefined ? {} : { earlier: earlierIn.get(id) ?? [] }),
-    }
+    const rules = { preferred: preferredIn.get(id) ?? [] }
     const repair = await repairOf(ports, id, { before: index.names, after: names }, rules)
     if (repair !== null) repairs.push(repair)
     onProgress?.(at + 1, ids.size)
@@ -204,7 +189,7 @@ async function repairsOf(
 }
 
 /** Null: no link of the note has to change. */
-export async function repairOf(
+async function repairOf(
   { notes, isFile }: PlanPorts,
   id: NoteId,
   names: { readonly before: NameTable; readonly after: NameTable },
@@ -222,6 +207,5 @@ export async function repairOf(
     ...rules,
   })
   if (plan.length === 0) return null
-  const skipsCopies = rules.earlier !== undefined
-  return { kind: 'links', id, rewrites: deepCopy(plan), ready: { text, edits }, skipsCopies }
+  return { kind: 'links', id, rewrites: deepCopy(plan), ready: { text, edits } }
 }

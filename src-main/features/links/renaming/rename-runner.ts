@@ -27,7 +27,7 @@ import { notSaved } from '../../../core/notes/writes/write-errors.ts'
 import type { ApiError, Result } from '../../../core/requests/errors.ts'
 import { shownNoteOf } from '../../../logic/edits/document.ts'
 import type { RenamedThings } from './file-plan.ts'
-import { type OnProgress, type PlannedRepair, type PlanPorts, planRename } from './rename-plan.ts'
+import type { OnProgress, PlannedRepair, PlanPorts } from './rename-plan.ts'
 import { withRepair } from './text-edits.ts'
 
 export type Done = Outcome<unknown, ApiError>
@@ -58,14 +58,6 @@ export interface RenamesPorts extends PlanPorts {
   writeBlocker(): ApiError | null
   /** Resolves when these notes have no pending edits; false: the membership has ended before. */
   committed(ids: readonly NoteId[]): Promise<boolean>
-  /** The time of the note's last pending command; null: it has none. */
-  pendingEditTime(id: NoteId): string | null
-  hasLeader(): boolean
-  /** The log index of the note's last command. */
-  indexOf(id: NoteId): number
-  /** Whether no other device has written to the note. */
-  isOwn(id: NoteId): boolean
-  appliedIndex(): number
   newToken(): string
   /** `progress` has changed. */
   progressed(): void
@@ -90,6 +82,8 @@ export class RenameRunner {
   #requests = 0
   #percent = 0
   #shown: Subject | null = null
+  /** The id of the job that is making its edits. */
+  running: string | null = null
 
   constructor(ports: RenamesPorts, kindOf: (subject: Subject) => RenameKind) {
     this.#ports = ports
@@ -171,6 +165,7 @@ export class RenameRunner {
   async #advance(job: RenameJob, kind: RenameKind, isResumed = false): Promise<Updated> {
     const { clock, progressed } = this.#ports
     this.#percent = 0
+    this.running = job.id
     const cancelShowing = clock.after(quietMs, () => {
       this.#shown = job.subject
       progressed()
@@ -184,6 +179,7 @@ export class RenameRunner {
       if (!isOwed) await this.#end(job)
       return updated
     } finally {
+      this.running = null
       cancelShowing()
       this.#shown = null
       progressed()
@@ -306,39 +302,12 @@ export class RenameRunner {
   async #finish(job: RenameJob): Promise<void> {
     const { committed, writeBlocker } = this.#ports
     if (!(await committed(job.changes.map(({ id }) => id)))) return
-    await this.inTurn(() => this.#yieldTakenPaths(job))
     for (const { id } of job.repairs) if (!(await committed([id]))) return
     if (writeBlocker() === null) await this.#end(job)
   }
 
   async #end({ id }: RenameJob): Promise<void> {
     await this.#ports.bulk.log.update(id, (job) => job && { ...job, ...emptyPlan, stage: 'done' })
-  }
-
-  /**
-   * While this device was offline, another note may have taken the same path. That one keeps it, with its links, and the links
-   * that were rewritten here are told apart.
-   */
-  async #yieldTakenPaths({ changes, repairs, by }: RenameJob): Promise<void> {
-    const { index, indexOf, isOwn, now } = this.#ports
-    await index.waitForNames()
-    const requests = changes.flatMap(({ id, to, rivals }) => {
-      const note = this.#isAt(id, to) ? index.names.get(id) : undefined
-      // A note that only this device has written got the path later, or it would be among the rivals.
-      const others = (note === undefined ? [] : index.names.at(to, note.ending)).filter(
-        (other) => other.id !== id && !rivals.includes(other.id) && !isOwn(other.id),
-      )
-      // Of two renames, the later in the log gives way.
-      const earlier = others.filter(
-        (o) => o.formerNames.length === 0 || indexOf(o.id) < indexOf(id),
-      )
-      const times = earlier.map(({ since }) => new Date(Date.parse(since) + 1).toISOString())
-      return times.length === 0 ? [] : { id, since: [now(), ...times].sort().at(-1) ?? now() }
-    })
-    if (requests.length === 0) return
-    await index.read()
-    const earlier = repairs.filter((repair) => 'rewrites' in repair)
-    await this.run(await planRename(this.#ports, requests, { earlier }), { by })
   }
 
   #isAt(id: NoteId, path: NotePath): boolean {
@@ -356,7 +325,7 @@ function plannedJob(
 }
 
 function toStored(planned: PlannedRepair): PlannedRepair {
-  const { ready: _ready, skipsCopies: _skipsCopies, ...repair } = planned
+  const { ready: _ready, ...repair } = planned
   return repair
 }
 

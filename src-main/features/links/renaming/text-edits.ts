@@ -68,7 +68,7 @@ function markdownEdits(
     case 'files':
       return fileLinkEdits(text, repair.replacements)
     case 'links':
-      return repairEdits(text, repair.rewrites, repair.skipsCopies)
+      return repairEdits(text, repair.rewrites)
     case 'heading':
       return replacementEdits(text, repair.replacements)
     case 'bases':

@@ -110,7 +110,9 @@ export class TypedTitles {
       const text = head + now.slice(typedHead.length)
       return this.#renames.change([{ ...back, text }], { ...precedents, write })
     }
-    const renamed = await this.#renames.change([{ id }], { undo })
+    // The links that the rename writes are for the new name.
+    const planned = () => this.#ports.index.hold(id, null)
+    const renamed = await this.#renames.change([{ id }], { undo, planned })
     return renamed.ok && name === '' ? ok({ ...renamed.value, undo: null }) : renamed
   }
 }

@@ -9,6 +9,7 @@ import type { Addition } from '../../../core/attachments/carried/addition.ts'
 import type { FileChange } from '../../../core/attachments/changes/change.ts'
 import type { LogSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
+import type { LinkKeeper } from '../../../core/link-keeping/link-keeper.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { BulkRenames } from '../../../core/notes/renaming/bulk-renames.ts'
 import type { RenameEntry } from '../../../core/notes/renaming/rename-job.ts'
@@ -41,6 +42,7 @@ export interface OldGroup {
   readonly renames: Pick<BulkRenames, 'unsent'>
   readonly texts: Pick<TextEviction, 'loadAll'>
   readonly attachments: Pick<Attachments, 'naming'>
+  readonly links: { readonly keeper: Pick<LinkKeeper, 'handOver'> }
   readonly history: Pick<History, 'frames'>
   readonly logSamples: Pick<LogSamples, 'upTo'>
   isAlone(): boolean

@@ -81,7 +81,7 @@ export class DataMigration {
       const isData = dataKindOfPath(file.path) !== null && originalPathOf(file.path) === null
       if (isData && (await this.#migrateAttachment(file))) done.add(file)
     }
-    return { records, arrived: this.#arrived, isDone: (file) => done.has(file) }
+    return { arrived: this.#arrived, isDone: (file) => done.has(file) }
   }
 
   /** The notes that have got a numbered name, because the group has another canvas or view spec under theirs. */

@@ -7,7 +7,7 @@ import { dataKindIn, dataKindOf } from '../../../../src-shared/basics/data-kind.
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { isFormerData } from '../../../core/attachments/data-notes/file-versions.ts'
-import { migrateFiles, type Relink } from '../../../core/attachments/migrate-files.ts'
+import { migrateFiles } from '../../../core/attachments/migrate-files.ts'
 import { markLog } from '../../../core/cluster/forks/log-marks.ts'
 import { contradictsSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { Ancestor } from '../../../core/data-dir/parent-file.ts'
@@ -91,13 +91,16 @@ export async function migrateNotes(
     .map(({ id, text, origin, fields }) => ({ id, body: text, origin, ...dataKindIn(fields) }))
   const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
   const data = new DataMigration(migration, migratedNotes)
-  const relink = await migrateFiles(from, to, { ...split, notes, newNotes }, (files) =>
-    data.run(files),
-  )
+  const files = await migrateFiles(from, to, { ...split, notes, newNotes }, (all) => data.run(all))
+  const separated = new Map(Array.from(data.separated, ([id, migrated]) => [migrated.id, id]))
+  const idOf = (id: NoteId): NoteId =>
+    separated.get(id) ?? (to.machine.state.purged.has(id) ? revivedId(migration, id) : id)
+  const handover = await before.links.keeper.handOver(notes.map(({ id }) => id))
+  await to.links.keeper.takeOver(handover, { idOf, files })
   const remaining = data.filterRemaining(all)
-  const migrations = remaining.map((migrated) => migrateNote(migration, migrated, relink))
+  const migrations = remaining.map((migrated) => migrateNote(migration, migrated))
   for (const [id, migrated] of data.separated) {
-    const created = migrateAsNew(migration, { ...migrated, text: relink(migrated) }, id)
+    const created = migrateAsNew(migration, migrated, id)
     migrations.push(created.then(() => addMissingMetadata(to, { ...migrated, id })))
   }
   const purging = all.filter(({ id, purged }) => purged && !isContained(migration, id))
@@ -119,30 +122,24 @@ function isContained({ from, to, split }: Migration, id: NoteId): boolean {
   return theirs === undefined || (textAt(theirs, mine.rev) ?? mine.body) === mine.body
 }
 
-async function migrateNote(
-  migration: Migration,
-  migrated: MigratedNote,
-  relink: Relink,
-): Promise<void> {
+async function migrateNote(migration: Migration, migrated: MigratedNote): Promise<void> {
   const { from, to, split } = migration
   const { id } = migrated
   const tombstone = findTombstone(migration, migrated)
   const verdict = tombstone && (await judgeDeleted(migration, tombstone))
   const hasCommitted = isContained(migration, id) || verdict === 'unchanged'
-  const relinked =
-    hasCommitted && split.isRelated ? migrated : { ...migrated, text: relink(migrated) }
   // Other devices may bring the same parcels to a related group. They stay parcels, so that they are applied once.
   const isCarried = !from.state.notes.has(id) && from.pending.get(id)?.carried !== undefined
-  if (hasCommitted || (isCarried && split.isRelated && relinked.text === migrated.text)) {
+  if (hasCommitted || (isCarried && split.isRelated)) {
     const amend = (adopted: PendingNote) => keptOutOfTrash(migration, migrated, adopted)
     if (await adoptUnsent(migration, migrated, await historyFor(migration, id), amend)) return
     const unsentVerdict = tombstone && judgeUnsent(migration, tombstone)
     if (unsentVerdict === 'unchanged') return
-    return migrateMissing(migration, relinked, unsentVerdict === 'in-doubt')
+    return migrateMissing(migration, migrated, unsentVerdict === 'in-doubt')
   }
   if (migrated.purged || isBlank(from, migrated)) return
-  if (to.machine.state.notes.has(id)) return mergeNote(migration, migrated, relinked)
-  await migrateMissing(migration, relinked, verdict === 'in-doubt')
+  if (to.machine.state.notes.has(id)) return mergeNote(migration, migrated)
+  await migrateMissing(migration, migrated, verdict === 'in-doubt')
 }
 
 /** The group has never had the note, or has deleted it permanently. `isInDoubt`: the deleting side may have seen all its words. */
@@ -160,20 +157,16 @@ async function migrateMissing(
 }
 
 /** Both groups have the note. Without a common version both texts are kept. What only our creation has set is added. */
-async function mergeNote(
-  migration: Migration,
-  migrated: MigratedNote,
-  relinked: MigratedNote,
-): Promise<void> {
+async function mergeNote(migration: Migration, migrated: MigratedNote): Promise<void> {
   const { from, to, split, known } = migration
   const { id, text } = migrated
   const hasCommonPast = split.isRelated && from.state.notes.has(id)
   const isSameText = (await to.texts.note(id))?.body === text
   // After a common past, an edit that gives an older text is a deliberate return to it.
   const isOlder = !isSameText && !hasCommonPast && (await known.hadText(id, text))
-  const isMerged = wasMigrated(to, id) || (await migrateDiverged(migration, relinked, isOlder))
+  const isMerged = wasMigrated(to, id) || (await migrateDiverged(migration, migrated, isOlder))
   if (isMerged && hasCommonPast) return
-  if (!isMerged && !isSameText && !isOlder) await migrateAsNew(migration, relinked)
+  if (!isMerged && !isSameText && !isOlder) await migrateAsNew(migration, migrated)
   await addMissingMetadata(to, migrated, await known.commands(id))
 }
 

@@ -21,7 +21,7 @@ const prefix = 'rewrites'
 const record = new RegExp(`([0-9a-f]{${markLength}})([0-9a-f]{${markLength}})`, 'g')
 
 /** Records hold a hash instead of the text, so that deleting a note's history leaves none of its text behind. */
-function markOf(source: string): string {
+export function markOf(source: string): string {
   return textHash(foldName(source)).slice(0, markLength)
 }
 
@@ -45,7 +45,7 @@ export function recordRewrites(
   device: DeviceId,
   replaced: readonly (readonly [before: string, after: string])[],
 ): FieldSetting {
-  const field = deviceField(prefix, device)
+  const field = rewritesField(device)
   const added = replaced.map(([before, after]) => markOf(before) + markOf(after))
   const earlier = decodeRewrites(fields[field] ?? '').map((marks) => marks.join(''))
   return { field, value: [...new Set([...added, ...earlier])].slice(0, rewritesMax).join('') }
@@ -58,9 +58,13 @@ export function stepRecord(step: string): readonly [before: string, after: strin
 
 export function hasStep(fields: FieldMap, device: DeviceId, step: string): boolean {
   const [first, second] = stepRecord(step).map(markOf)
-  return decodeRewrites(fields[deviceField(prefix, device)] ?? '').some(
+  return decodeRewrites(fields[rewritesField(device)] ?? '').some(
     ([before, after]) => before === first && after === second,
   )
+}
+
+export function rewritesField(device: DeviceId): string {
+  return deviceField(prefix, device)
 }
 
 /** The name of a field that only this device sets. Field names hold letters only. */
@@ -105,6 +109,11 @@ export class RewriteGraph {
     return (
       before !== after && findReachable(this.#next, this.#markOf(before)).has(this.#markOf(after))
     )
+  }
+
+  /** Whether rewrites connect the two marks in any direction, as when two devices have rewritten one link. */
+  connects(one: string, other: string): boolean {
+    return this.#families.has(one) && this.#families.get(one) === this.#families.get(other)
   }
 
   #markOf(source: string): string {

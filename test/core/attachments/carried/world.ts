@@ -171,6 +171,7 @@ export class CarryingDevice {
     }
     this.peers = new Peers({ online: () => met().map(({ id }) => id), request })
     this.attachments = new Attachments({
+      changing: (_files, work) => work(),
       disk,
       clock,
       selfId: this.id,

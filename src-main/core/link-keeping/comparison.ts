@@ -1,0 +1,195 @@
+/** Finds the committed links that changes of names have redirected, by resolving them with and without those changes. */
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
+import { keysOf } from '../../../src-shared/links/name-table.ts'
+import { textAt, versionsOf } from '../../storage/history-files/note-history.ts'
+import { filesOf } from '../attachments/linked-files.ts'
+import { pairLinks, type Site, sitesIn } from './anchors.ts'
+import type { KeptLinks, KeptSite } from './kept-links.ts'
+import type { NameChange, Target } from './meanings-file.ts'
+import { inferredChange, keysOfChange, losesName, nameKeyOf, sharesName } from './name-changes.ts'
+import { noteAt } from './past-notes.ts'
+import type { KeepingPorts } from './ports.ts'
+import { opens, targetOf } from './targets.ts'
+import { isMove, type PlacedLink, Timeline } from './timeline.ts'
+
+export interface Redirected {
+  readonly site: Site
+  /** Null: unknown, or a note that was in Trash already. The link can only be reported. */
+  readonly target: Target | null
+}
+
+export interface RedirectedNote {
+  readonly id: NoteId
+  /** Of the text that was compared. */
+  readonly stamp: number | undefined
+  /** All its links. */
+  readonly sites: readonly KeptSite[]
+  readonly redirected: readonly Redirected[]
+}
+
+export class Comparison {
+  readonly #ports: KeepingPorts
+  readonly #links: KeptLinks
+  readonly #timeline: Timeline
+  /** The step at which this device created each of these notes. */
+  readonly #created = new Map<NoteId, number>()
+
+  /** The names must be current. `changes`: all that may be undone. */
+  constructor(ports: KeepingPorts, links: KeptLinks, changes: readonly NameChange[]) {
+    this.#ports = ports
+    this.#links = links
+    this.#timeline = new Timeline(ports, changes)
+    for (const change of changes) {
+      if (change.kind === 'note' && change.before === null)
+        this.#created.set(change.id, change.step)
+    }
+  }
+
+  /** Leaves out the links whose targets this device keeps. It waits for the link index only if a name is shared or lost. */
+  async find(changes: readonly NameChange[]): Promise<readonly RedirectedNote[]> {
+    const found: RedirectedNote[] = []
+    const slice = this.#ports.slices()
+    for (const id of await this.#sourcesFor(changes)) {
+      const sites = this.#links.recognize(id, await this.#links.sitesOf(id))
+      const stamp = this.#ports.notes.note(id)?.stamp
+      const redirected = await this.#redirectedIn(id, sites)
+      if (redirected.length > 0) found.push({ id, stamp, sites, redirected })
+      await slice()
+    }
+    return found
+  }
+
+  async #sourcesFor(changes: readonly NameChange[]): Promise<ReadonlySet<NoteId>> {
+    const { index, notes, slices } = this.#ports
+    const sources = new Set<NoteId>()
+    const noteKeys = new Set<string>()
+    const fileKeys = new Set<string>()
+    for (const change of changes) {
+      if (change.kind === 'note' && isMove(change.before, index.get(change.id)))
+        sources.add(change.id)
+      const isFile = change.kind === 'file' || this.#isDataNote(change)
+      const keys = this.#mayConcernOthers(change) ? keysOfChange(index, change) : []
+      for (const key of keys) (isFile ? fileKeys : noteKeys).add(key)
+    }
+    if (noteKeys.size > 0) await index.read()
+    for (const id of index.sourcesWith(noteKeys)) sources.add(id)
+    const slice = slices()
+    for (const id of fileKeys.size > 0 ? new Set(notes.ids()) : []) {
+      const files = filesOf(this.#ports, id, () => notes.note(id)?.origin ?? null)
+      const paths = files.flatMap(({ path, formerPaths = [] }) => [path, ...formerPaths])
+      if (paths.some((path) => fileKeys.has(nameKeyOf(path)))) sources.add(id)
+      await slice()
+    }
+    return sources
+  }
+
+  #isDataNote({ id, before }: Extract<NameChange, { kind: 'note' }>): boolean {
+    return (before ?? this.#ports.index.get(id))?.names.dataKind !== undefined
+  }
+
+  #mayConcernOthers(change: NameChange): boolean {
+    const { index, attachments } = this.#ports
+    if (change.kind === 'file') {
+      const namesakes = [...change.before, ...attachments.names.withName(change.name)]
+      return namesakes.some(({ hash }) => hash !== change.hash)
+    }
+    const now = index.get(change.id) ?? null
+    return losesName(change.before, now) || sharesName(index, change.before, now)
+  }
+
+  async #redirectedIn(id: NoteId, sites: readonly KeptSite[]): Promise<readonly Redirected[]> {
+    const timeline = this.#timeline
+    const createdAt = this.#created.get(id) ?? 0
+    const versions = new Map<number | null, Promise<ReadonlyMap<Site, Site> | null>>()
+    const pairsAt = (index: number | null) => {
+      const pairs =
+        versions.get(index) ??
+        this.#committedSites(id, index).then((earlier) => earlier && pairLinks(earlier, sites))
+      versions.set(index, pairs)
+      return pairs
+    }
+    const redirected: Redirected[] = []
+    for (const site of sites.filter(({ kept }) => kept === undefined || kept.isTheirs)) {
+      const placed = { id, link: site.link }
+      const since = Math.max(createdAt, site.kept?.step ?? 0)
+      // What a note's links opened while it was in Trash is not what they meant.
+      const isReturn = (change: NameChange) =>
+        change.kind === 'note' && change.id === id && change.before?.trashed
+      const changes = timeline
+        .changesFor(placed)
+        .filter((change) => change.step > since && !isReturn(change))
+      const suffixes = changes.map((_, at) => changes.slice(at))
+      if (!suffixes.some((undone) => this.#compare(id, site, undone) !== null)) continue
+      // A link that was committed after a change is its author's business.
+      const later: NameChange[] = []
+      let isKnown = true
+      for (const change of changes) {
+        const pairs = await pairsAt(change.index)
+        isKnown &&= pairs !== null
+        if (pairs === null || pairs.has(site)) later.push(change)
+      }
+      // A link that this device knew when it made the changes meant what it did then, whatever other devices have named since.
+      const [first] = later
+      if (first !== undefined && (await pairsAt(first.seen))?.has(site))
+        later.unshift(...(await this.#changesSince(first, placed)))
+      const found = this.#compare(id, site, later)
+      if (found !== null) redirected.push(isKnown ? found : { site, target: null })
+    }
+    return redirected
+  }
+
+  /** What the log has done to the notes that may concern the link, since this device made the change. */
+  async #changesSince({ seen, step }: NameChange, { id, link }: PlacedLink): Promise<NameChange[]> {
+    const { index, machine } = this.#ports
+    const changes: NameChange[] = []
+    const key = nameKeyOf(link.path)
+    for (const note of machine.index > seen ? [...machine.state.notes.values()] : []) {
+      const names = note.index > seen ? index.get(note.id)?.names : undefined
+      const isConcerned =
+        names !== undefined && (note.id === id || [...keysOf(names)].map(nameKeyOf).includes(key))
+      const past = isConcerned ? await noteAt(this.#ports, note.id, seen) : undefined
+      if (past !== undefined)
+        changes.push(inferredChange(note.id, past?.named ?? null, { step, index: note.index }))
+    }
+    return changes
+  }
+
+  /** Null: the link has kept its target, or has got its first one. */
+  #compare(id: NoteId, site: Site, undone: readonly NameChange[]): Redirected | null {
+    if (undone.length === 0) return null
+    const timeline = this.#timeline
+    const placed = { id, link: site.link }
+    const now = timeline.meaning(placed)
+    const target = targetOf(timeline.firstMeaning(placed, undone))
+    const wasDead = timeline.meaning(placed, undone) === undefined
+    const awaited = wasDead ? timeline.trashedMeaning(placed, undone) : undefined
+    if (awaited !== undefined)
+      return now === undefined || now === awaited ? null : { site, target: null }
+    if (target === null || opens(this.#ports, now, target)) return null
+    if (now === undefined && timeline.awaits(placed, target)) return null
+    // In Trash, a link may have been left on another note that is there too. The device that moved that one knows.
+    const isInTrash = this.#ports.notes.note(id)?.trashed === true
+    const isUnsure = isInTrash && timeline.trashedMeaning(placed, undone) !== undefined
+    return { site, target: isUnsure ? null : target }
+  }
+
+  /** The note's links at a log index, or without its pending edits. Null: that version is not to be had. */
+  async #committedSites(id: NoteId, index: number | null): Promise<readonly Site[] | null> {
+    const { machine, documents, history } = this.#ports
+    const note = machine.state.notes.get(id)
+    if (note === undefined) return []
+    const kind = this.#ports.index.get(id)?.names.dataKind ?? null
+    if (index === null || note.index <= index) {
+      const text = documents.pending(id)?.pending.baseText
+      return text === undefined ? this.#links.sitesOf(id) : sitesIn(asMarkdown(kind, text))
+    }
+    const known = await history(id)
+    if (known === null) return []
+    const versions = versionsOf(known)
+    const version = versions.find((each) => each.index <= index)
+    if (version === undefined) return versions.at(-1)?.rev === 1 ? [] : null
+    const text = textAt(known, version.rev)
+    return text === null ? null : sitesIn(asMarkdown(kind, text))
+  }
+}

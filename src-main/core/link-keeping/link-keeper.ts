@@ -1,0 +1,258 @@
+/** [E39] Sees to it that a link opens what it opened. It takes in this device's writes, and works through them in rounds; see README.md. */
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import type { NamedFile } from '../../../src-shared/files/file.ts'
+import type { FileNames } from '../../../src-shared/files/links.ts'
+import { deepCopy } from '../../../src-shared/links/note-links.ts'
+import type { Entry } from '../../consensus/raft/entry.ts'
+import type { Document } from '../../logic/edits/document.ts'
+import type { Applied } from '../../logic/replicated/apply-entry.ts'
+import { decodeEntry } from '../../logic/replicated/command-codec.ts'
+import { isSoleMember } from '../../logic/replicated/format.ts'
+import type { NotesState } from '../../logic/replicated/state.ts'
+import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
+import type { NoteObserver } from '../notes/note-observer.ts'
+import type { NoteChange } from '../notes/writes/recorder.ts'
+import { type Handover, handOver, type Renamed, takeOver } from './handover.ts'
+import { Memory } from './memory.ts'
+import { type Author, OwnChanges } from './own-changes.ts'
+import { type DeclaredLink, OwnLinks } from './own-links.ts'
+import type { KeepingPorts } from './ports.ts'
+import { resumePending } from './resume.ts'
+import { Rounds } from './rounds.ts'
+
+/** A round begins after this long without a change, or after `waitMsMax` if they do not stop. */
+const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
+
+interface Batch {
+  readonly step: number
+  /** As they were when it began. */
+  readonly files: FileNames
+}
+
+export class LinkKeeper implements NoteObserver {
+  readonly #ports: KeepingPorts
+  readonly #memory: Memory
+  readonly #changes: OwnChanges
+  readonly #links: OwnLinks
+  readonly #rounds: Rounds
+  readonly #timer: QuietTimer
+  readonly #batches = new Set<Batch>()
+  /** The keys that a window has typed into one note since anything else happened. */
+  #typed: NoteChange | null = null
+  #job: { readonly id: string; readonly step: number } | null = null
+  #state: 'new' | 'open' | 'started' = 'new'
+  #nextRound: Promise<void> | null = null
+
+  constructor(ports: KeepingPorts) {
+    this.#ports = ports
+    this.#memory = new Memory(ports)
+    this.#changes = new OwnChanges(ports, this.#memory)
+    this.#links = new OwnLinks(ports, this.#memory, () => this.#takeTyped())
+    this.#rounds = new Rounds(ports, this.#memory, this.#changes, this.#links)
+    this.#timer = new QuietTimer(ports.clock, roundTimes, () => this.#runRound())
+  }
+
+  /** Call when the pending edits are resumed, and before anything can arrive. */
+  async open(): Promise<void> {
+    await this.#memory.open()
+    this.#state = 'open'
+    resumePending(this.#ports, this.#memory, this.#changes, this.#links)
+  }
+
+  /** Repairs begin once the membership is the device's own. */
+  start(): void {
+    this.#state = 'started'
+    this.#timer.start()
+    void this.#runRound()
+  }
+
+  /** Resolves when what is known is stored. Call before the membership counts as closed. */
+  async close(): Promise<void> {
+    this.#timer.stop()
+    if (this.#state === 'new') return
+    this.#state = 'open'
+    this.#takeTyped()
+    this.#rounds.forgetHarmless()
+    await this.#memory.save()
+  }
+
+  settled(): Promise<void> {
+    return this.#memory.settled()
+  }
+
+  /** Call for each write of this device, when the note has it. */
+  onWrite(change: NoteChange, author: Partial<Author>): void {
+    if (this.#rounds.isRepair(change.after)) return
+    this.#takeTyped()
+    if (this.#add(change, { ...author, step: author.step ?? this.#nextStep() }))
+      void this.#runRound()
+    this.#timer.onChanged()
+  }
+
+  /** The same for a window's keys. */
+  onTyped(before: Document, after: Document): void {
+    if (this.#typed?.after.noteId !== after.noteId) this.#takeTyped()
+    this.#typed = { before: this.#typed?.before ?? before, after }
+    this.#timer.onChanged()
+  }
+
+  /** `work` gives these files their names, or takes them away. */
+  async changingFiles<T>(files: readonly NamedFile[], work: () => Promise<T>): Promise<T> {
+    this.#takeTyped()
+    const batch = [...this.#batches].at(-1)
+    const step = batch?.step ?? this.#nextStep()
+    const added = this.#changes.addFiles(files, batch?.files ?? this.#ports.attachments.names, step)
+    const mayAffect = added.some((progress) => progress.mayAffect)
+    this.#links.onNamesChanged(step)
+    try {
+      if (mayAffect) await this.#memory.save()
+      return await work()
+    } finally {
+      for (const progress of added) progress.isUnderWay = false
+      if (mayAffect) void this.#runRound()
+      this.#timer.onChanged()
+    }
+  }
+
+  /** The links that `work` writes at the given step mean what they mean when it has ended. */
+  async inBatch<T>(work: (step: number) => Promise<T>): Promise<T> {
+    this.#takeTyped()
+    const batch = { step: this.#memory.nextStep(), files: this.#ports.attachments.names }
+    this.#batches.add(batch)
+    try {
+      return await work(batch.step)
+    } finally {
+      this.#batches.delete(batch)
+      void this.#runRound()
+    }
+  }
+
+  /** Says what the note's new links were written for, where that need not be what they open. */
+  async declare(id: NoteId, links: readonly DeclaredLink[]): Promise<void> {
+    if (await this.#links.declare(id, links)) await this.#memory.save()
+  }
+
+  /** Whether the note's commands must wait, because its change of names is being stored. */
+  isHeld(id: NoteId): boolean {
+    return this.#changes.isHeld(id)
+  }
+
+  /**
+   * Call before these entries, or else a snapshot or parcels, take effect. Resolves when this device's waiting links are stored with what they mean
+   * now; null: there is nothing to wait for.
+   */
+  beforeArrival(entries?: readonly Entry[]): Promise<void> | null {
+    const { machine, selfId, warn } = this.#ports
+    const { changes, unsaved } = this.#memory
+    const hasNews =
+      changes.size > 0 || this.#typed !== null || !this.#links.isEmpty || unsaved.links
+    if (this.#state === 'new' || !hasNews) return null
+    if (entries !== undefined && !hasOthersCommand(entries, machine.state, selfId)) return null
+    this.#takeTyped()
+    for (const [{ index }, progress] of changes) progress.hasMetOthers ||= index === null
+    this.#rounds.forgetHarmless()
+    if (!this.#links.prune() && !unsaved.links) return null
+    const storing = this.#links
+      .record()
+      .then(() => (unsaved.links ? this.#memory.save() : undefined))
+    return storing.catch(warn)
+  }
+
+  onApplied(applied: Applied, index: number): void {
+    if (this.#state === 'new') return
+    if (applied.kind === 'note') this.#changes.onApplied(applied, index)
+    if (this.#state === 'started') this.#rounds.older.onApplied(applied, index)
+  }
+
+  changed(): void {
+    this.wake()
+  }
+
+  purged(): void {
+    this.wake()
+  }
+
+  reset(): void {
+    this.wake()
+  }
+
+  /** Names, or the connections to other devices, may have changed. */
+  wake(): void {
+    if (!this.#memory.isEmpty || !this.#rounds.older.isEmpty) this.#timer.onChanged()
+  }
+
+  /** The path of a reported link, as the first of these notes that still has it spells it now. */
+  async linkIn(ids: readonly NoteId[], mark: string): Promise<string | undefined> {
+    const { links } = this.#memory
+    for (const id of ids) {
+      const sites = await links.sitesOf(id)
+      const isRewrite = links.rewritesOf(id)
+      const site =
+        sites.find((each) => each.mark === mark) ?? sites.find((each) => isRewrite(mark, each.mark))
+      if (site !== undefined) return deepCopy(site.link.path)
+    }
+    return undefined
+  }
+
+  /** What the links of these notes mean, and all that is kept, for the membership that follows this one. */
+  async handOver(ids: Iterable<NoteId>): Promise<Handover> {
+    await this.#links.record()
+    return handOver(this.#ports, this.#memory, ids)
+  }
+
+  /** Call before the notes are brought over. Resolves when it is durable. */
+  async takeOver(handover: Handover, renamed?: Renamed): Promise<void> {
+    await takeOver(this.#ports, this.#memory, handover, renamed)
+    await this.#memory.save()
+  }
+
+  /** Returns whether the write may redirect a link that this device has. */
+  #add(change: NoteChange, author: Author, isTyped = false): boolean {
+    const { before, after } = change
+    const progress = this.#changes.addNote(change, author, isTyped)
+    if (progress !== null) this.#links.onNamesChanged(author.step)
+    if (before?.text !== after.text) this.#links.add(after.noteId, before?.text ?? '', author.step)
+    return progress?.mayAffect === true
+  }
+
+  /** A rename's writes share a step, because no link was written for the names in between. */
+  #nextStep(): number {
+    const { running } = this.#ports.runner
+    if (running === null) return this.#memory.nextStep()
+    if (this.#job?.id !== running) this.#job = { id: running, step: this.#memory.nextStep() }
+    return this.#job.step
+  }
+
+  #takeTyped(): void {
+    const typed = this.#typed
+    this.#typed = null
+    if (typed !== null) this.#add(typed, { step: this.#memory.nextStep() }, true)
+  }
+
+  /** Rounds take their turn with the renames, and wait for the end of a batch. */
+  #runRound(): Promise<void> {
+    const { runner, warn } = this.#ports
+    const isDue = () => this.#state === 'started' && this.#batches.size === 0
+    const isIdle = this.#typed === null && this.#links.isEmpty && this.#memory.isEmpty
+    if (!isDue() || (isIdle && this.#rounds.older.isEmpty)) return Promise.resolve()
+    this.#nextRound ??= runner
+      .inTurn(async () => {
+        this.#nextRound = null
+        this.#takeTyped()
+        if (isDue() && (await this.#rounds.run())) this.#timer.onChanged()
+      })
+      .catch(warn)
+    return this.#nextRound
+  }
+}
+
+/** What a guest writes reaches a single device as parcels first. */
+function hasOthersCommand(entries: readonly Entry[], state: NotesState, selfId: DeviceId): boolean {
+  if (isSoleMember(state) && state.members.has(selfId)) return false
+  return entries.some(({ data }) => {
+    const decoded = data === null || data.length === 0 ? null : decodeEntry(data)
+    if (decoded?.ok !== true || decoded.value.kind === 'data-notes') return false
+    const { client } = 'part' in decoded.value ? decoded.value.part : decoded.value.command
+    return client !== selfId
+  })
+}

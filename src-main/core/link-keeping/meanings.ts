@@ -1,0 +1,150 @@
+/** What a link means, and how to spell it so that it means something again. */
+
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
+import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
+import {
+  type FileNames,
+  fileLinkOf,
+  type LinkHome,
+  linksByTarget,
+} from '../../../src-shared/files/links.ts'
+import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
+import { fileLinkSource, pathLink, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
+import {
+  type LinkLocation,
+  type LinkName,
+  NameTable,
+} from '../../../src-shared/links/name-table.ts'
+import { linkNameOf } from '../../../src-shared/links/note-links.ts'
+import type { NoteNames } from '../../../src-shared/links/note-names.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
+import { escapeForQuote } from '../../../src-shared/markdown/front-matter-links.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { resolveInFolder } from '../../../src-shared/markdown/paths.ts'
+import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
+
+/** A note's place among all that its links can lead to. */
+export interface LinkPlace {
+  readonly names: NameTable
+  readonly files: FileNames
+  readonly location: LinkLocation
+  readonly home: LinkHome
+}
+
+/** A note's id, or an attachment. */
+export type Meaning = NoteId | FileRecord
+
+/** Links find a canvas or a view spec as a file. */
+export type Destination = NoteNames | FileRecord
+
+/** The links that find their target by a name or a path, one for each target that is written. */
+export function namingLinksIn(markdown: string): readonly MarkdownLink[] {
+  return linksByTarget(markdown).filter(
+    ({ isExternal, path }) => !isExternal && noteInLink(path) === null,
+  )
+}
+
+/** A file goes before a note, unless the link has a note's ending. */
+export function meaningOf(link: MarkdownLink, place: LinkPlace): Meaning | undefined {
+  const name = linkNameOf(link)
+  const id = name === null ? undefined : place.names.resolve(place.location, name)?.note.id
+  if (id !== undefined && splitNoteEnding(link.path).ending !== '') return id
+  const file = place.files.resolve(link, place.home)
+  return file?.note ?? file ?? id
+}
+
+export function idOf(to: Destination): NoteId | undefined {
+  return 'id' in to ? to.id : to.note
+}
+
+export function leadsTo(meaning: Meaning | undefined, to: Destination): boolean {
+  if (typeof meaning !== 'object') return meaning !== undefined && meaning === idOf(to)
+  return !('id' in to) && fileKey(meaning) === fileKey(to)
+}
+
+/** Changes only the paths of links that would miss their destination. */
+export function respellingEdits(
+  markdown: string,
+  place: LinkPlace,
+  destinationOf: (link: MarkdownLink) => Destination | undefined,
+): readonly Edit[] {
+  return namingLinksIn(markdown).flatMap((link) => {
+    const to = destinationOf(link)
+    if (to === undefined || leadsTo(meaningOf(link, place), to)) return []
+    return pathEdit(link, pathTo(to, link, place))
+  })
+}
+
+/** The same for the links to files alone. */
+export function fileRespellingEdits(
+  markdown: string,
+  { files, home }: Pick<LinkPlace, 'files' | 'home'>,
+  fileOf: (link: MarkdownLink) => FileRecord | null,
+): readonly Edit[] {
+  if (!files.mayBeLinkedFrom(markdown)) return []
+  const place = {
+    names: new NameTable(),
+    location: { id: '', source: '', folder: '' },
+    files,
+    home,
+  }
+  return respellingEdits(markdown, place, (link) => fileOf(link) ?? undefined)
+}
+
+/** For a text that moves from one import's folder to another's: each link keeps its file. */
+export function movedTextEdits(
+  markdown: string,
+  files: FileNames,
+  from: LinkHome,
+  to: LinkHome,
+): readonly Edit[] {
+  return fileRespellingEdits(markdown, { files, home: to }, (link) => files.resolve(link, from))
+}
+
+export function pathEdit(link: MarkdownLink, path: string): Edit {
+  const { from, to } = link.pathSpan
+  return { from, to, insert: escapeForQuote(fileLinkSource(link, path), link.quote) }
+}
+
+/** A note that no path reaches gets its id, and such a file its whole path. */
+export function pathTo(to: Destination, link: MarkdownLink, place: LinkPlace): string {
+  if (!('id' in to)) return pathsToFile(to, link, place).find(reaching(to, link, place)) ?? to.path
+  const like = { form: link.kind === 'wiki' ? 'wiki' : 'markdown', name: link.path } as const
+  return pathToNote(place.names, place.location, to, like)
+}
+
+/** In the style of the link `like`. A bare wiki link stays as short as it can. */
+export function pathToNote(
+  names: NameTable,
+  from: LinkLocation,
+  note: NoteNames,
+  like: LinkName,
+): string {
+  const isBare = splitNoteEnding(like.name).ending === ''
+  if (like.form === 'wiki' && isBare && !like.name.includes('/'))
+    return wikiLinkTo(names, from, note)
+  return pathLink(names, from, note, { like, ending: isBare && like.name ? '' : note.ending })
+}
+
+/** Returns a test for whether the link would lead to the destination if it had a given path. */
+export function reaching(
+  to: Destination,
+  link: MarkdownLink,
+  place: LinkPlace,
+): (path: string) => boolean {
+  return (path) => {
+    const destination = fileLinkSource(link, path)
+    return leadsTo(meaningOf({ ...link, path, destination }, place), to)
+  }
+}
+
+/** In order of preference. Without the slash, a file of that path below the note's folder may go first. */
+function pathsToFile(file: FileRecord, link: MarkdownLink, place: LinkPlace): readonly string[] {
+  const name = fileNameOf(file.path)
+  const inPlace = link.path.slice(0, link.path.lastIndexOf('/') + 1) + name
+  const now = place.files.find(fileLinkOf(link), place.home)
+  const isBeside = inPlace === name && now !== null && folderOf(now.path) === folderOf(file.path)
+  const keepsFolder = isBeside || resolveInFolder(place.home.folder, inPlace) === file.path
+  return [...(keepsFolder ? [inPlace] : []), file.path, `/${file.path}`]
+}

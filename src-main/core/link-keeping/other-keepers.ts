@@ -1,0 +1,117 @@
+/** The two requests between devices. Earlier releases reject both. */
+import { z } from 'zod'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
+import { pairLinks, type Site } from './anchors.ts'
+import type { KeptLinks } from './kept-links.ts'
+import { anchorSchema } from './meanings-file.ts'
+import type { KeepingPorts, LinkReport } from './ports.ts'
+
+export const keptLinksRequest = 'links/kept'
+export const linkReportRequest = 'links/report'
+const requestMs = 5_000
+/** More notes are asked for in several requests. */
+const askedNotesMax = 200
+
+const id = z.string().refine(isNoteId)
+const questionSchema = z.object({ ids: z.array(id).max(askedNotesMax) })
+const listedLink = anchorSchema.extend({ isKept: z.boolean() })
+const answerSchema = z.object({
+  index: z.int().min(0),
+  /** It has changes of names that are not compared yet. */
+  isBusy: z.boolean(),
+  notes: z.array(z.object({ id, links: z.array(listedLink) })),
+})
+const reportSchema = z.object({ id, mark: z.string().regex(/^[0-9a-f]{6}$/) })
+
+interface Keeping {
+  readonly links: KeptLinks
+  /** Resolves when `links` has all that this device has written. */
+  record(): Promise<void>
+  isBusy(): boolean
+}
+
+type Answer = z.infer<typeof answerSchema>
+
+export class OtherKeepers {
+  readonly #ports: KeepingPorts
+
+  constructor(ports: KeepingPorts, { links, record, isBusy }: Keeping) {
+    this.#ports = ports
+    ports.peers.on(keptLinksRequest, questionSchema, async ({ ids }) => {
+      await record()
+      const notes = ids
+        .map((id) => ({
+          id,
+          links: links.of(id).map(({ mark, around, kept }) => ({
+            mark,
+            around,
+            isKept: kept !== undefined && !kept.isTheirs,
+          })),
+        }))
+        .filter((note) => note.links.length > 0)
+      return ok({ index: ports.machine.index, isBusy: isBusy(), notes })
+    })
+    ports.peers.on(linkReportRequest, reportSchema, async (report) => {
+      await ports.report(report)
+      return ok(null)
+    })
+  }
+
+  get areConnected(): boolean {
+    return this.#ports.peers.online().length > 0
+  }
+
+  /**
+   * Asks the connected devices which links of these notes they see to themselves, and catches up with them. They know what those links
+   * were written for, which this device could only infer. Returns a search for those links.
+   */
+  async ask(
+    ids: readonly NoteId[],
+  ): Promise<(id: NoteId, sites: readonly Site[]) => readonly Site[]> {
+    const { peers, machine, conditions } = this.#ports
+    const lists = new Map<NoteId, z.infer<typeof listedLink>[][]>()
+    let newest = 0
+    const asking = peers.online().map(async (peer) => {
+      for (let at = 0; at < ids.length; at += askedNotesMax) {
+        const answer = await this.#request(peer, ids.slice(at, at + askedNotesMax))
+        if (answer === undefined) return
+        newest = Math.max(newest, answer.index)
+        for (const { id, links } of answer.notes) pushTo(lists, id, links)
+      }
+    })
+    await Promise.all(asking)
+    await conditions.until(() => machine.index >= newest, requestMs)
+    return (id, sites) =>
+      (lists.get(id) ?? []).flatMap((links) =>
+        [...pairLinks(links, sites)].flatMap(([site, { isKept }]) => (isKept ? site : [])),
+      )
+  }
+
+  /** Whether a connected device may still ask, or has applied more. Until then the kept links tell it what it would have to guess. */
+  async areBusy(applied: number): Promise<boolean> {
+    const answers = await Promise.all(
+      this.#ports.peers.online().map((peer) => this.#request(peer, [])),
+    )
+    return answers.some(
+      (answer) => answer !== undefined && (answer.isBusy || answer.index > applied),
+    )
+  }
+
+  async #request(peer: DeviceId, ids: readonly NoteId[]): Promise<Answer | undefined> {
+    const { peers } = this.#ports
+    const response = await peers.request(peer, keptLinksRequest, { ids }, requestMs)
+    return response.ok ? answerSchema.safeParse(response.value).data : undefined
+  }
+
+  /** A guest reports in its host's Activity. False: the host is out of reach. */
+  async report(report: LinkReport): Promise<boolean> {
+    const { isGuest, peers } = this.#ports
+    if (!isGuest) return this.#ports.report(report).then(() => true)
+    const [host] = peers.online()
+    return (
+      host !== undefined && (await peers.request(host, linkReportRequest, report, requestMs)).ok
+    )
+  }
+}

@@ -1,0 +1,214 @@
+/** Remembers the changes of names that this device makes, until the links that they concern are seen to. Nothing here waits for the index. */
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
+import type { FileTable, NamedFile } from '../../../src-shared/files/file.ts'
+import type { FileNames } from '../../../src-shared/files/links.ts'
+import { deepCopy } from '../../../src-shared/links/note-links.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import type { Applied } from '../../logic/replicated/apply-entry.ts'
+import type { NoteChange } from '../notes/writes/recorder.ts'
+import type { NameChange, NamedNote, NoteNameChange } from './meanings-file.ts'
+import type { Memory, Progress } from './memory.ts'
+import {
+  hashOfNames,
+  isNameChange,
+  losesName,
+  namedNoteOf,
+  namedStateOf,
+  sharesName,
+} from './name-changes.ts'
+import type { KeepingPorts } from './ports.ts'
+import { isMove } from './timeline.ts'
+
+/** Further changes of one note count as part of its last one. */
+const changesPerNoteMax = 16
+
+type AppliedToNote = Extract<Applied, { kind: 'note' }>
+
+export type Author = Pick<NameChange, 'step' | 'isReportOnly' | 'by' | 'notebooks'>
+
+export class OwnChanges {
+  readonly #ports: KeepingPorts
+  readonly #memory: Memory
+  /** The notes whose change must not be committed before it is stored. */
+  readonly #held = new Map<NoteId, Promise<void>>()
+
+  constructor(ports: KeepingPorts, memory: Memory) {
+    this.#ports = ports
+    this.#memory = memory
+  }
+
+  isHeld(id: NoteId): boolean {
+    return this.#held.has(id)
+  }
+
+  /** Null: the write changes no name. `isTyped`: it may be half of a word. */
+  addNote({ before, after }: NoteChange, author: Author, isTyped = false): Progress | null {
+    const { noteId: id } = after
+    const named = before && namedNoteOf(before)
+    // A half-typed first line was no name yet.
+    const name = this.#ports.index.heldNames.get(id)
+    const earlier =
+      named && name !== undefined
+        ? { ...named, names: { ...named.names, name, title: name } }
+        : named
+    return this.addNames(id, earlier, namedNoteOf(after), { ...author, isTyped })
+  }
+
+  addNames(
+    id: NoteId,
+    before: NamedNote | null,
+    after: NamedNote | null,
+    {
+      isTyped,
+      at = this.#ports.clock.wall(),
+      ...author
+    }: Author & { readonly isTyped?: boolean; readonly at?: string },
+  ): Progress | null {
+    if (!isNameChange(before, after)) return null
+    const memory = this.#memory
+    const earlier = memory.changesOf(id)
+    const last = earlier.at(-1)
+    const isContinued = isTyped === true && last && memory.changes.get(last)?.isUnderWay === true
+    const isPart = last !== undefined && (isContinued || earlier.length >= changesPerNoteMax)
+    const change: NoteNameChange = isPart
+      ? last
+      : {
+          kind: 'note',
+          id,
+          ...author,
+          at,
+          seen: this.#ports.machine.index,
+          index: null,
+          before: deepCopy(before),
+          after: '',
+        }
+    Object.assign(change, { index: null, after: hashOfNames(after) })
+    const progress = memory.changes.get(change) ?? memory.add(change, {})
+    const mayAffect = this.#mayAffect(change.before, after)
+    const isUnderWay = isTyped === true
+    Object.assign(progress, {
+      mayAffect: progress.mayAffect || mayAffect,
+      isCompared: false,
+      isUnderWay,
+    })
+    memory.unsaved.changes = true
+    if (mayAffect) this.#holdUntilSaved(id)
+    return progress
+  }
+
+  /** These files are about to get their names, or to lose them. */
+  addFiles(files: readonly NamedFile[], names: FileNames, step: number): readonly Progress[] {
+    const at = this.#ports.clock.wall()
+    return files.map(({ path, hash }) => {
+      const name = fileNameOf(path)
+      const namesakes = names.withName(name)
+      const before = namesakes
+        .filter(({ note }) => note === undefined)
+        .map(({ source, path, hash, formerPaths = [] }) => ({ source, path, hash, formerPaths }))
+      const mayAffect = namesakes.some((file) => file.hash !== hash)
+      const change = {
+        kind: 'file',
+        step,
+        at,
+        seen: this.#ports.machine.index,
+        index: null,
+        name,
+        hash,
+        before,
+      } as const
+      return this.#memory.add({ ...change }, { mayAffect, isUnderWay: true })
+    })
+  }
+
+  /** Follows the names that the group has, since a link that is committed now means what it means with those. */
+  onApplied({ command, note, result, byRename }: AppliedToNote, index: number): void {
+    if (note === null || result.kind !== 'applied') return
+    const memory = this.#memory
+    const isOwn = command.client === this.#ports.selfId
+    const waiting = memory.changesOf(note.id).filter((change) => change.index === null)
+    const [first] = waiting
+    const last = waiting.at(-1)
+    if (first === undefined || last === undefined)
+      return isOwn && byRename && command.kind === 'note.set'
+        ? this.#addMoved(note, index)
+        : undefined
+    const committed = namedStateOf(note, note.body)
+    if (!isOwn) {
+      first.before = deepCopy(committed)
+      return
+    }
+    const isWhole = hashOfNames(committed) === last.after
+    if (!isWhole && !isNameChange(first.before, committed)) return
+    const progress = memory.changes.get(last)
+    const isPart = !isWhole && memory.changesOf(note.id).length < changesPerNoteMax
+    if (isPart)
+      memory.add({ ...last, before: deepCopy(committed) }, { ...progress, isUnderWay: false })
+    if (isWhole || isPart) for (const change of waiting) change.index = index
+  }
+
+  /** This device's rename of a notebook has moved a note that had got there unseen. */
+  #addMoved(note: Note, index: number): void {
+    const { machine, clock } = this.#ports
+    const { from = '', to = '' } = machine.state.renames.at(-1) ?? {}
+    const after = namedStateOf(note, note.body)
+    const folder = from + after.names.folder.slice(to.length)
+    const before = deepCopy({ ...after, names: { ...after.names, folder } })
+    const change = {
+      kind: 'note',
+      id: note.id,
+      at: clock.wall(),
+      seen: index - 1,
+      index,
+      before,
+    } as const
+    const step = this.#memory.nextStep()
+    this.#memory.add({ ...change, step, after: hashOfNames(after) }, { hasMetOthers: true })
+  }
+
+  /** Notes the log index of the changes that were committed in another form, by a snapshot or before a start. */
+  followAll(): void {
+    const { attachments, documents, machine, selfId } = this.#ports
+    let indices: ReadonlyMap<string, number> | undefined
+    for (const [change, { isUnderWay }] of this.#memory.changes) {
+      if (change.index !== null) continue
+      if (change.kind === 'note') {
+        const note = machine.state.notes.get(change.id)
+        if (documents.pending(change.id) === null)
+          change.index = note?.seqs[selfId]?.index ?? machine.index
+      } else if (!isUnderWay && !attachments.naming.needsContent(change.hash)) {
+        indices ??= newestIndices(machine.state.files)
+        change.index = indices.get(change.hash) ?? machine.index
+      }
+    }
+  }
+
+  #mayAffect(before: NamedNote | null, after: NamedNote | null): boolean {
+    const { index, runner } = this.#ports
+    const isLinked = () => index.mayBeLinked([before, after].flatMap((note) => note?.names ?? []))
+    const isMoved = isMove(before, after ?? undefined)
+    if (isMoved && after?.trashed === true) return true
+    // A rename's job records the former names, and repairs the note's own links.
+    if (runner.running === null && losesName(before, after) && (isMoved || isLinked())) return true
+    return sharesName(index, before, after) && (after?.names.dataKind !== undefined || isLinked())
+  }
+
+  /** While the change is pending, a start finds it in the outbox. Afterwards only the file tells of it. */
+  #holdUntilSaved(id: NoteId): void {
+    const saving = this.#memory.save()
+    this.#held.set(id, saving)
+    void saving.then(() => {
+      if (this.#held.get(id) !== saving) return
+      this.#held.delete(id)
+      this.#ports.released(id)
+    })
+  }
+}
+
+/** For each content, when one of its records last changed. */
+function newestIndices(files: FileTable): ReadonlyMap<string, number> {
+  const indices = new Map<string, number>()
+  for (const { hash, changedAt } of files.values())
+    indices.set(hash, Math.max(changedAt, indices.get(hash) ?? 0))
+  return indices
+}

@@ -1,0 +1,175 @@
+/** Records what the links that this device writes mean when they are written. */
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
+import { mayChangeLinks, pairLinks, type Site, sitesIn } from './anchors.ts'
+import type { KeptSite } from './kept-links.ts'
+import type { Meaning } from './meanings.ts'
+import type { Memory } from './memory.ts'
+import type { KeepingPorts } from './ports.ts'
+import { opens, targetOf } from './targets.ts'
+import { Timeline } from './timeline.ts'
+
+/** An edit whose links are not recorded yet. Its result is the next one's `before`, or the note's text. */
+interface Write {
+  readonly step: number
+  readonly before: string
+  /** It was found in the outbox at a start, so some of its links may be recorded already. */
+  readonly isResumed: boolean
+}
+
+export interface DeclaredLink extends Site {
+  readonly meaning: Meaning
+}
+
+export class OwnLinks {
+  readonly #ports: KeepingPorts
+  readonly #memory: Memory
+  readonly #writes = new Map<NoteId, Write[]>()
+  readonly #lock = new Lock()
+  /** Links that led nowhere have been tried with the changes up to this step. */
+  #triedStep = 0
+  #changedStep = 0
+
+  readonly #takeTyped: () => void
+
+  /** `takeTyped` adds the keys that a window has typed since the last call. */
+  constructor(ports: KeepingPorts, memory: Memory, takeTyped: () => void) {
+    this.#takeTyped = takeTyped
+    this.#ports = ports
+    this.#memory = memory
+  }
+
+  get isEmpty(): boolean {
+    return this.#writes.size === 0
+  }
+
+  isUnrecorded(id: NoteId): boolean {
+    this.#takeTyped()
+    return this.#writes.has(id)
+  }
+
+  /** The note's text was `before` until an edit at this step. */
+  add(id: NoteId, before: string, step: number, isResumed = false): void {
+    const writes = this.#writes.get(id) ?? []
+    const last = writes.at(-1)
+    // Only a change of names between two edits makes it necessary to tell them apart.
+    if (last?.isResumed === false && last.step >= this.#changedStep && step > this.#changedStep)
+      return
+    this.#writes.set(id, [...writes, { before, step, isResumed }])
+  }
+
+  onNamesChanged(step: number): void {
+    this.#changedStep = Math.max(this.#changedStep, step)
+  }
+
+  /** Forgets the edits that need no record. Returns whether `record` has anything to do. */
+  prune(): boolean {
+    const { documents, notes, attachments } = this.#ports
+    const isQuiet = this.#memory.changes.size === 0
+    for (const [id, [first, second]] of this.#writes) {
+      // The links of a committed edit are the business of whoever changes a name next.
+      const isOver =
+        isQuiet && documents.pending(id) === null && this.#memory.links.of(id).length === 0
+      const text = attachments.dataFiles.of(id) === null ? notes.note(id)?.text : null
+      const isLinkless =
+        second === undefined &&
+        typeof text === 'string' &&
+        !mayChangeLinks(first?.before ?? '', text)
+      if (isOver || isLinkless) this.#writes.delete(id)
+    }
+    return (
+      this.#writes.size > 0 || (this.#triedStep < this.#changedStep && this.#memory.links.size > 0)
+    )
+  }
+
+  /** Resolves when the edits so far are recorded in memory. It waits for the names, but neither for a rename nor for the group. */
+  record(): Promise<void> {
+    return this.#lock.run(async () => {
+      this.#takeTyped()
+      if (!this.prune()) return
+      const { index, slices } = this.#ports
+      const { links, changes } = this.#memory
+      const changedStep = this.#changedStep
+      const hasDead = (id: NoteId) => links.of(id).some(({ kept }) => kept?.target === null)
+      const waiting = this.#triedStep < changedStep ? links.ids.filter(hasDead) : []
+      const slice = slices()
+      let timeline: Timeline | undefined
+      let madeAt = -1
+      for (const id of new Set([...this.#writes.keys(), ...waiting])) {
+        if (madeAt !== this.#changedStep) {
+          madeAt = this.#changedStep
+          timeline = undefined
+          await index.waitForNames()
+        }
+        timeline ??= new Timeline(this.#ports, [...changes.keys()])
+        await this.#recordNote(id, timeline)
+        await slice()
+      }
+      this.#triedStep = changedStep
+    })
+  }
+
+  /** Keeps these meanings for the links that do not have them. Resolves to false if all have. */
+  async declare(id: NoteId, declared: readonly DeclaredLink[]): Promise<boolean> {
+    const { links } = this.#memory
+    await this.#ports.index.waitForNames()
+    const timeline = new Timeline(this.#ports, [])
+    const missing = declared.flatMap(({ meaning, ...site }) => {
+      const target = targetOf(meaning)
+      const isRight =
+        target === null || opens(this.#ports, timeline.meaning({ id, link: site.link }), target)
+      return isRight ? [] : { ...site, target }
+    })
+    if (missing.length === 0) return false
+    await this.record()
+    const step = this.#memory.nextStep()
+    const present = links.recognize(id, await links.sitesOf(id))
+    const pairs = pairLinks(missing, present)
+    const sites = present.map((site) => {
+      const target = pairs.get(site)?.target
+      return target === undefined ? site : { ...site, kept: { target, step } }
+    })
+    links.set(id, sites)
+    return true
+  }
+
+  async #recordNote(id: NoteId, timeline: Timeline): Promise<void> {
+    const { links } = this.#memory
+    const present = await links.sitesOf(id)
+    this.#takeTyped()
+    const writes = this.#writes.get(id) ?? []
+    this.#writes.delete(id)
+    const kind = this.#ports.index.get(id)?.names.dataKind ?? null
+    const versions = [...writes.map(({ before }) => sitesIn(asMarkdown(kind, before))), present]
+    const [first = []] = versions
+    let sites: readonly KeptSite[] = writes[0]?.isResumed ? first : links.recognize(id, first)
+    for (const [at, { step, isResumed }] of writes.entries()) {
+      const next = versions[at + 1] ?? []
+      const pairs = pairLinks(sites, next, links.rewritesOf(id))
+      const recorded = isResumed ? links.recognize(id, next) : next
+      sites = recorded.map((site: KeptSite) => {
+        if (site.kept !== undefined) return site
+        const earlier = pairs.get(site)
+        // A rewritten link is a new one, unless it misses its target, and was taken for a link to the namesake.
+        const isSame = earlier?.mark === site.mark || earlier?.kept?.isReported === true
+        return { ...site, kept: isSame ? earlier?.kept : { target: null, step } }
+      })
+    }
+    links.set(
+      id,
+      sites.map((site) => withTarget(id, site, timeline)),
+    )
+  }
+}
+
+/** A link that has led nowhere so far gets the first target that it has had since it was written. */
+export function withTarget(id: NoteId, site: KeptSite, timeline: Timeline): KeptSite {
+  const { link, kept } = site
+  if (kept?.target !== null || kept.isTheirs) return site
+  const later = timeline.changesFor({ id, link }).filter(({ step }) => step > kept.step)
+  return {
+    ...site,
+    kept: { ...kept, target: targetOf(timeline.firstMeaning({ id, link }, later)) },
+  }
+}

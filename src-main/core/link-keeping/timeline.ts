@@ -1,0 +1,142 @@
+/** Resolves links as they were before some changes of names. It holds for one state of the names, so each pass makes a new one. */
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { FileNames } from '../../../src-shared/files/links.ts'
+import type { NameTable } from '../../../src-shared/links/name-table.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { placeholderMetadata } from '../attachments/migrate-files.ts'
+import { homeOfNote } from '../notes/note-home.ts'
+import { type LinkPlace, type Meaning, meaningOf } from './meanings.ts'
+import type { FileNameChange, NameChange, NamedNote, Target } from './meanings-file.ts'
+import { keysOfChange, nameKeyOf, withoutNames } from './name-changes.ts'
+import type { KeepingPorts } from './ports.ts'
+
+type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments'>
+
+/** A link, and the note that holds it. */
+export interface PlacedLink {
+  readonly id: NoteId
+  readonly link: MarkdownLink
+}
+
+export class Timeline {
+  readonly #ports: Ports
+  readonly #names: NameTable
+  readonly #byKey = new Map<string, NameChange[]>()
+  readonly #moves = new Map<NoteId, NameChange[]>()
+  #attachments: Map<string, FileRecord[]> | undefined
+
+  constructor(ports: Ports, changes: readonly NameChange[]) {
+    const { index } = ports
+    this.#ports = ports
+    // A half-typed first line is no name yet.
+    const held = [...index.heldNames.keys()].flatMap((id) => index.names.get(id) ?? [])
+    this.#names = index.names.with(held.map((note) => ({ ...note, title: note.name })))
+    for (const change of changes) {
+      for (const key of keysOfChange(index, change)) pushTo(this.#byKey, key, change)
+      if (change.kind === 'note' && isMove(change.before, index.get(change.id)))
+        pushTo(this.#moves, change.id, change)
+    }
+  }
+
+  /** The changes that may concern the link, oldest first. */
+  changesFor({ id, link }: PlacedLink): readonly NameChange[] {
+    const all = [...(this.#byKey.get(nameKeyOf(link.path)) ?? []), ...(this.#moves.get(id) ?? [])]
+    return [...new Set(all)].sort((a, b) => a.step - b.step)
+  }
+
+  /** `undone`: oldest first. */
+  meaning(placed: PlacedLink, undone: readonly NameChange[] = []): Meaning | undefined {
+    return meaningOf(placed.link, this.place(placed, undone))
+  }
+
+  /** What the link meant before these changes, or else what it came alive with. */
+  firstMeaning(placed: PlacedLink, changes: readonly NameChange[]): Meaning | undefined {
+    for (const step of new Set(changes.map((change) => change.step))) {
+      const undone = changes.filter((change) => change.step >= step)
+      const meaning = this.meaning(placed, undone)
+      if (meaning !== undefined) return meaning
+    }
+    return this.meaning(placed)
+  }
+
+  /** The note in Trash that a link without a target had waited for, before these changes. */
+  trashedMeaning(placed: PlacedLink, undone: readonly NameChange[]): Meaning | undefined {
+    const { index } = this.#ports
+    const before = statesBefore(undone)
+    const wasTrashed = (id: NoteId) => !before.has(id) || before.get(id)?.trashed === true
+    const names = index.trashedNames.with([
+      ...[...before.keys()].flatMap((id) => {
+        const note = wasTrashed(id) ? undefined : index.trashedNames.get(id)
+        return note === undefined ? [] : withoutNames(note)
+      }),
+      ...[...before.values()].flatMap((note) => (note?.trashed ? note.names : [])),
+    ])
+    return meaningOf(placed.link, { ...this.place(placed, undone), names })
+  }
+
+  /** Whether a link that leads nowhere needs no keeping: its target is gone, or is the one note in Trash that it would open. */
+  awaits(placed: PlacedLink, target: Target): boolean {
+    const { index } = this.#ports
+    if (typeof target !== 'string' || index.get(target) === undefined) return true
+    return (
+      index.trashedNames.get(target) !== undefined && this.trashedMeaning(placed, []) === target
+    )
+  }
+
+  place({ id, link }: PlacedLink, undone: readonly NameChange[] = []): LinkPlace {
+    const { index, notes, attachments } = this.#ports
+    const before = statesBefore(undone)
+    const earlier = [...before].flatMap(([each, note]) => {
+      const names = note?.names ?? index.get(each)?.names
+      if (names === undefined) return []
+      return note?.trashed === false ? names : withoutNames(names)
+    })
+    const isFileUndone =
+      undone.some(({ kind }) => kind === 'file') || earlier.some(({ dataKind }) => dataKind)
+    return {
+      names: earlier.length === 0 ? this.#names : this.#names.with(earlier),
+      files: isFileUndone ? this.#filesBefore(nameKeyOf(link.path), undone) : attachments.names,
+      location: before.get(id)?.names ?? index.get(id)?.names ?? { id, source: '', folder: '' },
+      home: homeOfNote(notes.note(id)?.origin ?? null),
+    }
+  }
+
+  /** Only those that a link with this key may find. */
+  #filesBefore(key: string, undone: readonly NameChange[]): FileNames {
+    const changes = undone.filter((change): change is FileNameChange => change.kind === 'file')
+    const earlier = (changes[0]?.before ?? []).map(
+      (file): FileRecord => ({ ...placeholderMetadata, size: 0, type: '', ...file }),
+    )
+    const known = new Set([...earlier, ...changes].map(({ hash }) => hash))
+    const others = this.attachmentsWith(key).filter(({ hash }) => !known.has(hash))
+    const dataFiles = this.#ports.attachments.dataFiles.recordsAs(statesBefore(undone))
+    return new FileNames([...earlier, ...others, ...dataFiles])
+  }
+
+  /** Those that have a name with this key, or have had one. */
+  attachmentsWith(key: string): readonly FileRecord[] {
+    if (this.#attachments === undefined) {
+      this.#attachments = new Map()
+      for (const file of this.#ports.attachments.records()) {
+        const paths = file.note === undefined ? [file.path, ...(file.formerPaths ?? [])] : []
+        for (const each of new Set(paths.map(nameKeyOf))) pushTo(this.#attachments, each, file)
+      }
+    }
+    return this.#attachments.get(key) ?? []
+  }
+}
+
+export function isMove(before: NamedNote | null, now: NamedNote | undefined): boolean {
+  return before !== null && now !== undefined && before.names.folder !== now.names.folder
+}
+
+/** Each note as it was before the first of its changes. */
+function statesBefore(changes: readonly NameChange[]): ReadonlyMap<NoteId, NamedNote | null> {
+  const states = new Map<NoteId, NamedNote | null>()
+  for (const change of changes) {
+    if (change.kind === 'note' && !states.has(change.id)) states.set(change.id, change.before)
+  }
+  return states
+}
