@@ -60,6 +60,11 @@ export class Cast {
     for (let pairings = 0; !(await hasJoined()); pairings++) {
       if (pairings === pairingsMax) throw new Error(`${joiner.name} does not join`)
       await this.rest(leaderMs)
+      // A killed attempt leaves a device in the list that never comes. Until it is removed, canvases are attachments.
+      const ids = this.group.map(({ device }) => device.id)
+      for (const { id, removed } of (await inviter.device.status()).members)
+        if (!removed && !ids.includes(id))
+          await inviter.call('devices/remove', { id, successor: null })
       try {
         await joiner.done('pairing', world.pair(inviter.machine, joiner.machine))
         await joiner.waitFor('the join', hasJoined)

@@ -100,8 +100,17 @@ async function importFolder(step: Step): Promise<void> {
   if (step.draw.chance(50)) batch.addLink(other, one)
   if (step.draw.chance(50) && step.has('pictures')) batch.addLink(other, batch.addPicture())
   const files = [...batch.folder].map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
-  const importing = await computer.device.transfer.importing()
-  const report = await computer.done('importing', importing.files({ run: source, source }, files))
+  const play = async () => {
+    const importing = await computer.device.transfer.importing()
+    return computer.done('importing', importing.files({ run: source, source }, files))
+  }
+  // Half a folder has links to files that are not there, so its user imports it again.
+  const report = await play().catch(async (error) => {
+    if (!(error instanceof Killed)) throw error
+    step.say('is killed, and imports it again')
+    await computer.start()
+    return play()
+  })
   if (!report.ok) throw new Refusal(report.error.message)
   if (report.value.refused.length > 0) throw new Refusal(report.value.refused[0].reason)
   batch.markSaved()

@@ -202,6 +202,8 @@ export class Judge {
         if (picture === undefined || picture.isTrashed) continue
         const found = filesMeantBy(folder, path, source).map((each) => targetAt(folder, each))
         if (found.some((target) => shown.includes(target))) continue
+        // A canvas is mirrored byte for byte, so a late link by a former path finds nothing there.
+        if (found.length === 0 && path.endsWith('.canvas')) continue
         const describe = (target) => this.#ledger.describe(target, screen)
         const fault = `${word} ${source} in ${path} (${labelIn(text)}) ${where}`
         const targets = `${describe(found[0] ?? null)}, and in Quire ${describe(picture.hash)}`

@@ -97,7 +97,9 @@ async function linkToPicture(step: Step): Promise<void> {
     ({ hash }) => hash,
   )
   if (note === undefined || picture === undefined) return
-  const path = draw.chance(50) ? picture.path : posix.basename(picture.path)
+  // The listed address begins with the import, which is no part of a link.
+  const inImport = picture.path.replace(/^(?:Mirror|Vault \d+)\//, '')
+  const path = draw.chance(50) ? inImport : posix.basename(inImport)
   const isWiki = draw.chance(50)
   if (note.isCanvas && isWiki) await addFileCard(step, note, path)
   else await addLink(step, note, isWiki ? `![[${path}]]` : `![](${encodeURI(path)})`)

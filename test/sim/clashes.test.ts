@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest'
+import { newSeeds, scaled } from '../support/volume.ts'
+import { Judge } from './clashes/judge.ts'
+import { Ledger } from './clashes/ledger.ts'
+import { describeOutcome, playClashes } from './clashes/run.ts'
+import { expectKinds, withCommand } from './seeds.ts'
+
+/** Without the repair of links, each has a link that opens another note, another picture or nothing. */
+const seeds = [12, 2, 30, 16, 7, 24, 6, 19, 4, 10]
+
+function play(seed: number): Promise<Record<string, number>> {
+  return withCommand(`clashes --seed ${seed}`, async () => {
+    const outcome = await playClashes(seed)
+    if (outcome.faults.length > 0) throw new Error(describeOutcome(outcome))
+    return outcome.counts
+  })
+}
+
+test('among three names, every link keeps its target, and few are only reported', async () => {
+  const runs: Record<string, number>[] = []
+  for (const seed of seeds.slice(0, scaled(seeds.length, 3))) runs.push(await play(seed))
+  const total = (what: string) => runs.reduce((sum, counts) => sum + (counts[what] ?? 0), 0)
+  // A PATCH of the title may only report. Without any repair, about a fifth of these links miss.
+  expect(total('only reported')).toBeLessThanOrEqual(total('patch-title') + total('links') / 20)
+  const steps = ['rename', 'move', 'trash', 'restore', 'import', 'mirror-picture', 'create-canvas']
+  expectKinds([...steps, 'joins', 'partings', 'kills', 'phones', 'respelled'], runs)
+})
+
+test.each(newSeeds(60))('new seed %i: every link keeps its target', async (seed) => {
+  await play(seed)
+})
+
+const plan = { id: '1', label: 'n1', title: 'Plan', notebook: null, text: '', links: [], rev: 1 }
+const namesake = { ...plan, id: '2', label: 'n2' }
+const link = { word: 'w3', source: '[[Plan]]', opens: 'n1' }
+const agenda = { ...plan, id: '3', label: 'n3', title: 'Agenda', reviews: 0, links: [link] }
+const withLinks = (...links) => ({ ...agenda, links })
+const astray = withLinks({ ...link, opens: 'n2' })
+const dead = withLinks({ ...link, opens: null })
+const trashed = { ...plan, trashed: true }
+const report = { kind: 'link', isProblem: true, notes: [{ id: '3' }], sentence: 'See [[Plan]].' }
+
+test.each([
+  ['a kept link', [plan, agenda], [], []],
+  ['a captured link', [plan, astray], [], ['opens another note']],
+  ['a reported one', [plan, astray], [report], []],
+  ['a report of another note', [plan, astray], [{ ...report, notes: [] }], ['opens another note']],
+  ['one of another link', [plan, astray], [{ ...report, sentence: '' }], ['opens another note']],
+  ['a dead link', [plan, dead], [], ['dead link']],
+  ['a dead link into Trash', [trashed, dead], [], []],
+  ['a namesake of its target', [trashed, astray], [], ['namesake of a target in Trash']],
+  ['a missing link', [plan, withLinks()], [], ['lost']],
+  ['a repeated link', [plan, withLinks(link, link)], [], ['doubled']],
+  ['half a link', [plan, withLinks({ ...link, source: '[[Plan]]an]]' })], [], ['garbled']],
+])('the judge on %s', async (_what, notes, events, expected) => {
+  const ledger = new Ledger()
+  ledger.newLink(link.word, agenda.label, link.source, plan.label).isSaved = true
+  const judge = new Judge(ledger, false)
+  const computer = { name: 'laptop', call: async () => ({ events }) }
+  const screen = { notes: [...notes, namesake], pictures: [] }
+  await judge.checkEnd('at rest', new Map([[computer, screen]]))
+  expect(judge.faults.map(({ kind }) => kind)).toEqual(expected)
+})
+
+test('the judge finds a write to a note in Trash', () => {
+  const judge = new Judge(new Ledger(), false)
+  for (const text of ['[[Plan]]', '[[Work/Plan]]'])
+    judge.watchTrash('later', new Map([['laptop', { notes: [{ ...trashed, pending: 0, text }] }]]))
+  expect(judge.faults.map(({ kind }) => kind)).toEqual(['written in Trash'])
+})
