@@ -16,6 +16,7 @@ import {
   makeDurableDir,
   removeForGood,
   removeIfThere,
+  syncFound,
   temporarySuffix,
   writeAll,
   writeAtomically,
@@ -129,8 +130,7 @@ export class ActivityFile {
   async sync(): Promise<void> {
     if (this.#lines === null) return
     await makeDurableDir(this.#disk, activityDir)
-    await this.#disk.sync(activityFile)
-    await this.#disk.syncDir(activityDir)
+    await syncFound(this.#disk, activityDir, activityFile)
   }
 
   async remove(): Promise<void> {
