@@ -120,6 +120,22 @@ test('Enter ends Rename in the first line, and changes no text', async ({ page, 
   await note.becomes('A\nb')
 })
 
+test('Rename in the first line keeps every key to the title', async ({ page, note }) => {
+  await note.open('# Pasta\n\nlemons')
+  await press(page, 'F2', 'ControlOrMeta+a')
+  await page.keyboard.type('Rice\n')
+  await note.becomes('# Rice\n\nlemons')
+  await press(page, 'F2', 'End', 'Delete', 'Delete', 'Home', 'Backspace', 'Backspace')
+  await press(page, 'ControlOrMeta+Shift+End')
+  await page.keyboard.insertText('Pea\nsoup')
+  await press(page, 'Enter')
+  await note.becomes('# Pea soup\n\nlemons')
+  await press(page, 'ControlOrMeta+End', 'F2', 'x', 'Escape', '!')
+  await note.becomes('# Pea soup\n\nlemons!')
+  await press(page, 'F2', 'Backspace', 'Enter', 'a')
+  await note.becomes('# Pea soup\na\nlemons!')
+})
+
 test('Enter ends Rename below the underline of a heading', async ({ page, note }) => {
   await note.open('Pasta\n=====\nlemons')
   await press(page, 'F2', 'Enter', '2', 'Space')
@@ -206,6 +222,7 @@ test(
 test('Enter breaks the first line again after a click has ended Rename', async ({ page, note }) => {
   await note.open('Pasta\nlemons')
   await press(page, 'F2', 'A')
+  await page.getByText('lemons', { exact: true }).last().click()
   await note.becomes('A\nlemons')
   await page.locator('.title-line').click()
   await press(page, 'End', 'Enter', 'b')
@@ -218,12 +235,12 @@ test('Rename edits the first line of a note that takes its title from it', async
 }) => {
   await note.open('# Lemon pasta\n\nServes 2')
   await press(page, 'ControlOrMeta+End', 'F2')
-  await page.keyboard.type('Lime rice')
+  await page.keyboard.type('Lime rice\n')
   await note.becomes('# Lime rice\n\nServes 2')
   await page.getByRole('option', { name: /^Lime/ }).click({ button: 'right' })
   await page.getByRole('menuitem', { name: 'Rename this note' }).click()
-  await expect(page.locator('.cm-content')).toBeFocused()
-  await page.keyboard.type('Stew')
+  await expect(page.getByLabel('Title', { exact: true })).toBeFocused()
+  await page.keyboard.type('Stew\n')
   await note.becomes('# Stew\n\nServes 2')
   await page.getByRole('button', { name: 'Reading view' }).click()
   await press(page, 'F2')

@@ -18,7 +18,6 @@ import {
   titleEnd,
   typingStart,
 } from './title-display.ts'
-import { titleRenaming } from './title-renaming.ts'
 
 export interface NoteHead {
   readonly dom: HTMLElement
@@ -162,4 +161,4 @@ const scrolling = EditorView.scrollHandler.of(({ state, scrollDOM }, { head }, {
   return y !== 'nearest'
 })
 
-export const noteHead: Extension = [titleDisplay, titleRenaming, plugin, Prec.high(keys), scrolling]
+export const noteHead: Extension = [titleDisplay, plugin, Prec.high(keys), scrolling]

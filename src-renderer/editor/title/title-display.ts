@@ -81,7 +81,7 @@ function firstLine({ doc }: EditorState, start: number): Line | null {
 }
 
 /** The line of `===` or `---` that makes `first` a heading, or else `first` itself. */
-export function lastLineOfTitle({ doc }: EditorState, first: Line): Line {
+function lastLineOfTitle({ doc }: EditorState, first: Line): Line {
   if (first.number === doc.lines || headingMark.test(first.text)) return first
   const next = doc.line(first.number + 1)
   return underline.test(next.text.slice(0, testedLengthMax)) ? next : first

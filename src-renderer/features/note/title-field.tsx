@@ -11,7 +11,6 @@ import {
   writeBelowTitle,
 } from '../../editor/title/note-head.ts'
 import { titleDisplayOf, titleLineWords } from '../../editor/title/title-display.ts'
-import { selectTitleLine } from '../../editor/title/title-renaming.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { isWindowBlur, type SaveResult, useFieldDraft } from '../../session/drafts/field-draft.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -81,17 +80,16 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
   useLayoutEffect(() => showOwnTitle(view, own), [view, own])
   const shown = useStore(head.title)
   // Rename replaces the line's words, so the field must have their marks and addresses too.
-  const source = isReading ? titleLineWords(session.state) : null
+  const source = isReading || isRequested || isRenaming ? titleLineWords(session.state) : null
   const written = source && session.state.sliceDoc(source.from, source.to)
   const title = given || (shown ?? written ?? derived)
   useEffect(() => {
     if (!isRequested) return
     request.set(null)
-    if (!isReading && selectTitleLine(view)) return
     setRenaming(true)
     field.current?.focus()
     field.current?.select()
-  }, [isRequested, request, isReading, view])
+  }, [isRequested, request])
 
   /** The words in the text that the field stands in for. */
   const lineWords = (): Span | null => {
@@ -152,7 +150,14 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
   // While it is edited it holds the marks themselves, or the signs would be saved in their place.
   const value = draft.text ?? (isFocused ? title : escapeBidi(title))
   return (
-    <div className={classes('title-box', isSpare && 'is-spare')} data-text={value || placeholder}>
+    <div
+      className={classes(
+        'title-box',
+        isSpare && 'is-spare',
+        isRenaming && source !== null && 'is-for-line',
+      )}
+      data-text={value || placeholder}
+    >
       <textarea
         ref={field}
         className="title-field"
