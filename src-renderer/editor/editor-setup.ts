@@ -1,4 +1,4 @@
-import { defaultKeymap, toggleBlockComment, toggleComment } from '@codemirror/commands'
+import { defaultKeymap, selectAll, toggleBlockComment, toggleComment } from '@codemirror/commands'
 import { markdownKeymap } from '@codemirror/lang-markdown'
 import { highlightSelectionMatches, searchKeymap } from '@codemirror/search'
 import { Compartment, EditorState, type Extension, type StateCommand } from '@codemirror/state'
@@ -24,6 +24,8 @@ import {
 import { boundedMarkdown } from './bounded-markdown.ts'
 import { findPanel } from './find/find-panel.tsx'
 import { foundMarks } from './found-marks.ts'
+import { editGuard } from './hidden/edit-guard.ts'
+import { selectEverything, selecting } from './hidden/selecting.ts'
 import { lineDirections } from './line-direction.ts'
 import { lineEnds } from './line-ends.ts'
 import { indentAsWritten, renumberLists } from './list-keys.ts'
@@ -74,6 +76,8 @@ export function textExtensions(nonce: string): Extension {
     EditorView.lineWrapping,
     // Shows control characters, except tabs and carriage returns.
     highlightSpecialChars({ specialChars: specialCharacters }),
+    editGuard,
+    selecting,
     boundedMarkdown(),
     livePreview(),
     longLines,
@@ -109,7 +113,7 @@ function isUnclaimed({ key }: KeyBinding): boolean {
   return !claimed.has(key ?? '')
 }
 
-/** CodeMirror gives these edits no user event, by which the table guard knows the user's edits. */
+/** CodeMirror gives these edits no user event, by which the guards know the user's edits. */
 function commenting(command: StateCommand): StateCommand {
   return ({ state, dispatch }) =>
     command({
@@ -127,6 +131,7 @@ const editorKeys = [
   { key: 'Alt-ArrowDown', run: asOneUndoStep(moveDown) },
   { key: 'Mod-Enter', run: withRecurrence(asOneUndoStep(toggleTask)) },
   ...defaultKeymap.filter(isUnclaimed).map((binding) => {
+    if (binding.run === selectAll) return { ...binding, run: selectEverything }
     const comment = [toggleComment, toggleBlockComment].find((each) => each === binding.run)
     return comment === undefined ? binding : { ...binding, run: commenting(comment) }
   }),

@@ -8,6 +8,8 @@ import {
   type StateCommand,
   type Text,
 } from '@codemirror/state'
+import type { Edit } from '../../src-shared/markdown/edits.ts'
+import { hiddenIn } from './hidden/hidden-text.ts'
 
 const linePattern = /^((?: {0,3}> ?)*)([ \t]*)(?:([-*+]|(\d{1,9})[.)])([ \t]{1,4}|$))?/
 /** Markdown's tab width, in columns. */
@@ -179,7 +181,7 @@ export function onParsedText(command: StateCommand): StateCommand {
 /** Renumbering covers at most this many lines. */
 const countedMax = 1_000
 
-/** Renumbers an ordered list after items are moved, deleted, nested or pasted, in the same undo step. */
+/** Renumbers an ordered list after items are moved, deleted, nested or pasted, in the same undo step. Folded items keep their numbers. */
 export function renumberLists(): Extension {
   return EditorState.transactionFilter.of((transaction) => {
     const { startState, newDoc, changes } = transaction
@@ -202,7 +204,10 @@ export function renumberLists(): Extension {
     const begins = itemAt(oldLines, old)?.number ?? null
     // A list pasted into plain text keeps its numbers.
     if ((isMore && begins === null) || isUniform(oldLines, old)) return transaction
-    const counted = renumber(lines, listStart(lines, at), begins)
+    const back = changes.invertedDesc
+    const isShown = ({ from }: Edit): boolean =>
+      hiddenIn(startState, back.mapPos(from), back.mapPos(from), 'folded').length === 0
+    const counted = renumber(lines, listStart(lines, at), begins).filter(isShown)
     return counted.length === 0
       ? transaction
       : [transaction, { changes: counted, sequential: true }]
@@ -240,9 +245,9 @@ function isUniform(lines: Lines, first: number): boolean {
 }
 
 /** `begins`: the list's start number before the edit. */
-function renumber(lines: Lines, first: number, begins: number | null): readonly ChangeSpec[] {
+function renumber(lines: Lines, first: number, begins: number | null): readonly Edit[] {
   const { doc } = lines
-  const changes: ChangeSpec[] = []
+  const changes: Edit[] = []
   const open: { indent: number; next: number }[] = []
   for (let at = first; at <= Math.min(doc.lines, first + countedMax); at++) {
     const item = itemAt(lines, at)

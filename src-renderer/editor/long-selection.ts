@@ -1,14 +1,17 @@
 /**
  * Typing over a selection replaces exactly that selection. Left to the browser, it would edit only the part that is drawn, and
- * CodeMirror would have to guess the rest from the DOM.
+ * CodeMirror would have to guess the rest from the DOM. Beside a fold's placeholder, it would add a line break.
  */
 import type { Transaction } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
+import { hiddenIn } from './hidden/hidden-text.ts'
 import { takesText } from './text-input.ts'
 
 function isPartlyDrawn(view: EditorView): boolean {
   const { from, to, empty } = view.state.selection.main
-  return !empty && takesText(view) && (from < view.viewport.from || to > view.viewport.to)
+  if (empty || !takesText(view)) return false
+  const isAtFold = hiddenIn(view.state, from, to, 'folded').length > 0
+  return isAtFold || from < view.viewport.from || to > view.viewport.to
 }
 
 function replacement({ state }: EditorView, text: string): Transaction {

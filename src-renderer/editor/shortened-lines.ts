@@ -11,6 +11,7 @@ import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Span } from '../../src-shared/markdown/span.ts'
 import { isInsidePair } from '../../src-shared/notes/replicated/splice.ts'
+import { type Hidden, hiddenText, mapSpan } from './hidden/hidden-text.ts'
 import { element, PropsWidget } from './preview/widgets.ts'
 
 /**
@@ -18,11 +19,13 @@ import { element, PropsWidget } from './preview/widgets.ts'
  * seconds for a megabyte. The document is unchanged; a click on the placeholder shows more.
  */
 export function shortenLines(): Extension {
-  return [collapsedLines, theme]
+  return [collapsedLines, gaps, theme]
 }
 
 /** All lengths are in UTF-16 units. A longer line is collapsed. */
 export const uncollapsedLengthMax = 16_384
+/** A selection shows what it holds of a line up to this length. A longer line would stall the window. */
+export const selectionShowsLengthMax = 131_072
 /** Shown at the start of the line, and on each side of a cursor. */
 const contextLength = 2_048
 /** Revealed by one click. */
@@ -40,13 +43,13 @@ interface CollapsedLines {
   readonly decorations: DecorationSet
 }
 
-const showMore = StateEffect.define<number>()
+const show = StateEffect.define<Span>({ map: mapSpan })
 
 const collapsedLines = StateField.define<CollapsedLines>({
   create: (state) => collapseLines(state, [...longLinesOf(state.doc, 0)], []),
   update: (before, transaction) => {
     const { docChanged, selection, effects, changes, state } = transaction
-    const requested = effects.flatMap((effect) => (effect.is(showMore) ? [effect.value] : []))
+    const requested = effects.flatMap((effect) => (effect.is(show) ? [effect.value] : []))
     if (!docChanged && selection === undefined && requested.length === 0) return before
     const lines = docChanged ? linesAfter(before.lines, transaction) : before.lines
     if (lines.length === 0)
@@ -54,15 +57,23 @@ const collapsedLines = StateField.define<CollapsedLines>({
     const ranges = docChanged
       ? before.ranges.map((range) => mapSpan(range, changes))
       : before.ranges
-    const more = requested.map((at) => within(lines, at, [0, expandLength]))
+    const more = requested.map(({ from, to }) => within(lines, from, [0, to - from]))
     return collapseLines(state, lines, [...ranges, ...more])
   },
   provide: (field) => EditorView.decorations.from(field, ({ decorations }) => decorations),
 })
 
-function mapSpan({ from, to }: Span, changes: Transaction['changes']): Span {
-  return { from: changes.mapPos(from, -1), to: changes.mapPos(to, 1) }
-}
+/** In a line that no selection shows, the placeholder stands for its text, like a picture for its link. */
+const gaps = hiddenText.of((state, range) => {
+  const found: Hidden[] = []
+  state.field(collapsedLines).decorations.between(range.from, range.to, (from, to) => {
+    const kind = state.doc.lineAt(from).length > selectionShowsLengthMax ? 'drawn' : 'shortened'
+    const start = Math.max(from, range.from - contextLength)
+    const end = Math.min(to, start + selectionShowsLengthMax)
+    found.push({ from, to, kind, show: show.of({ from: start, to: end }) })
+  })
+  return found
+})
 
 /** A range around `at`, clamped to its line. */
 function within(lines: readonly Span[], at: number, [before, behind]: [number, number]): Span {
@@ -124,9 +135,11 @@ function collapseLines(
     }
   }
   const retained = ranges.slice(-visibleRangesMax)
+  const selected = state.selection.ranges.filter(({ empty }) => !empty)
   const builder = new RangeSetBuilder<Decoration>()
   for (const line of lines) {
-    for (const { from, to } of gapsIn(line, retained)) {
+    const shown = line.to - line.from > selectionShowsLengthMax ? [] : selected
+    for (const { from, to } of gapsIn(line, [...retained, ...shown])) {
       const start = besidePair(state, from)
       const end = besidePair(state, to)
       builder.add(start, end, Decoration.replace({ widget: new Rest({ length: end - start }) }))
@@ -166,7 +179,10 @@ class Rest extends PropsWidget<{ length: number }> {
     const button = element('button', 'cm-restOfLine', text)
     button.type = 'button'
     button.title = t('Show more of this line')
-    button.onclick = () => view.dispatch({ effects: showMore.of(view.posAtDOM(button)) })
+    button.onclick = () => {
+      const from = view.posAtDOM(button)
+      view.dispatch({ effects: show.of({ from, to: from + expandLength }) })
+    }
     return button
   }
 }

@@ -460,6 +460,7 @@ const sweep = [
   'entry/shell/',
   'lan/',
   'processes/',
+  'renderer/editor/hidden-text-seeds.test.ts',
   'sim/',
   'torture/',
   // Groups of real devices, large inputs, and long property tests.

@@ -4,6 +4,7 @@ import type { EditorState } from '@codemirror/state'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { noteOf } from '../../session/note-of.ts'
 import { storedArray, tryToStore } from '../../ui/storage.ts'
+import { reachesInto } from '../hidden/hidden-text.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
 
 interface Remembered {
@@ -45,8 +46,7 @@ function rememberedFolds(state: EditorState): readonly Span[] {
   )
   const isLineEnd = (at: number) =>
     at <= doc.length && /^[\r\n]?$/.test(doc.sliceString(at, at + 1))
-  const hidesCursor = ({ from, to }: Span) =>
-    selection.main.head > from && selection.main.head <= to
+  const hidesCursor = (fold: Span) => reachesInto(selection.main, fold)
   return entry?.folds.filter((f) => isLineEnd(f.from) && isLineEnd(f.to) && !hidesCursor(f)) ?? []
 }
 

@@ -8,6 +8,7 @@ import {
 import type { EditorState, Line, StateCommand } from '@codemirror/state'
 import type { SyntaxNode, Tree } from '@lezer/common'
 import type { Span } from '../../../src-shared/markdown/span.ts'
+import { reachesInto } from '../hidden/hidden-text.ts'
 
 /** How long a command waits for the rest of a long note to be parsed, in ms. */
 const parseMsMax = 200
@@ -16,7 +17,7 @@ export function levelOf({ name }: Pick<SyntaxNode, 'name'>): number | null {
   return /^(?:ATX|Setext)Heading/.test(name) ? Number(name.at(-1)) : null
 }
 
-function wholeTree(state: EditorState): Tree {
+export function wholeTree(state: EditorState): Tree {
   return ensureSyntaxTree(state, state.doc.length, parseMsMax) ?? syntaxTree(state)
 }
 
@@ -40,7 +41,7 @@ export function foldableOn(tree: Tree, line: Line): SyntaxNode | null {
 }
 
 /** What folding the node hides: a list item's further lines, or all up to the next heading of the same or a higher level. */
-function foldSpanOf({ doc }: EditorState, node: SyntaxNode): Span {
+export function foldSpanOf({ doc }: EditorState, node: SyntaxNode): Span {
   const level = levelOf(node)
   let last = node
   while (level !== null && last.nextSibling !== null && (levelOf(last.nextSibling) ?? 7) > level) {
@@ -75,12 +76,15 @@ function foldableAround(state: EditorState, at: number): SyntaxNode | null {
 
 type Target = Parameters<StateCommand>[0]
 
-/** The cursor leaves what is hidden, or the fold would open again. */
+/** The selection leaves what is hidden, or the fold would open again. */
 function close({ state, dispatch }: Target, spans: readonly Span[]): boolean {
   const { head } = state.selection.main
-  const over = spans.find(({ from, to }) => head > from && head <= to)
+  const anchor = spans.find(({ from, to }) => head > from && head <= to)?.from ?? head
+  const isReached = state.selection.ranges.some((range) =>
+    spans.some((span) => reachesInto(range, span)),
+  )
   const effects = spans.map((span) => foldEffect.of(span))
-  dispatch(state.update({ effects, ...(over && { selection: { anchor: over.from } }) }))
+  dispatch(state.update({ effects, ...(isReached && { selection: { anchor } }) }))
   return spans.length > 0
 }
 

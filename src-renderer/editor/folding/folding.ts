@@ -1,14 +1,16 @@
 /** Folding of headings and lists. A single fold arrow follows the pointer, so that the lines need no decorations for it. */
 
-import { codeFolding, syntaxTree } from '@codemirror/language'
-import type { Extension } from '@codemirror/state'
+import { codeFolding, foldedRanges, syntaxTree, unfoldEffect } from '@codemirror/language'
+import { EditorState, type Extension, type StateEffect } from '@codemirror/state'
 import { Direction, type EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { type Hidden, hiddenText } from '../hidden/hidden-text.ts'
+import { lineMarks } from '../line-marks.ts'
 import { isRevealed } from '../preview/revealing.ts'
 import { editorButton, element, setLabel } from '../preview/widgets.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
 import { foldMemory } from './fold-memory.ts'
-import { foldableOn, foldBehind, toggleFoldAt } from './fold-ranges.ts'
+import { foldableOn, foldBehind, foldSpanOf, toggleFoldAt, wholeTree } from './fold-ranges.ts'
 import './folding.css'
 
 /** The arrow's width and height, in CSS pixels. */
@@ -94,4 +96,40 @@ function placeholderDOM(_view: EditorView, unfold: (event: Event) => void): HTML
   return button
 }
 
-export const folding: Extension = [codeFolding({ placeholderDOM }), foldArrow, foldMemory]
+const foldedLines = hiddenText.of((state, range) => {
+  const found: Hidden[] = []
+  foldedRanges(state).between(range.from, range.to, (from, to) => {
+    found.push({ from, to, kind: 'folded', show: unfoldEffect.of({ from, to }) })
+  })
+  return found
+})
+
+/** A fold opens when its line is split, or is no longer the heading or the item of the folded text. */
+const openOrphans = EditorState.transactionExtender.of((transaction) => {
+  const { startState, changes, newDoc } = transaction
+  if (!transaction.docChanged || foldedRanges(startState).size === 0) return null
+  const effects: StateEffect<unknown>[] = []
+  changes.iterChangedRanges((start, end) => {
+    const { doc } = startState
+    foldedRanges(startState).between(start, doc.lineAt(end).to, (from, to) => {
+      if (from < start) return
+      const fold = { from: changes.mapPos(from, 1), to: changes.mapPos(to, -1) }
+      if (fold.from >= fold.to) return
+      const line = newDoc.lineAt(fold.from)
+      const { textFrom } = lineMarks(startState, doc.lineAt(from))
+      const node = foldableOn(wholeTree(transaction.state), line)
+      const isSplit = changes.mapPos(textFrom, 1) < line.from
+      if (isSplit || node === null || foldSpanOf(transaction.state, node).to < fold.to)
+        effects.push(unfoldEffect.of(fold))
+    })
+  })
+  return effects.length === 0 ? null : { effects }
+})
+
+export const folding: Extension = [
+  codeFolding({ placeholderDOM }),
+  foldedLines,
+  openOrphans,
+  foldArrow,
+  foldMemory,
+]

@@ -9,7 +9,7 @@ import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
 import { type CalloutKind, calloutIcon, calloutStyle } from './callout-types.ts'
 import type { BlockDraw, Construct, InlineDraw } from './construct.ts'
 import { ems } from './line-layout.ts'
-import { redraw } from './revealing.ts'
+import { isWithinRevealed, redraw } from './revealing.ts'
 import { element, iconButton, PropsWidget, setLabel } from './widgets.ts'
 
 /** In ems. */
@@ -50,7 +50,8 @@ function isClosed(sign: string): boolean {
   return sign !== '+' && sign !== 'open'
 }
 
-const folded = Decoration.replace({})
+const folded = Decoration.replace({ isFold: true })
+const hidden = Decoration.replace({})
 
 export const callouts: Construct = {
   nodes: ['Blockquote', 'CalloutFence', 'CalloutHeader'],
@@ -59,6 +60,7 @@ export const callouts: Construct = {
     if (header !== null && quote.name === 'CalloutFence') hideOptions(header, draw)
     if (header === null || header.to >= quote.to || !startsFolded(draw.state, header)) return true
     if (draw.isRevealed(header.to + 1, quote.to)) return true
+    if (isWithinRevealed(draw.state, header.to, quote.to)) return true
     draw.add(folded, header.to, quote.to)
     return false
   },
@@ -86,7 +88,7 @@ function hideOptions(header: SyntaxNode, draw: BlockDraw): void {
   const title = header.getChild('CalloutTitle')
   const widget = new Label({ kind: style.kind, title: title === null ? style.title : '' })
   draw.add(Decoration.replace({ widget }), header.from, title?.from ?? header.to)
-  if (title !== null && title.to < header.to) draw.add(folded, title.to, header.to)
+  if (title !== null && title.to < header.to) draw.add(hidden, title.to, header.to)
 }
 
 /** The style sheet has a box for a callout and one for a callout within it. Deeper ones are only tinted. */
@@ -172,7 +174,7 @@ function fold(view: EditorView, at: number, isFolded: boolean): void {
   const isInside = to > header.to && from <= (header.parent?.to ?? 0)
   view.dispatch({
     effects: [setFolded.of({ at: header.from, isFolded }), redraw.of(null)],
-    ...(isFolded && isInside ? { selection: { anchor: header.to } } : {}),
+    ...(isFolded && { selection: isInside ? { anchor: header.to } : state.selection }),
   })
 }
 

@@ -73,7 +73,7 @@ export const footnotes: Construct = {
     view.dispatch({
       selection: { anchor },
       effects: EditorView.scrollIntoView(anchor, { y: 'nearest', yMargin: 120 }),
-      userEvent: 'select',
+      userEvent: 'select.footnote',
     })
     return true
   },

@@ -2,6 +2,7 @@ import { forceParsing, syntaxHighlighting, syntaxTree } from '@codemirror/langua
 import { EditorSelection, type Extension, Prec } from '@codemirror/state'
 import { type Command, keymap } from '@codemirror/view'
 import { tagHighlighter, tags } from '@lezer/highlight'
+import { hiddenIn } from '../hidden/hidden-text.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
 import { redrawOnRecurrence } from '../task-checking.ts'
 import { blockBuilder } from './block-builder.ts'
@@ -10,6 +11,7 @@ import { construct } from './construct.ts'
 import { constructs } from './constructs.ts'
 import { following } from './following.ts'
 import { footnoteHover } from './footnotes.ts'
+import { hiddenSource } from './hidden-source.ts'
 import { inlineBuilder } from './inline-builder.ts'
 import { lineEdges } from './line-edges.ts'
 import { mediaKeys } from './media.ts'
@@ -27,6 +29,7 @@ export function livePreview(): Extension {
     calloutFolds,
     blockBuilder,
     inlineBuilder,
+    hiddenSource,
     lineEdges,
     firstParse,
     tokenClasses,
@@ -84,7 +87,8 @@ function enterBlock(isDown: boolean): Command {
     const edges: number[] = []
     const [start, end] = isDown ? [main.head, head] : [head, main.head]
     view.state.field(blockBuilder).decorations.between(start, end, (from, to, { spec }) => {
-      if (spec.hasSource === true) edges.push(isDown ? from : to)
+      const isFolded = hiddenIn(view.state, from, from, 'folded').length > 0
+      if (spec.hasSource === true && !isFolded) edges.push(isDown ? from : to)
     })
     if (edges.length === 0) return false
     const cursor = EditorSelection.cursor(isDown ? Math.min(...edges) : Math.max(...edges))

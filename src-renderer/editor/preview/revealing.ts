@@ -10,6 +10,8 @@ import {
   type Transaction,
 } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { mapSpan, reachesInto } from '../hidden/hidden-text.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
 import { modeOf } from './mode.ts'
 
@@ -22,12 +24,16 @@ interface Revealing {
   readonly press: Press
   /** The cursor stands in for one on another line. */
   readonly isStandIn: boolean
+  /** Shown without a cursor in them. */
+  readonly revealed: readonly Span[]
   readonly ranges: readonly SelectionRange[]
 }
 
 export const setFocused = StateEffect.define<boolean>()
 /** The cursor reveals nothing until the selection changes. */
 export const keepMarksHidden = StateEffect.define<null>()
+/** Shows the source of a range, until the selection changes and is apart from it. */
+export const reveal = StateEffect.define<Span>({ map: mapSpan })
 const setPressed = StateEffect.define<Press>()
 
 /** Draws everything again, because something outside the text has changed. */
@@ -36,8 +42,10 @@ export const redraw = StateEffect.define<null>()
 const none: readonly SelectionRange[] = []
 
 const revealingField = StateField.define<Revealing>({
-  create: () => ({ isFocused: false, press: null, isStandIn: false, ranges: none }),
-  update: (before, { effects, changes, docChanged, selection, newSelection }) => {
+  create: () => ({ isFocused: false, press: null, isStandIn: false, revealed: [], ranges: none }),
+  update: (before, transaction) => {
+    const { effects, changes, docChanged, selection, newSelection } = transaction
+    const revealed = revealedAfter(before.revealed, transaction)
     let { isFocused, press, ranges } = before
     let isStandIn = before.isStandIn && selection === undefined
     for (const effect of effects) {
@@ -48,9 +56,27 @@ const revealingField = StateField.define<Revealing>({
     if (press !== null) ranges = docChanged ? ranges.map((range) => range.map(changes)) : ranges
     // A match of the find panel is selected while the focus is in the panel.
     else ranges = (isFocused && !isStandIn) || !newSelection.main.empty ? newSelection.ranges : none
-    return { isFocused, press, isStandIn, ranges }
+    if (press === null && revealed.length > 0)
+      ranges = [...ranges, ...revealed.map(({ from }) => EditorSelection.cursor(from + 1))]
+    return { isFocused, press, isStandIn, revealed, ranges }
   },
 })
+
+function revealedAfter(before: readonly Span[], transaction: Transaction): readonly Span[] {
+  const { changes, selection, effects } = transaction
+  const added = effects.flatMap((effect) => (effect.is(reveal) ? [effect.value] : []))
+  const kept = before
+    .map((span) => mapSpan(span, changes))
+    .filter((span) => selection?.ranges.some((range) => reachesInto(range, span)) ?? true)
+    .filter((span) => !added.some(({ from }) => from === span.from))
+  return [...kept, ...added].filter(({ from, to }) => from < to)
+}
+
+/** Whether the range lies within one that `reveal` shows. */
+export function isWithinRevealed(state: EditorState, from: number, to: number): boolean {
+  const { revealed = [], press } = state.field(revealingField, false) ?? {}
+  return press === null && revealed.some((span) => span.from <= from && to <= span.to)
+}
 
 export function revealingRanges(state: EditorState): readonly SelectionRange[] {
   return modeOf(state) === 'reading' ? none : (state.field(revealingField, false)?.ranges ?? none)

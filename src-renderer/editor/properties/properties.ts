@@ -11,6 +11,7 @@ import { type Command, Decoration, type DecorationSet, EditorView } from '@codem
 import { translate } from '../../../src-shared/i18n/message.ts'
 import { explainPropertyError } from '../../../src-shared/properties/property-errors.ts'
 import { editsOf, lineEndOf, mapSelection } from '../changes.ts'
+import { hiddenText } from '../hidden/hidden-text.ts'
 import { modeOf } from '../preview/mode.ts'
 import { redraw } from '../preview/revealing.ts'
 import { scopedPlugin } from '../scoped-plugin.ts'
@@ -96,6 +97,12 @@ function editBehind(transaction: Transaction, source: string) {
   }
 }
 
+const hiddenYaml = hiddenText.of((state, { from }) => {
+  const panel = panelOf(state)
+  if (panel === null || from > fenceEnd(panel)) return []
+  return [{ from: 0, to: fenceEnd(panel), kind: 'drawn', show: setPanel.of({ isFolded: false }) }]
+})
+
 /** A note opens with its cursor at the very start, and a change of mode can leave it anywhere. */
 const cursorGuard = scopedPlugin((view, signal) => {
   const selectionBehindPanel = () => {
@@ -151,5 +158,6 @@ export const propertiesPanel: Extension = [
   propertiesField,
   decorations,
   Prec.low(guard),
+  hiddenYaml,
   cursorGuard,
 ]

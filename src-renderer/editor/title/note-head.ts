@@ -147,11 +147,7 @@ const leaveUpwards: Command = (view) => {
   return last !== undefined || focusTitle(view)
 }
 
-const keys = keymap.of([
-  { key: 'ArrowUp', run: leaveUpwards },
-  // The first line of the text has no line above it to change places with.
-  { key: 'Alt-ArrowUp', run: (view) => textStart(view.state) > 0 && isOnFirstLine(view) },
-])
+const keys = keymap.of([{ key: 'ArrowUp', run: leaveUpwards }])
 
 /** Scrolling to the start of the text shows the head too. */
 const scrolling = EditorView.scrollHandler.of(({ state, scrollDOM }, { head }, { y }) => {

@@ -1,58 +1,23 @@
 /** Runs every key binding and every writing command of the editor in tables, so a new one is covered without being named here. */
 import { EditorState, type Transaction, type TransactionSpec } from '@codemirror/state'
-import { type Command, type EditorView, keymap } from '@codemirror/view'
+import type { EditorView } from '@codemirror/view'
 import fc from 'fast-check'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { editorExtensions } from '../../../src-renderer/editor/editor-setup.ts'
-import { insertBlock } from '../../../src-renderer/editor/formatting/block-commands.ts'
 import { propertiesPanel } from '../../../src-renderer/editor/properties/properties.ts'
 import { tableAt } from '../../../src-renderer/editor/tables/find-table.ts'
 import { rowOf } from '../../../src-renderer/editor/tables/table-model.ts'
 import { tables } from '../../../src-renderer/editor/tables/tables.ts'
-import { templateInsertion } from '../../../src-renderer/features/daily/template-insertion.ts'
-import { commands as writingCommands } from '../../../src-renderer/features/writing/writing.commands.ts'
 import { cases } from '../../support/volume.ts'
+import { commandsOf, stubWindow } from './editor-commands.ts'
 
-// The parser stops by the clock, which on a busy machine is before it has begun.
-beforeAll(() => {
-  vi.useFakeTimers({ toFake: ['Date'] })
-  vi.stubGlobal('document', { activeElement: null, querySelector: () => null })
-  for (const name of ['sessionStorage', 'localStorage'])
-    vi.stubGlobal(name, { getItem: () => null, setItem: () => {} })
-  for (const name of ['HTMLInputElement', 'HTMLTextAreaElement', 'KeyboardEvent'])
-    vi.stubGlobal(name, class {})
-})
-afterAll(() => void vi.useRealTimers().unstubAllGlobals())
+stubWindow()
 
 const extensions = [editorExtensions(''), tables, propertiesPanel]
 const stateOf = (doc: string, anchor = 0, head = anchor) =>
   EditorState.create({ doc, selection: { anchor, head }, extensions })
 
-const commands = new Map<string, Command[]>()
-for (const { key, mac, run, shift } of stateOf('').facet(keymap).flat()) {
-  const name = key ?? `macOS ${mac}`
-  for (const [keys, command] of [
-    [name, run],
-    [`Shift-${name}`, shift],
-  ] as const)
-    if (command) commands.set(keys, [...(commands.get(keys) ?? []), command])
-}
-let focused: EditorView
-const editors = { editor: { get: () => focused }, session: { get: () => null } }
-const actions = writingCommands({ workspace: { editors } })
-for (const [id, action] of Object.entries(actions)) {
-  const command: Command = (view) => {
-    focused = view
-    if (typeof action === 'function') action()
-    else action.run()
-    return true
-  }
-  commands.set(id, [command])
-}
-commands.set('code block', [insertBlock('```\n‸\n```')])
-commands.set('template', [
-  (view) => !view.dispatch(templateInsertion(view.state, '# Day\n\n- a\n'))!,
-])
+const commands = commandsOf(stateOf(''))
 
 class NeedsScreen extends Error {}
 
