@@ -4,7 +4,7 @@
  */
 import { moveLineDown, moveLineUp } from '@codemirror/commands'
 import { foldEffect, foldedRanges, syntaxTree } from '@codemirror/language'
-import type { EditorState, StateCommand, StateEffect, TransactionSpec } from '@codemirror/state'
+import type { EditorState, StateCommand, TransactionSpec } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../src-shared/markdown/span.ts'
 import { closestNode } from '../../src-shared/markdown/syntax-nodes.ts'
@@ -131,11 +131,12 @@ function swapping(state: EditorState, { own, other }: Swap): TransactionSpec {
     Math.min(Math.max(at, own.from) + (isDown ? to - from : from - to), state.doc.length),
   )
   const shift = isDown ? own.from - other.from : own.to - other.to
-  const effects: StateEffect<unknown>[] = []
+  const folds: Span[] = []
   foldedRanges(state).between(other.from, other.to, (start, end) => {
-    if (start >= other.from && end <= other.to)
-      effects.push(foldEffect.of({ from: start + shift, to: end + shift }))
+    if (start >= other.from && end <= other.to) folds.push({ from: start + shift, to: end + shift })
   })
+  // CodeMirror needs new folds in order.
+  const effects = folds.sort((a, b) => a.from - b.from).map((fold) => foldEffect.of(fold))
   return { changes: [{ from, to }, inserted], selection, effects }
 }
 

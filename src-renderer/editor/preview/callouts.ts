@@ -6,10 +6,12 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { renderBlocks, renderInlines } from '../../markdown/content.ts'
 import { type Rendering, sourceOf } from '../../markdown/rendering.ts'
+import { reachesInto } from '../hidden/hidden-text.ts'
+import { isAllSelected } from '../hidden/selecting.ts'
 import { type CalloutKind, calloutIcon, calloutStyle } from './callout-types.ts'
 import type { BlockDraw, Construct, InlineDraw } from './construct.ts'
 import { ems } from './line-layout.ts'
-import { isWithinRevealed, redraw } from './revealing.ts'
+import { redraw, revealingRanges } from './revealing.ts'
 import { element, iconButton, PropsWidget, setLabel } from './widgets.ts'
 
 /** In ems. */
@@ -59,8 +61,9 @@ export const callouts: Construct = {
     const header = headerOf(quote)
     if (header !== null && quote.name === 'CalloutFence') hideOptions(header, draw)
     if (header === null || header.to >= quote.to || !startsFolded(draw.state, header)) return true
-    if (draw.isRevealed(header.to + 1, quote.to)) return true
-    if (isWithinRevealed(draw.state, header.to, quote.to)) return true
+    const body = { from: header.to, to: quote.to }
+    const isReached = revealingRanges(draw.state).some((range) => reachesInto(range, body))
+    if (isReached && !isAllSelected(draw.state)) return true
     draw.add(folded, header.to, quote.to)
     return false
   },

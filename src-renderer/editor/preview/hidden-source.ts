@@ -17,10 +17,10 @@ function awaitsFocus(state: EditorState, { from, to }: Span): boolean {
 function hiddenBlocks(state: EditorState, range: Span): readonly Hidden[] {
   const found: Hidden[] = []
   state.field(blockBuilder).decorations.between(range.from, range.to, (from, to, { spec }) => {
-    const span = { from, to }
-    if (spec.isFold === true) found.push({ ...span, kind: 'folded', show: reveal.of(span) })
-    else if (from < to && !awaitsFocus(state, span))
-      found.push({ ...span, kind: 'drawn', show: reveal.of(span) })
+    const kind = spec.isFold === true ? 'folded' : 'drawn'
+    // A fold begins at the end of a visible line.
+    const isShown = awaitsFocus(state, { from: kind === 'folded' ? from + 1 : from, to })
+    if (from < to && !isShown) found.push({ from, to, kind, show: reveal.of({ from, to }) })
   })
   return found
 }

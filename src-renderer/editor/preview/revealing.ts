@@ -72,12 +72,6 @@ function revealedAfter(before: readonly Span[], transaction: Transaction): reado
   return [...kept, ...added].filter(({ from, to }) => from < to)
 }
 
-/** Whether the range lies within one that `reveal` shows. */
-export function isWithinRevealed(state: EditorState, from: number, to: number): boolean {
-  const { revealed = [], press } = state.field(revealingField, false) ?? {}
-  return press === null && revealed.some((span) => span.from <= from && to <= span.to)
-}
-
 export function revealingRanges(state: EditorState): readonly SelectionRange[] {
   return modeOf(state) === 'reading' ? none : (state.field(revealingField, false)?.ranges ?? none)
 }

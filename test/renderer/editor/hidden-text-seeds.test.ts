@@ -102,6 +102,7 @@ type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never
 
 function prepare(editor: ScreenlessEditor, { folds, near, place, moves }: Step): void {
   const { length } = editor.state.doc
+  if (folds.length === 0) editor.press('fold.all')
   for (const at of folds) toggleFoldAt(editor, at % (length + 1))
   const { hidden } = editor
   const { from, to } = hidden[near % hidden.length] ?? { from: 0, to: 0 }

@@ -1,5 +1,6 @@
 import { EditorSelection } from '@codemirror/state'
 import { describe, expect, test } from 'vitest'
+import { setFocused } from '../../../src-renderer/editor/preview/revealing.ts'
 import { selectionShowsLengthMax } from '../../../src-renderer/editor/shortened-lines.ts'
 import { stubWindow } from './editor-commands.ts'
 import { ScreenlessEditor } from './screenless-editor.ts'
@@ -78,6 +79,21 @@ describe('[W3] around a fold', () => {
     const editor = folded(chapter, 'Owls').press('End')
     expectOnlyShows(editor, () => editor.press('Delete'), 'hunt')
     expect(editor.press('Delete').text).toBe(chapter.replace('Owls\n', 'Owls'))
+  })
+
+  test('the folds within the section that it passes stay', () => {
+    const inner = `${bats}\n\n### Calls\n\n- High\n  - clicks\n\n### Food\n\nMoths`
+    const editor = folded(
+      `${owls}\n\n${inner}\n\n## Cats\n\nPurr`,
+      'High',
+      'Calls',
+      'Food',
+      'Bats',
+      'Cats',
+      'Owls',
+    )
+    expect(editor.press('Alt-ArrowDown').text).toBe(`${inner}\n\n${owls}\n\n## Cats\n\nPurr`)
+    expect(editor.hiddenLines).toHaveLength(6)
   })
 
   test('a line passes a folded section whole', () => {
@@ -188,6 +204,17 @@ describe('[W3] on a folded callout', () => {
     expectOnlyShows(editor, () => editor.select(1, text.length - 1), 'Wait')
     expect(editor.select(1, text.length - 2).shows('Wait')).toBe(true)
     expect(editor.select(1).shows('Look')).toBe(false)
+  })
+
+  test('it does not fold under a selection that was made in source mode', () => {
+    const editor = new ScreenlessEditor(text).press('view.source').select(1, text.length - 1)
+    expect(editor.press('view.source').shows('Wait')).toBe(true)
+  })
+
+  test('a command of the palette acts at a cursor in its body, while the focus is away', () => {
+    const editor = new ScreenlessEditor(text).at('Look')
+    editor.dispatch({ effects: setFocused.of(false) })
+    expect(editor.press('format.bold').text).toBe(text.replace('Look', '****Look'))
   })
 
   test('Alt+Up carries its body', () => {
