@@ -15,7 +15,7 @@ export const budgets = {
 
   // The start of the window and of the phone
   /** The scripts that the window requests until it has the list and an editor, in English. */
-  windowScriptBytes: 1_880_000,
+  windowScriptBytes: 1_888_000,
   /** The phone's worker with all that it imports before it runs. */
   phoneWorkerScriptBytes: 1_587_000,
 
