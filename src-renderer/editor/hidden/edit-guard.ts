@@ -82,7 +82,11 @@ const guard = EditorState.transactionFilter.of((transaction) => {
   const before = key?.before ?? transaction.startState
   if (isAllSelected(before)) return transaction
   const changes = key?.changes.compose(transaction.changes) ?? transaction.changes
-  const effects = changedBy(before, changes, transaction).map(({ show }) => show)
+  // Typed text can only join what is drawn, and the cursor then shows its source.
+  const isTyped = key === null && transaction.isUserEvent('input.type')
+  const effects = changedBy(before, changes, transaction)
+    .filter(({ kind }) => !isTyped || kind !== 'drawn')
+    .map(({ show }) => show)
   if (effects.length === 0) return transaction
   return { effects: key ? stopKey.of(StateEffect.mapEffects(effects, key.changes)) : effects }
 })

@@ -142,7 +142,8 @@ function harm(editor: ScreenlessEditor, before: string, span: Span): string | nu
   const to = from + source.length
   const edits = editsOf(editor.changes)
   const isTouched = edits.some((edit) => edit.from < to && edit.to > from)
-  if (!isTouched || count(editor.text, source) >= count(before, source)) return null
+  const isMoved = edits.some(({ insert }) => insert.includes(source))
+  if (!isTouched || isMoved || count(editor.text, source) >= count(before, source)) return null
   // A formula, a diagram, a view or a link is seen to go. What is collapsed is not.
   const isCollapsed = /^[\r\n]/.test(source) || source.length > 1_000
   const cover = edits.find((edit) => edit.from <= from && edit.to >= to)
@@ -182,7 +183,7 @@ test('[W3] no key changes text that was hidden before it, and no typed text is d
   const seeds = seedRange(300)
   const results = seeds.map(play)
   const failures = results.filter((result) => typeof result === 'string')
-  expect(failures.slice(0, 8), `${failures.length} of ${seeds.length} seeds`).toEqual([])
+  expect(failures.slice(0, 12), `${failures.length} of ${seeds.length} seeds`).toEqual([])
   const edits = results.reduce((sum: number, result) => sum + Number(result), 0)
   expect(edits).toBeGreaterThanOrEqual(expectedAtLeast(1, seeds.length))
 }, 3_600_000)

@@ -257,6 +257,11 @@ test.each(['[atlas](https://example.org)', '$example$'])(
   },
 )
 
+test('[W3] text that is typed before an indented diagram is not dropped', () => {
+  const text = 'Top\n  ```mermaid\n  source\n  ```'
+  expect(new ScreenlessEditor(text).select(4).type('a').text).toBe(text.replace('\n', '\na'))
+})
+
 test('[W3] the command that moves a line up stops at the properties', () => {
   const text = '---\nkind: plan\n---\nFirst\nSecond'
   expect(new ScreenlessEditor(text).at('First').press('line.up').text).toBe(text)

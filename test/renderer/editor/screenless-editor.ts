@@ -1,5 +1,5 @@
 /** A note's editor without a browser. Its layout has one row for each line, and what a decoration hides stays on its row. */
-import { ensureSyntaxTree } from '@codemirror/language'
+import { ensureSyntaxTree, Language } from '@codemirror/language'
 import {
   type ChangeSet,
   EditorSelection,
@@ -147,6 +147,9 @@ export class ScreenlessEditor {
       this.changes = this.changes.compose(changes)
       for (const mark of Object.values(this.#vim?.marks ?? {})) mark.update(changes)
     }
+    // A view tells the parser what is on the screen, or it would stop at what is left of the first screen.
+    const { context } = this.state.field(Reflect.get(Language, 'state'))
+    context.updateViewport({ from: 0, to: this.state.doc.length })
     ensureSyntaxTree(this.state, this.state.doc.length, 60_000)
   }
 
