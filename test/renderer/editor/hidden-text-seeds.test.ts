@@ -4,6 +4,8 @@ import { expect, test } from 'vitest'
 import { editsOf } from '../../../src-renderer/editor/changes.ts'
 import { toggleFoldAt } from '../../../src-renderer/editor/folding/fold-ranges.ts'
 import { uncollapsedLengthMax } from '../../../src-renderer/editor/shortened-lines.ts'
+import { tableAt } from '../../../src-renderer/editor/tables/find-table.ts'
+import { fenceAt } from '../../../src-renderer/features/views/hosts/fence-span.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { expectedAtLeast, seedRange } from '../../support/volume.ts'
 import { stubWindow } from './editor-commands.ts'
@@ -165,8 +167,10 @@ function play(seed: number): string | number {
       editor.watch()
       press()
       const harmed = hidden.map((span) => harm(editor, before, span)).find((why) => why !== null)
-      const isDropped = each.key in written && !editor.text.includes('Zz')
       const { anchor, head } = state.selection.main
+      // Tables and views have guards of their own, which refuse an edit that would break them.
+      const mayRefuse = [anchor, head].some((at) => tableAt(state, at) ?? fenceAt(state, at))
+      const isDropped = each.key in written && !mayRefuse && !editor.text.includes('Zz')
       if (harmed !== undefined || isDropped) {
         const note = JSON.stringify(
           before.replace(/(?:on and on ){9,}/g, (all) => `<${all.length}>`),
