@@ -253,7 +253,11 @@ export class LinkIndex implements NoteObserver {
       hasNames ? deepCopy({ aliases, shortNames }) : noTextNames,
     )
     const name = this.#held.get(id)
-    const names = name === undefined ? derived : { ...derived, name }
+    // The time goes with the name, or the note could pass its namesakes meanwhile.
+    const names =
+      name === undefined
+        ? derived
+        : { ...derived, name, since: namesOf({ ...note, title: name }).since }
     const known = this.#notes.get(id)
     if (known?.trashed === trashed && JSON.stringify(known.names) === JSON.stringify(names)) {
       Object.assign(known, { tags, updatedAt, aliasStamp: stamp })

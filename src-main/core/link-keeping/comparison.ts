@@ -114,11 +114,9 @@ export class Comparison {
       const placed = { id, link: site.link }
       const since = Math.max(createdAt, site.kept?.step ?? 0)
       // What a note's links opened while it was in Trash is not what they meant.
-      const isReturn = (change: NameChange) =>
-        change.kind === 'note' && change.id === id && change.before?.trashed
       const changes = timeline
         .changesFor(placed)
-        .filter((change) => change.step > since && !isReturn(change))
+        .filter((change) => change.step > since && !isReturnOf(id, change))
       const suffixes = changes.map((_, at) => changes.slice(at))
       if (!suffixes.some((undone) => this.#compare(id, site, undone) !== null)) continue
       // A link that was committed after a change is its author's business.
@@ -169,9 +167,12 @@ export class Comparison {
     if (target === null || opens(this.#ports, now, target)) return null
     if (now === undefined && timeline.awaits(placed, target)) return null
     // In Trash, a link may have been left on another note that is there too. The device that moved that one knows.
-    const isInTrash = this.#ports.notes.note(id)?.trashed === true
-    const isUnsure = isInTrash && timeline.trashedMeaning(placed, undone) !== undefined
-    return { site, target: isUnsure ? null : target }
+    const wasInTrash =
+      this.#ports.notes.note(id)?.trashed ||
+      timeline.changesFor(placed).some((change) => isReturnOf(id, change))
+    const rival = wasInTrash ? timeline.trashedMeaning(placed, undone) : undefined
+    if (rival === undefined) return { site, target }
+    return rival === now ? null : { site, target: null }
   }
 
   /** The note's links at a log index, or without its pending edits. Null: that version is not to be had. */
@@ -192,4 +193,8 @@ export class Comparison {
     const text = textAt(known, version.rev)
     return text === null ? null : sitesIn(asMarkdown(kind, text))
   }
+}
+
+function isReturnOf(id: NoteId, change: NameChange): boolean {
+  return change.kind === 'note' && change.id === id && change.before?.trashed === true
 }

@@ -119,17 +119,19 @@ export class LinkKeeper implements NoteObserver {
     this.#takeTyped()
     const batch = { step: this.#memory.nextStep(), files: this.#ports.attachments.names }
     this.#batches.add(batch)
+    this.#links.openSteps.add(batch.step)
     try {
       return await work(batch.step)
     } finally {
       this.#batches.delete(batch)
+      this.#links.openSteps.delete(batch.step)
       void this.#runRound()
     }
   }
 
   /** Says what the note's new links were written for, where that need not be what they open. */
   async declare(id: NoteId, links: readonly DeclaredLink[]): Promise<void> {
-    if (await this.#links.declare(id, links)) await this.#memory.save()
+    if (await this.#links.declare(id, links, this.#memory.nextStep())) await this.#memory.save()
   }
 
   /** Whether the note's commands must wait, because its change of names is being stored. */

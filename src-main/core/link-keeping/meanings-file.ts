@@ -66,6 +66,8 @@ const kept = z.object({
   step: z.int(),
   /** Another device keeps its target, and sees to this device's changes up to `step`. */
   isTheirs: z.boolean().optional(),
+  /** Its target is the note that the mirror is about to make of the file at this path. */
+  awaited: z.string().optional(),
   /** Activity has said that it misses its target. */
   isReported: z.boolean().optional(),
   /** How often another device has rewritten it so that it missed. */

@@ -102,7 +102,7 @@ export class OwnChanges {
     const at = this.#ports.clock.wall()
     return files.map(({ path, hash }) => {
       const name = fileNameOf(path)
-      const namesakes = names.withName(name)
+      const namesakes = names.withName(name).map((file) => file.beforeChanges ?? file)
       const before = namesakes
         .filter(({ note }) => note === undefined)
         .map(({ source, path, hash, formerPaths = [] }) => ({ source, path, hash, formerPaths }))

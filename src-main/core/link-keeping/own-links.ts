@@ -19,7 +19,9 @@ interface Write {
 }
 
 export interface DeclaredLink extends Site {
-  readonly meaning: Meaning
+  readonly meaning?: Meaning
+  /** In place of a meaning: the path of a file in the mirror that is about to become a note. */
+  readonly awaited?: string
 }
 
 export class OwnLinks {
@@ -30,7 +32,8 @@ export class OwnLinks {
   /** Links that led nowhere have been tried with the changes up to this step. */
   #triedStep = 0
   #changedStep = 0
-
+  /** The steps of the batches under way. Their links are recorded when all that they may lead to is there. */
+  readonly openSteps = new Set<number>()
   readonly #takeTyped: () => void
 
   /** `takeTyped` adds the keys that a window has typed since the last call. */
@@ -67,7 +70,8 @@ export class OwnLinks {
   prune(): boolean {
     const { documents, notes, attachments } = this.#ports
     const isQuiet = this.#memory.changes.size === 0
-    for (const [id, [first, second]] of this.#writes) {
+    for (const id of this.#dueIds()) {
+      const [first, second] = this.#writes.get(id) ?? []
       // The links of a committed edit are the business of whoever changes a name next.
       const isOver =
         isQuiet && documents.pending(id) === null && this.#memory.links.of(id).length === 0
@@ -78,9 +82,13 @@ export class OwnLinks {
         !mayChangeLinks(first?.before ?? '', text)
       if (isOver || isLinkless) this.#writes.delete(id)
     }
-    return (
-      this.#writes.size > 0 || (this.#triedStep < this.#changedStep && this.#memory.links.size > 0)
-    )
+    const mayComeAlive = this.#triedStep < this.#changedStep && this.#memory.links.size > 0
+    return mayComeAlive || this.#dueIds().length > 0
+  }
+
+  #dueIds(): readonly NoteId[] {
+    const isDue = ({ step }: Write) => !this.openSteps.has(step)
+    return [...this.#writes].flatMap(([id, writes]) => (writes.some(isDue) ? id : []))
   }
 
   /** Resolves when the edits so far are recorded in memory. It waits for the names, but neither for a rename nor for the group. */
@@ -96,7 +104,10 @@ export class OwnLinks {
       const slice = slices()
       let timeline: Timeline | undefined
       let madeAt = -1
-      for (const id of new Set([...this.#writes.keys(), ...waiting])) {
+      for (const id of new Set([
+        ...this.#dueIds(),
+        ...waiting.filter((each) => !this.#writes.has(each)),
+      ])) {
         if (madeAt !== this.#changedStep) {
           madeAt = this.#changedStep
           timeline = undefined
@@ -110,28 +121,27 @@ export class OwnLinks {
     })
   }
 
-  /** Keeps these meanings for the links that do not have them. Resolves to false if all have. */
-  async declare(id: NoteId, declared: readonly DeclaredLink[]): Promise<boolean> {
-    const { links } = this.#memory
-    await this.#ports.index.waitForNames()
-    const timeline = new Timeline(this.#ports, [])
-    const missing = declared.flatMap(({ meaning, ...site }) => {
-      const target = targetOf(meaning)
-      const isRight =
-        target === null || opens(this.#ports, timeline.meaning({ id, link: site.link }), target)
-      return isRight ? [] : { ...site, target }
+  /** Records the note's edits, with these meanings for their links. Resolves to false if each opens what it was written for. */
+  declare(id: NoteId, declared: readonly DeclaredLink[], step: number): Promise<boolean> {
+    return this.#lock.run(async () => {
+      const { links } = this.#memory
+      await this.#ports.index.waitForNames()
+      const timeline = new Timeline(this.#ports, [])
+      await this.#recordNote(id, timeline)
+      const present = links.recognize(id, await links.sitesOf(id))
+      const pairs = pairLinks(declared, present, links.rewritesOf(id))
+      let isAnyMissing = false
+      const sites = present.map((site) => {
+        const { meaning, awaited } = pairs.get(site) ?? {}
+        if (meaning === undefined && awaited === undefined) return site
+        const target = targetOf(meaning)
+        const now = timeline.meaning({ id, link: site.link })
+        isAnyMissing ||= target === null ? now !== undefined : !opens(this.#ports, now, target)
+        return { ...site, kept: { target, step, ...(awaited !== undefined && { awaited }) } }
+      })
+      links.set(id, sites)
+      return isAnyMissing
     })
-    if (missing.length === 0) return false
-    await this.record()
-    const step = this.#memory.nextStep()
-    const present = links.recognize(id, await links.sitesOf(id))
-    const pairs = pairLinks(missing, present)
-    const sites = present.map((site) => {
-      const target = pairs.get(site)?.target
-      return target === undefined ? site : { ...site, kept: { target, step } }
-    })
-    links.set(id, sites)
-    return true
   }
 
   async #recordNote(id: NoteId, timeline: Timeline): Promise<void> {
@@ -167,6 +177,10 @@ export class OwnLinks {
 export function withTarget(id: NoteId, site: KeptSite, timeline: Timeline): KeptSite {
   const { link, kept } = site
   if (kept?.target !== null || kept.isTheirs) return site
+  if (kept.awaited !== undefined) {
+    const target = timeline.mirroredAt(kept.awaited)
+    return target === undefined ? site : { ...site, kept: { target, step: kept.step } }
+  }
   const later = timeline.changesFor({ id, link }).filter(({ step }) => step > kept.step)
   return {
     ...site,

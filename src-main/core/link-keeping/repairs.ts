@@ -1,7 +1,9 @@
 /** Compares the kept links of a note with their targets, and respells or reports those that miss. README.md has the table. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { sourceEdits } from '../../../src-shared/canvas/projection.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import { numberedName } from '../../../src-shared/links/link-spelling.ts'
 import { type FormerName, remembering } from '../../../src-shared/links/note-names.ts'
@@ -113,7 +115,7 @@ export class Repairs {
     })
     switch (verdict.kind) {
       case 'right':
-        return isOver && !this.#isUnnamed(kept.target)
+        return isOver && !this.#isUnnamed(kept.target) && kept.awaited === undefined
           ? undefined
           : { ...kept, isReported: undefined }
       case 'accepted':
@@ -132,7 +134,12 @@ export class Repairs {
   /** The group has not decided yet which name the attachment gets. */
   #isUnnamed(target: Target | null): boolean {
     if (target === null || typeof target === 'string') return false
-    return this.#ports.attachments.naming.needsContent(target.hash)
+    const { naming, names } = this.#ports.attachments
+    const isChanged = (file: FileRecord) =>
+      file.hash === target.hash && file.beforeChanges !== undefined
+    return (
+      naming.needsContent(target.hash) || names.withName(fileNameOf(target.path)).some(isChanged)
+    )
   }
 
   async #judge(id: NoteId, { link, isRewritten }: KeptSite, kept: Kept): Promise<Verdict> {
@@ -142,7 +149,7 @@ export class Repairs {
     const now = this.#timeline.meaning(placed)
     if (target === null || opens(ports, now, target)) return { kind: 'right' }
     const cause = this.#causeOf(placed, kept, target)
-    if (await this.#isIntended(placed, kept, cause, now)) return { kind: 'accepted' }
+    if (await this.#isIntended(placed, cause, now)) return { kind: 'accepted' }
     const to = destinationOf(ports, target)
     if (to !== undefined && leadsTo(now, to)) return { kind: 'accepted' }
     if (to === undefined && this.#isUnnamed(target)) return { kind: 'waiting' }
@@ -173,13 +180,11 @@ export class Repairs {
   /** Whether the link was written for what it opens now, before that was there. */
   async #isIntended(
     { id, link }: PlacedLink,
-    kept: Kept,
     cause: NameChange | undefined,
     now: Meaning | undefined,
   ): Promise<boolean> {
     const { index, notes } = this.#ports
     if (cause === undefined || now === undefined) return false
-    if (cause.step === kept.step) return true
     const text = (await notes.text(id)) ?? ''
     // The link is the first line that names its own note. Rewriting it would replace what the user typed.
     if (now === id && index.get(id)?.names.isDerived)

@@ -14,7 +14,9 @@ type FileTarget = Exclude<Target, string>
 
 export function targetOf(meaning: Meaning | undefined): Target | null {
   if (typeof meaning !== 'object') return meaning ?? null
-  return { source: meaning.source, path: meaning.path, hash: meaning.hash }
+  // A pending rename may yet be dropped.
+  const { source, path, hash } = meaning.beforeChanges ?? meaning
+  return { source, path, hash }
 }
 
 /** Whether a link with this meaning opens the target. */

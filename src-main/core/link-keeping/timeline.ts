@@ -1,10 +1,14 @@
 /** Resolves links as they were before some changes of names. It holds for one state of the names, so each pass makes a new one. */
 import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { dataKindOfPath, splitDataEnding } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import type { NameTable } from '../../../src-shared/links/name-table.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { notebookOfPath, splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
+import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { placeholderMetadata } from '../attachments/migrate-files.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type LinkPlace, type Meaning, meaningOf } from './meanings.ts'
@@ -24,6 +28,7 @@ export class Timeline {
   readonly #ports: Ports
   readonly #names: NameTable
   readonly #byKey = new Map<string, NameChange[]>()
+  /** The moves and the returns from Trash, which concern the note's own links. */
   readonly #moves = new Map<NoteId, NameChange[]>()
   #attachments: Map<string, FileRecord[]> | undefined
 
@@ -35,7 +40,10 @@ export class Timeline {
     this.#names = index.names.with(held.map((note) => ({ ...note, title: note.name })))
     for (const change of changes) {
       for (const key of keysOfChange(index, change)) pushTo(this.#byKey, key, change)
-      if (change.kind === 'note' && isMove(change.before, index.get(change.id)))
+      if (
+        change.kind === 'note' &&
+        (change.before?.trashed || isMove(change.before, index.get(change.id)))
+      )
         pushTo(this.#moves, change.id, change)
     }
   }
@@ -83,6 +91,18 @@ export class Timeline {
     return (
       index.trashedNames.get(target) !== undefined && this.trashedMeaning(placed, []) === target
     )
+  }
+
+  /** The newest note that a mirror has made of a file at this path. */
+  mirroredAt(path: string): NoteId | undefined {
+    const { index, notes } = this.#ports
+    const { stem, ending } = (dataKindOfPath(path) === null ? splitNoteEnding : splitDataEnding)(
+      fileNameOf(path),
+    )
+    const sharing = index.names.at({ folder: notebookOfPath(path) ?? '', name: stem }, ending)
+    return sharing.findLast(
+      ({ id, source }) => source === mirrorSource && notes.note(id)?.origin?.path === path,
+    )?.id
   }
 
   place({ id, link }: PlacedLink, undone: readonly NameChange[] = []): LinkPlace {

@@ -92,14 +92,7 @@ export class Incoming {
     await makeRoom(this.#session, attachments, missing)
     const accepted = await this.#afterMoves(identified)
     const takeAll = async (): Promise<void> => {
-      this.#session.savedLinks.begin([
-        ...accepted.map(({ file }) => file.path),
-        ...attachments.keys(),
-      ])
-      for (const each of accepted) {
-        await this.#take(each.file.path, each.file.stamp, () => takeNoteFile(this.#session, each))
-        if (skipped.isUnreadable(each.file.path)) await recordMove(this.#session, each)
-      }
+      // The attachments go first, so that a link never finds a namesake while its own file is still to come.
       const isStalled = skipped.watchFailures()
       for (const [path, file] of attachments) {
         if (isStalled()) postponed.add(path)
@@ -108,7 +101,14 @@ export class Incoming {
             takeAttachment(this.#session, path, file, missing),
           )
       }
-      await this.#session.savedLinks.declare()
+      this.#session.savedLinks.begin(
+        new Map(accepted.map(({ file, noteId }) => [file.path, noteId])),
+      )
+      for (const each of accepted) {
+        await this.#take(each.file.path, each.file.stamp, () => takeNoteFile(this.#session, each))
+        if (skipped.isUnreadable(each.file.path)) await recordMove(this.#session, each)
+      }
+      this.#session.savedLinks.begin(new Map())
     }
     if (accepted.length + attachments.size > 0) await this.#session.notes.inBatch(takeAll)
     this.#moved = new Map(missing.filter(mayHaveMoved).map((path) => [path, unreadPlacesOf(path)]))

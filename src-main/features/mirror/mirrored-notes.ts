@@ -299,6 +299,13 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     inBatch: (work: () => Promise<void>): Promise<void> => writes.inBatch(work),
     declareLinks: (id: NoteId, links: readonly DeclaredLink[]): Promise<void> =>
       member.links.keeper.declare(id, links),
+    /** Whether this mirror has made the note of a file with this path and text. */
+    wasMadeHere(id: NoteId, path: string, text: string): boolean {
+      const { origin } = view.metadata(id) ?? {}
+      return (
+        origin?.path === path && origin.imported.text === textHash(text) && folding.isFoundHere(id)
+      )
+    },
     fileAt: (address: string): FileRecord | null => attachments.at(address),
     /** One change, so that links among the moved notes stay as they are. */
     async move(moves: readonly Move[]): Promise<void> {

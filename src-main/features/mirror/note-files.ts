@@ -168,8 +168,10 @@ export async function mergeSaved(
   const noteId = isMerged
     ? id
     : await notes.create({ path, text, bom, modifiedAt, isShared: session.isShared(path) }, hadFile)
-  const texts = { inFile: saved.text, inNote: text, base: seen?.text ?? '' }
-  session.savedLinks.add(noteId, path, dataKindOfPath(path), texts)
+  // After a crash, the note that this file has just become is found again without a record.
+  const isAgain = isMerged && !hadFile(noteId) && notes.wasMadeHere(noteId, path, text)
+  const texts = { inFile: saved.text, inNote: text, base: isAgain ? '' : (seen?.text ?? '') }
+  await session.savedLinks.declare(noteId, path, dataKindOfPath(path), texts)
   return {
     hash,
     stamp,

@@ -3,11 +3,11 @@ import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
-import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { nameKey, PathIndex } from '../../../src-shared/markdown/paths.ts'
-import { pairLinks, type Site, sitesIn } from '../../core/link-keeping/anchors.ts'
+import { pairLinks, sitesIn } from '../../core/link-keeping/anchors.ts'
 import type { Meaning } from '../../core/link-keeping/meanings.ts'
+import type { DeclaredLink } from '../../core/link-keeping/own-links.ts'
 import type { Layout } from './layout.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import type { Records } from './records.ts'
@@ -16,15 +16,9 @@ interface Session {
   readonly records: Records
   readonly notes: MirroredNotes
   readonly layout: Layout
-  pause(): Promise<void>
 }
 
-interface SavedLink {
-  /** As the note has it. */
-  readonly site: Site
-  /** As the file has it. */
-  readonly inFile: Pick<MarkdownLink, 'kind' | 'path'>
-}
+type Written = Pick<MarkdownLink, 'kind' | 'path'>
 
 /** A file's text, the note's text that it stands for, and the note's text that the save started from. */
 interface SavedTexts {
@@ -34,13 +28,8 @@ interface SavedTexts {
 }
 
 export class SavedLinks {
-  readonly #saves: {
-    readonly id: NoteId
-    readonly path: string
-    readonly links: readonly SavedLink[]
-  }[] = []
-
   readonly #session: Session
+  #moved: ReadonlyMap<string, NoteId> = new Map()
   #newPaths: ReadonlySet<string> = new Set()
   #newNames: ReadonlySet<string> = new Set()
   #files: PathIndex<string> | null = null
@@ -49,15 +38,17 @@ export class SavedLinks {
     this.#session = session
   }
 
-  /** Call before the files of a scan are taken in. */
-  begin(paths: readonly string[]): void {
-    const added = paths.filter((path) => !this.#session.records.contents.has(path))
-    this.#newPaths = new Set(added)
-    this.#newNames = new Set(added.map(nameOf))
+  /** Call before the notes of a scan are taken in, with their paths. Null: the file becomes a new note. */
+  begin(files: ReadonlyMap<string, NoteId | null>): void {
+    const added = [...files].filter(([path]) => !this.#session.records.contents.has(path))
+    this.#moved = new Map(added.flatMap(([path, id]) => (id === null ? [] : [[path, id]])))
+    this.#newPaths = new Set(added.map(([path]) => path))
+    this.#newNames = new Set([...this.#newPaths].map(nameOf))
     this.#files = null
   }
 
-  add(id: NoteId, path: string, kind: DataKind | null, texts: SavedTexts): void {
+  /** Call when the note has the save, and before the save is recorded, so that a crash repeats it. */
+  async declare(id: NoteId, path: string, kind: DataKind | null, texts: SavedTexts): Promise<void> {
     const linksIn = (text: string) => sitesIn(asMarkdown(kind, text))
     const inNote = linksIn(texts.inNote)
     if (inNote.length === 0) return
@@ -65,11 +56,14 @@ export class SavedLinks {
     // A link that became one by id needs no keeping, but makes the others hard to pair.
     if (inFile.length !== inNote.length) return
     const known = pairLinks(linksIn(texts.base), inNote)
-    const links = inNote.flatMap((site, at) => {
-      const { kind, path } = (inFile[at] ?? site).link
-      return known.has(site) ? [] : { site, inFile: { kind, path } }
+    const links = inNote.flatMap((site, at): DeclaredLink | [] => {
+      const found = known.has(site) ? null : this.#find((inFile[at] ?? site).link, path)
+      if (found === null) return []
+      const meaning = this.#moved.get(found) ?? meaningAt(this.#session, found)
+      if (meaning !== undefined) return { ...site, meaning }
+      return this.#newPaths.has(found) ? { ...site, awaited: found } : []
     })
-    if (links.length > 0) this.#saves.push({ id, path, links: deepCopy(links) })
+    if (links.length > 0) await this.#session.notes.declareLinks(id, links)
   }
 
   /** Whether the link in the file at `from` leads to a file that is no note yet. */
@@ -78,23 +72,8 @@ export class SavedLinks {
     return isNamed && this.#newPaths.has(this.#find(link, from) ?? '')
   }
 
-  /** Call when all files of the scan are taken in. */
-  async declare(): Promise<void> {
-    const session = this.#session
-    for (const { id, path, links } of this.#saves.splice(0)) {
-      const meanings = links.flatMap(({ site, inFile }) => {
-        const found = this.#find(inFile, path)
-        const meaning = found === null ? undefined : meaningAt(session, found)
-        return meaning === undefined ? [] : { ...site, meaning }
-      })
-      await session.notes.declareLinks(id, meanings)
-      await session.pause()
-    }
-    this.begin([])
-  }
-
   /** The file that another editor finds. */
-  #find(link: SavedLink['inFile'], from: string): string | null {
+  #find(link: Written, from: string): string | null {
     if (this.#files === null) {
       this.#files = new PathIndex()
       for (const path of new Set([...this.#session.records.contents.keys(), ...this.#newPaths]))
@@ -105,7 +84,7 @@ export class SavedLinks {
   }
 }
 
-function spellingsOf({ path }: SavedLink['inFile']): readonly string[] {
+function spellingsOf({ path }: Written): readonly string[] {
   return [path, `${path}.md`]
 }
 

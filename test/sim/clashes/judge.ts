@@ -195,15 +195,14 @@ export class Judge {
   #checkMirror(where: string, screen: Screen, folder: Folder): void {
     const links = screen.notes.flatMap((note) => note.links)
     for (const [path, text] of folder) {
-      if (isPicture(path)) continue
-      for (const { word, source } of markedLinksIn(text, path.endsWith('.canvas'))) {
+      // A canvas is mirrored byte for byte, so its links are not translated for the folder.
+      if (isPicture(path) || path.endsWith('.canvas')) continue
+      for (const { word, source } of markedLinksIn(text, false)) {
         const shown = links.filter((link) => link.word === word).map(({ opens }) => opens)
         const picture = screen.pictures.find(({ hash }) => shown.includes(hash))
         if (picture === undefined || picture.isTrashed) continue
         const found = filesMeantBy(folder, path, source).map((each) => targetAt(folder, each))
         if (found.some((target) => shown.includes(target))) continue
-        // A canvas is mirrored byte for byte, so a late link by a former path finds nothing there.
-        if (found.length === 0 && path.endsWith('.canvas')) continue
         const describe = (target) => this.#ledger.describe(target, screen)
         const fault = `${word} ${source} in ${path} (${labelIn(text)}) ${where}`
         const targets = `${describe(found[0] ?? null)}, and in Quire ${describe(picture.hash)}`
