@@ -269,6 +269,8 @@ export class MirroredDesk {
         },
       },
       links: {
+        // The stories in test/sim/clashes have the real one.
+        keeper: { declare: async () => undefined },
         renames: {
           change: async (requests) => {
             this.moves.push(requests.length)
