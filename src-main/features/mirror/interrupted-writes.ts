@@ -19,7 +19,10 @@ export async function loadRecords(
     }
     // A power cut may have undone the rename together with the staging.
     if (before === null || before.hash === now.hash) return true
-    return (await find(path))?.stamp !== before.stamp
+    if ((await find(path))?.stamp !== before.stamp) return true
+    // Respelled links may leave a file's size as it was, and they keep its time.
+    const isAlike = now.stamp === before.stamp
+    return isAlike && (await folder.hash(path).catch(ignoreFileProblem)) !== before.hash
   })
   // Without hard links the path is left empty, so another file there need not be a save of its note.
   for (const path of interrupted) {

@@ -75,6 +75,18 @@ describe('the older of two notes named Plan arrives second', () => {
     expect(read('Diary.md')).toBe(`Diary\n${inFolder}\n`)
   })
 
+  test('a file whose links were swapped keeps its size and time, and is no save after a start', async () => {
+    const body = 'Log\n[[Plan]] [[Plan (2)]]\n'
+    await settled(device.put(log, body))
+    await meet()
+    device.crash()
+    await device.settle()
+    expect([device.note(log).text, read('Log.md')]).toEqual([
+      body,
+      'Log\n[[Plan (2)]] [[Plan]]\n',
+    ])
+  })
+
   test('a save with a known and a new link keeps them apart', async () => {
     await meet()
     await append('Log.md', 'Garden is [[Plan (2)]], budget is [[Plan]].')
