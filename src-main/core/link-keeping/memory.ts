@@ -33,6 +33,8 @@ export class Memory {
   #nextSave: Promise<boolean> | null = null
   #lastSave: Promise<boolean> = Promise.resolve(true)
   #storedChanges = 0
+  /** The disk has refused the last save, so the file may hold anything. */
+  #isStale = false
   /** What differs from the file. */
   readonly unsaved = { links: false, changes: false }
 
@@ -56,7 +58,7 @@ export class Memory {
   }
 
   get isEmpty(): boolean {
-    return this.changes.size + this.links.size === 0
+    return this.changes.size + this.links.size === 0 && !this.#isStale
   }
 
   nextStep(): number {
@@ -87,7 +89,7 @@ export class Memory {
 
   /** Resolves when all so far is durable, or the disk has refused it. The outbox then still has what a start needs most. */
   async save(): Promise<void> {
-    if (this.#nextSave === null && (this.unsaved.links || this.unsaved.changes)) {
+    if (this.#nextSave === null && (this.unsaved.links || this.unsaved.changes || this.#isStale)) {
       this.#nextSave = this.#list.update(() => {
         this.#nextSave = null
         this.#storedChanges = this.changes.size
@@ -96,7 +98,7 @@ export class Memory {
       })
       this.#lastSave = this.#nextSave
     }
-    if (!(await this.#lastSave)) this.unsaved.changes = true
+    this.#isStale = !(await this.#lastSave)
   }
 
   /** Resolves when no write is under way. */
