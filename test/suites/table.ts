@@ -472,6 +472,7 @@ const sweep = [
   'features/import/changed-conversion.test.ts',
   'features/import/reader.test.ts',
   'features/import/two-devices.test.ts',
+  'features/links/link-repairs.test.ts',
   'features/mirror/group-names.test.ts',
   'features/mirror/twins.test.ts',
   'features/pairing/data-notes.test.ts',

@@ -22,6 +22,8 @@ import { Rounds } from './rounds.ts'
 
 /** A round begins after this long without a change, or after `waitMsMax` if they do not stop. */
 const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
+/** A device that is busy is asked again after twice the last pause, up to this. It may be halted, or have a full disk. */
+const retryMsMax = 60_000
 
 interface Batch {
   readonly step: number
@@ -42,6 +44,8 @@ export class LinkKeeper implements NoteObserver {
   #job: { readonly id: string; readonly step: number } | null = null
   #state: 'new' | 'open' | 'started' = 'new'
   #nextRound: Promise<void> | null = null
+  #retryMs = roundTimes.quietMs
+  #cancelRetry: () => void = () => undefined
 
   constructor(ports: KeepingPorts) {
     this.#ports = ports
@@ -69,6 +73,7 @@ export class LinkKeeper implements NoteObserver {
   /** Resolves when what is known is stored. Call before the membership counts as closed. */
   async close(): Promise<void> {
     this.#timer.stop()
+    this.#cancelRetry()
     if (this.#state === 'new') return
     this.#state = 'open'
     this.#takeTyped()
@@ -82,7 +87,6 @@ export class LinkKeeper implements NoteObserver {
 
   /** Call for each write of this device, when the note has it. */
   onWrite(change: NoteChange, author: Partial<Author>): void {
-    if (this.#rounds.isRepair(change.after)) return
     this.#takeTyped()
     if (this.#add(change, { ...author, step: author.step ?? this.#nextStep() }))
       void this.#runRound()
@@ -213,7 +217,9 @@ export class LinkKeeper implements NoteObserver {
     const { before, after } = change
     const progress = this.#changes.addNote(change, author, isTyped)
     if (progress !== null) this.#links.onNamesChanged(author.step)
-    if (before?.text !== after.text) this.#links.add(after.noteId, before?.text ?? '', author.step)
+    // A repair writes no new link, but one in a first line changes the note's name.
+    if (before?.text !== after.text && !this.#rounds.isRepair(after))
+      this.#links.add(after.noteId, before?.text ?? '', author.step)
     return progress?.mayAffect === true
   }
 
@@ -241,10 +247,18 @@ export class LinkKeeper implements NoteObserver {
       .inTurn(async () => {
         this.#nextRound = null
         this.#takeTyped()
-        if (isDue() && (await this.#rounds.run())) this.#timer.onChanged()
+        if (isDue()) this.#planRetry(await this.#rounds.run())
       })
       .catch(warn)
     return this.#nextRound
+  }
+
+  #planRetry(areOthersBusy: boolean): void {
+    const ms = this.#retryMs
+    this.#cancelRetry()
+    this.#retryMs = areOthersBusy ? Math.min(2 * ms, retryMsMax) : roundTimes.quietMs
+    if (areOthersBusy && this.#state === 'started')
+      this.#cancelRetry = this.#ports.clock.after(ms, () => void this.#runRound())
   }
 }
 

@@ -72,7 +72,7 @@ export function respellingEdits(
   return namingLinksIn(markdown).flatMap((link) => {
     const to = destinationOf(link)
     if (to === undefined || leadsTo(meaningOf(link, place), to)) return []
-    return pathEdit(link, pathTo(to, link, place))
+    return pathEdit(link, pathTo(to, link, place), to)
   })
 }
 
@@ -102,9 +102,11 @@ export function movedTextEdits(
   return fileRespellingEdits(markdown, { files, home: to }, (link) => files.resolve(link, from))
 }
 
-export function pathEdit(link: MarkdownLink, path: string): Edit {
+/** Only a file is found by a wiki link with percent escapes. */
+export function pathEdit(link: MarkdownLink, path: string, destination: Destination): Edit {
   const { from, to } = link.pathSpan
-  return { from, to, insert: escapeForQuote(fileLinkSource(link, path), link.quote) }
+  const source = link.kind === 'wiki' && 'id' in destination ? path : fileLinkSource(link, path)
+  return { from, to, insert: escapeForQuote(source, link.quote) }
 }
 
 /** A note that no path reaches gets its id, and such a file its whole path. */

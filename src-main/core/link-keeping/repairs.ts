@@ -17,7 +17,7 @@ import { keepDate, settingEdit, withMetadataEdits } from '../notes/writes/metada
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { withRewrites } from '../notes/writes/rewrites.ts'
 import { allowsNote } from '../requests/notebook-limit.ts'
-import { sitesIn } from './anchors.ts'
+import { type Site, sitesIn } from './anchors.ts'
 import type { KeptLinks, KeptSite } from './kept-links.ts'
 import {
   type Destination,
@@ -50,6 +50,8 @@ type Verdict =
   /** The target gets a former name first. */
   | { readonly kind: 'named'; readonly id: NoteId; readonly name: FormerName }
 
+const lost = { kind: 'reported', keepsTarget: false } as const
+
 export interface RepairPorts extends Omit<KeepingPorts, 'report'> {
   /** False: it could not be delivered. */
   report(report: LinkReport): Promise<boolean>
@@ -70,8 +72,8 @@ export class Repairs {
     this.#timeline = timeline
   }
 
-  /** `mayForget`: whether the note's right links need not be kept any longer. */
-  async check(id: NoteId, mayForget: () => boolean): Promise<void> {
+  /** `mayForget`: whether the note's right links need not be kept any longer. `mayRespell` false: its text cannot take the repair. */
+  async check(id: NoteId, mayForget: () => boolean, mayRespell = true): Promise<void> {
     const links = this.#links
     const present = await links.sitesOf(id)
     const stamp = this.#ports.notes.note(id)?.stamp
@@ -81,7 +83,8 @@ export class Repairs {
     const judged: { site: KeptSite; readonly verdict: Verdict | null }[] = []
     for (const each of links.recognize(id, present)) {
       const site = withTarget(id, each, this.#timeline)
-      judged.push({ site, verdict: site.kept ? await this.#judge(id, site, site.kept) : null })
+      const verdict = site.kept ? await this.#judge(id, site, site.kept) : null
+      judged.push({ site, verdict: verdict?.kind === 'respelled' && !mayRespell ? lost : verdict })
     }
     if (!isUnchanged()) return
     const isOver = mayForget()
@@ -97,12 +100,13 @@ export class Repairs {
     const sites = judged.map(({ site }) => site)
     const verdicts = judged.flatMap(({ verdict }) => verdict ?? [])
     links.set(id, sites)
-    await this.#respell(
+    const fits = await this.#respell(
       id,
       sites,
       stamp,
       verdicts.filter((each) => each.kind === 'respelled'),
     )
+    if (!fits) return this.check(id, mayForget, false)
     for (const each of verdicts) if (each.kind === 'named') await this.#name(each.id, each.name)
   }
 
@@ -156,7 +160,6 @@ export class Repairs {
     if (to === undefined && now === undefined)
       return { kind: this.#timeline.awaits(placed, target) ? 'right' : 'waiting' }
     if (to === undefined && isMergedInto(ports, target, now)) return { kind: 'accepted' }
-    const lost = { kind: 'reported', keepsTarget: false } as const
     if (cause !== undefined && !this.#mayRepair(cause, id, to)) return lost
     if (ports.notes.note(id)?.trashed) return { kind: 'waiting' }
     if (to === undefined) {
@@ -233,7 +236,7 @@ export class Repairs {
     if (byAlias !== null) return byAlias
     const path = pathTo(to, link, place)
     if (noteInLink(path) === null && reaching(to, link, place)(path))
-      return { kind: 'respelled', edit: pathEdit(link, path), by: cause?.by }
+      return { kind: 'respelled', edit: pathEdit(link, path, to), by: cause?.by }
     // Its number is another note's former name.
     const [numbered] = 'id' in to ? numberedName(to, place.names) : []
     const holder =
@@ -245,14 +248,17 @@ export class Repairs {
     return named(numbered && { ...numbered, since })
   }
 
-  /** If the text has changed meanwhile, nothing is written, and the next round tries again. */
+  /**
+   * If the text has changed meanwhile, nothing is written, and the next round tries again. False: the note is full, or the new paths would
+   * be read as other Markdown.
+   */
   async #respell(
     id: NoteId,
     sites: readonly KeptSite[],
     stamp: number | undefined,
     verdicts: readonly Extract<Verdict, { kind: 'respelled' }>[],
-  ): Promise<void> {
-    if (verdicts.length === 0) return
+  ): Promise<boolean> {
+    if (verdicts.length === 0) return true
     const ports = this.#ports
     const edits = verdicts.map(({ edit }) => edit)
     const rewrite = (document: Document, at: string) => {
@@ -260,21 +266,20 @@ export class Repairs {
       if (note?.stamp !== stamp || note?.trashed !== false) return ok(document)
       const inSource = sourceEdits(dataKindOfDocument(document), document.text, edits)
       const rewritten = withRewrites(document, inSource, at)
-      if (!rewritten.ok) return rewritten
+      now = rewritten.ok ? sitesIn(markdownOfDocument(rewritten.value)) : []
+      if (!rewritten.ok || now.length !== sites.length) return ok(document)
       const after = ports.withFormerName(document, rewritten.value, at)
       ports.exempt(after)
-      made = after
       return ok(after)
     }
-    let made: Document | undefined
+    let now: readonly Site[] | undefined
     const written = await ports.write(id, rewrite, verdicts[0]?.by)
-    if (!written.ok) return ports.warn(`a link was not repaired: ${written.error.message}`)
-    const now = made === undefined ? [] : sitesIn(markdownOfDocument(made))
-    if (now.length !== sites.length || ports.isUnrecorded(id)) return
-    this.#links.set(
-      id,
-      now.map((site, at) => ({ ...site, kept: sites[at]?.kept })),
-    )
+    if (!written.ok) ports.warn(`a link was not repaired: ${written.error.message}`)
+    if (!written.ok || now === undefined) return true
+    if (now.length !== sites.length) return false
+    const respelled = now.map((site, at) => ({ ...site, kept: sites[at]?.kept }))
+    if (!ports.isUnrecorded(id)) this.#links.set(id, respelled)
+    return true
   }
 
   async #name(id: NoteId, name: FormerName): Promise<void> {

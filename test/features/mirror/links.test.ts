@@ -81,10 +81,7 @@ describe('the older of two notes named Plan arrives second', () => {
     await meet()
     device.crash()
     await device.settle()
-    expect([device.note(log).text, read('Log.md')]).toEqual([
-      body,
-      'Log\n[[Plan (2)]] [[Plan]]\n',
-    ])
+    expect([device.note(log).text, read('Log.md')]).toEqual([body, 'Log\n[[Plan (2)]] [[Plan]]\n'])
   })
 
   test('a save with a known and a new link keeps them apart', async () => {
