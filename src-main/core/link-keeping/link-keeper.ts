@@ -22,7 +22,7 @@ import { Rounds } from './rounds.ts'
 
 /** A round begins after this long without a change, or after `waitMsMax` if they do not stop. */
 const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
-/** A device that is busy is asked again after twice the last pause, up to this. It may be halted, or have a full disk. */
+/** A round that waits for a busy device or for room on the disk is repeated after twice the last pause, up to this. */
 const retryMsMax = 60_000
 
 interface Batch {
@@ -253,11 +253,11 @@ export class LinkKeeper implements NoteObserver {
     return this.#nextRound
   }
 
-  #planRetry(areOthersBusy: boolean): void {
+  #planRetry(isWaiting: boolean): void {
     const ms = this.#retryMs
     this.#cancelRetry()
-    this.#retryMs = areOthersBusy ? Math.min(2 * ms, retryMsMax) : roundTimes.quietMs
-    if (areOthersBusy && this.#state === 'started')
+    this.#retryMs = isWaiting ? Math.min(2 * ms, retryMsMax) : roundTimes.quietMs
+    if (isWaiting && this.#state === 'started')
       this.#cancelRetry = this.#ports.clock.after(ms, () => void this.#runRound())
   }
 }

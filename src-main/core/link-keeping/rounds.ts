@@ -104,7 +104,7 @@ export class Rounds {
         if (change.index !== null) memory.remove(change)
     }
     await memory.save()
-    return areOthersBusy
+    return areOthersBusy || (writeBlocker()?.kind === 'stopped' && !memory.isEmpty)
   }
 
   #isTyping(change: NameChange): boolean {

@@ -162,3 +162,22 @@ test.each([[''], ['Old\n']])(
     expect(await targetsOf(world, diary)).toEqual([plan])
   },
 )
+
+test('a repair that a full disk has put off is made when there is room again', async () => {
+  const world = await Pair.on(single)
+  await create(world, { title: 'Plan', notebook: 'Work' })
+  const diary = await create(world, { title: 'Diary', body: '[[Plan]]' })
+  const { self, links } = await world.memberOf(world.host)
+  const blocker = vi.spyOn(self, 'writeBlocker')
+  const onWrite = links.keeper.onWrite.bind(links.keeper)
+  vi.spyOn(links.keeper, 'onWrite').mockImplementationOnce((...write) => {
+    onWrite(...write)
+    blocker.mockReturnValue({ kind: 'stopped', message: 'The disk is full.' })
+  })
+  await world.call('notes/create', { title: 'Plan', body: '' })
+  await world.run(10_000)
+  expect(await world.body(diary)).toBe('[[Plan]]')
+  blocker.mockRestore()
+  await world.run(60_000)
+  expect(await world.body(diary)).toBe('[[Work/Plan]]')
+})
