@@ -26,6 +26,20 @@ test('among three names, every link keeps its target, and few are only reported'
   expectKinds([...steps, 'joins', 'partings', 'kills', 'phones', 'respelled'], runs)
 })
 
+const hardSeeds = Object.entries({
+  'a note in Trash joins with a link to itself': 2000,
+  'a note returns from Trash under the number that its link has': 2058,
+  'a note in Trash moves to the name that its link has': 2106,
+  'a note and a namesake of its target return together': 2080,
+  'a kill follows a clashing creation and a link to it': 2010,
+  'a namesake arrives while a rename rewrites the link': 2079,
+  'a phone keeps a link that a device other than its host would infer': 2017,
+})
+
+test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {
+  await play(seed)
+})
+
 test.each(newSeeds(60))('new seed %i: every link keeps its target', async (seed) => {
   await play(seed)
 })

@@ -66,8 +66,11 @@ export class Comparison {
     const noteKeys = new Set<string>()
     const fileKeys = new Set<string>()
     for (const change of changes) {
-      if (change.kind === 'note' && isMove(change.before, index.get(change.id)))
-        sources.add(change.id)
+      if (change.kind === 'note') {
+        const now = index.get(change.id)
+        if (isMove(change.before, now) || (change.before?.trashed && now?.trashed))
+          sources.add(change.id)
+      }
       const isFile = change.kind === 'file' || this.#isDataNote(change)
       const keys = this.#mayConcernOthers(change) ? keysOfChange(index, change) : []
       for (const key of keys) (isFile ? fileKeys : noteKeys).add(key)
@@ -113,10 +116,7 @@ export class Comparison {
     for (const site of sites.filter(({ kept }) => kept === undefined || kept.isTheirs)) {
       const placed = { id, link: site.link }
       const since = Math.max(createdAt, site.kept?.step ?? 0)
-      // What a note's links opened while it was in Trash is not what they meant.
-      const changes = timeline
-        .changesFor(placed)
-        .filter((change) => change.step > since && !isReturnOf(id, change))
+      const changes = timeline.changesFor(placed).filter((change) => change.step > since)
       const suffixes = changes.map((_, at) => changes.slice(at))
       if (!suffixes.some((undone) => this.#compare(id, site, undone) !== null)) continue
       // A link that was committed after a change is its author's business.
@@ -166,13 +166,12 @@ export class Comparison {
       return now === undefined || now === awaited ? null : { site, target: null }
     if (target === null || opens(this.#ports, now, target)) return null
     if (now === undefined && timeline.awaits(placed, target)) return null
-    // In Trash, a link may have been left on another note that is there too. The device that moved that one knows.
+    // In Trash, a link may have been left on another note that is there too. Only the device that moved that one knows.
     const wasInTrash =
       this.#ports.notes.note(id)?.trashed ||
       timeline.changesFor(placed).some((change) => isReturnOf(id, change))
     const rival = wasInTrash ? timeline.trashedMeaning(placed, undone) : undefined
-    if (rival === undefined) return { site, target }
-    return rival === now ? null : { site, target: null }
+    return { site, target: rival === undefined || rival === id ? target : null }
   }
 
   /** The note's links at a log index, or without its pending edits. Null: that version is not to be had. */

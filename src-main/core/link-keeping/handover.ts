@@ -41,14 +41,13 @@ export async function handOver(
     if (note === undefined) continue
     names.set(id, { names: note.names, trashed: note.trashed })
     const sites = kept.recognize(id, await kept.sitesOf(id))
-    const all = sites.map((site) => ({
-      ...site,
-      kept: site.kept && !site.kept.isTheirs ? site.kept : { target: null, step: 0 },
-    }))
-    links.set(
-      id,
-      all.map((site) => withTarget(id, site, timeline)),
-    )
+    const all = sites.map((site) => {
+      if (site.kept && !site.kept.isTheirs) return withTarget(id, site, timeline)
+      const placed = { id, link: site.link }
+      const meaning = timeline.meaning(placed) ?? timeline.trashedMeaning(placed, [])
+      return { ...site, kept: { target: targetOf(meaning), step: 0 } }
+    })
+    links.set(id, all)
     await slice()
   }
   const addresses = new Map(

@@ -94,6 +94,6 @@ export class KeptLinks {
   rewritesOf(id: NoteId, ignored = ''): IsRewrite {
     const { [ignored]: _ignored, ...fields } = this.#notes.note(id)?.fields ?? {}
     const graph = new RewriteGraph(rewritesIn(fields))
-    return (before, after) => graph.connects(before, after)
+    return (before, after) => graph.explains(before, after)
   }
 }

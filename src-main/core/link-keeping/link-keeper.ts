@@ -90,6 +90,7 @@ export class LinkKeeper implements NoteObserver {
     this.#takeTyped()
     if (this.#add(change, { ...author, step: author.step ?? this.#nextStep() }))
       void this.#runRound()
+    this.#changes.holdBehindOthers(change.after.noteId)
     this.#timer.onChanged()
   }
 
@@ -97,6 +98,7 @@ export class LinkKeeper implements NoteObserver {
   onTyped(before: Document, after: Document): void {
     if (this.#typed?.after.noteId !== after.noteId) this.#takeTyped()
     this.#typed = { before: this.#typed?.before ?? before, after }
+    this.#changes.holdBehindOthers(after.noteId)
     this.#timer.onChanged()
   }
 
@@ -217,9 +219,10 @@ export class LinkKeeper implements NoteObserver {
     const { before, after } = change
     const progress = this.#changes.addNote(change, author, isTyped)
     if (progress !== null) this.#links.onNamesChanged(author.step)
+    const kind = isTyped || this.#ports.runner.running === null ? 'edit' : 'rename'
     // A repair writes no new link, but one in a first line changes the note's name.
     if (before?.text !== after.text && !this.#rounds.isRepair(after))
-      this.#links.add(after.noteId, before?.text ?? '', author.step)
+      this.#links.add(after.noteId, before?.text ?? '', author.step, kind)
     return progress?.mayAffect === true
   }
 

@@ -15,7 +15,10 @@ const requestMs = 5_000
 const askedNotesMax = 200
 
 const id = z.string().refine(isNoteId)
-const questionSchema = z.object({ ids: z.array(id).max(askedNotesMax) })
+const questionSchema = z.object({
+  ids: z.array(id).max(askedNotesMax),
+  isRelayed: z.boolean().optional(),
+})
 const listedLink = anchorSchema.extend({ isKept: z.boolean() })
 const answerSchema = z.object({
   index: z.int().min(0),
@@ -32,6 +35,7 @@ interface Keeping {
   isBusy(): boolean
 }
 
+type Question = z.infer<typeof questionSchema>
 type Answer = z.infer<typeof answerSchema>
 
 export class OtherKeepers {
@@ -39,7 +43,8 @@ export class OtherKeepers {
 
   constructor(ports: KeepingPorts, { links, record, isBusy }: Keeping) {
     this.#ports = ports
-    ports.peers.on(keptLinksRequest, questionSchema, async ({ ids }) => {
+    ports.peers.on(keptLinksRequest, questionSchema, async ({ ids, isRelayed }, from) => {
+      const relayed = isRelayed ? [] : await this.#relay(ids, from)
       await record()
       const notes = ids
         .map((id) => ({
@@ -51,7 +56,11 @@ export class OtherKeepers {
           })),
         }))
         .filter((note) => note.links.length > 0)
-      return ok({ index: ports.machine.index, isBusy: isBusy(), notes })
+      return ok({
+        index: Math.max(ports.machine.index, ...relayed.map(({ index }) => index)),
+        isBusy: isBusy() || relayed.some((answer) => answer.isBusy),
+        notes: [...notes, ...relayed.flatMap((answer) => answer.notes)],
+      })
     })
     ports.peers.on(linkReportRequest, reportSchema, async (report) => {
       await ports.report(report)
@@ -75,7 +84,7 @@ export class OtherKeepers {
     let newest = 0
     const asking = peers.online().map(async (peer) => {
       for (let at = 0; at < ids.length; at += askedNotesMax) {
-        const answer = await this.#request(peer, ids.slice(at, at + askedNotesMax))
+        const answer = await this.#request(peer, { ids: ids.slice(at, at + askedNotesMax) })
         if (answer === undefined) return
         newest = Math.max(newest, answer.index)
         for (const { id, links } of answer.notes) pushTo(lists, id, links)
@@ -92,16 +101,28 @@ export class OtherKeepers {
   /** Whether a connected device may still ask, or has applied more. Until then the kept links tell it what it would have to guess. */
   async areBusy(applied: number): Promise<boolean> {
     const answers = await Promise.all(
-      this.#ports.peers.online().map((peer) => this.#request(peer, [])),
+      this.#ports.peers.online().map((peer) => this.#request(peer, { ids: [] })),
     )
     return answers.some(
       (answer) => answer !== undefined && (answer.isBusy || answer.index > applied),
     )
   }
 
-  async #request(peer: DeviceId, ids: readonly NoteId[]): Promise<Answer | undefined> {
-    const { peers } = this.#ports
-    const response = await peers.request(peer, keptLinksRequest, { ids }, requestMs)
+  /** A guest is connected only to its host, which therefore asks in both directions. */
+  async #relay(ids: Question['ids'], from: DeviceId): Promise<readonly Answer[]> {
+    const { peers, guests } = this.#ports
+    const isBeyond = (peer: DeviceId) =>
+      peer !== from && [peer, from].some((each) => guests.isAdmitted(each))
+    const asking = peers
+      .online()
+      .filter(isBeyond)
+      .map((peer) => this.#request(peer, { ids, isRelayed: true }))
+    return (await Promise.all(asking)).flatMap((answer) => answer ?? [])
+  }
+
+  async #request(peer: DeviceId, question: Question): Promise<Answer | undefined> {
+    const timeoutMs = question.isRelayed ? requestMs / 2 : requestMs
+    const response = await this.#ports.peers.request(peer, keptLinksRequest, question, timeoutMs)
     return response.ok ? answerSchema.safeParse(response.value).data : undefined
   }
 

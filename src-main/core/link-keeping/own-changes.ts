@@ -32,6 +32,10 @@ export class OwnChanges {
   readonly #memory: Memory
   /** The notes whose change must not be committed before it is stored. */
   readonly #held = new Map<NoteId, Promise<void>>()
+  /** The save of the newest such change. */
+  #saving: Promise<void> = Promise.resolve()
+  /** The last that a window has typed. */
+  #typedAliases: { readonly id: NoteId; readonly aliases: readonly string[] } | null = null
 
   constructor(ports: KeepingPorts, memory: Memory) {
     this.#ports = ports
@@ -40,6 +44,11 @@ export class OwnChanges {
 
   isHeld(id: NoteId): boolean {
     return this.#held.has(id)
+  }
+
+  /** A link that is written after a change must not be committed before it. After a kill, only the log tells their order. */
+  holdBehindOthers(id: NoteId): void {
+    if (this.#held.size > 0 && !this.#held.has(id)) this.#holdUntilSaved(id)
   }
 
   /** Null: the write changes no name. `isTyped`: it may be half of a word. */
@@ -52,7 +61,22 @@ export class OwnChanges {
       named && name !== undefined
         ? { ...named, names: { ...named.names, name, title: name } }
         : named
-    return this.addNames(id, earlier, namedNoteOf(after), { ...author, isTyped })
+    const now = namedNoteOf(after)
+    const whole = isTyped && earlier && now ? this.#withWholeAliases(earlier, now) : earlier
+    return this.addNames(id, whole, now, { ...author, isTyped })
+  }
+
+  /** An alias that was just typed, and is now longer or shorter, was half of a word. No link was written for it. */
+  #withWholeAliases(before: NamedNote, { names: now }: NamedNote): NamedNote {
+    const { id, aliases } = before.names
+    const typed = this.#typedAliases?.id === id ? this.#typedAliases.aliases : []
+    const added = now.aliases.filter((alias) => !aliases.includes(alias))
+    if (added.length > 0) this.#typedAliases = deepCopy({ id, aliases: added })
+    const isHalf = (alias: string): boolean =>
+      typed.includes(alias) &&
+      !now.aliases.includes(alias) &&
+      added.some((each) => each.startsWith(alias) || alias.startsWith(each))
+    return { ...before, names: { ...before.names, aliases: aliases.filter((it) => !isHalf(it)) } }
   }
 
   addNames(
@@ -93,7 +117,10 @@ export class OwnChanges {
       isUnderWay,
     })
     memory.unsaved.changes = true
-    if (mayAffect) this.#holdUntilSaved(id)
+    if (mayAffect) {
+      this.#saving = memory.save()
+      this.#holdUntilSaved(id)
+    }
     return progress
   }
 
@@ -195,7 +222,7 @@ export class OwnChanges {
 
   /** While the change is pending, a start finds it in the outbox. Afterwards only the file tells of it. */
   #holdUntilSaved(id: NoteId): void {
-    const saving = this.#memory.save()
+    const saving = this.#saving
     this.#held.set(id, saving)
     void saving.then(() => {
       if (this.#held.get(id) !== saving) return

@@ -14,8 +14,8 @@ import { Timeline } from './timeline.ts'
 interface Write {
   readonly step: number
   readonly before: string
-  /** It was found in the outbox at a start, so some of its links may be recorded already. */
-  readonly isResumed: boolean
+  /** `resumed`: it was found in the outbox at a start, so some of its links may be recorded already. */
+  readonly kind: 'edit' | 'rename' | 'resumed'
 }
 
 export interface DeclaredLink extends Site {
@@ -53,13 +53,13 @@ export class OwnLinks {
   }
 
   /** The note's text was `before` until an edit at this step. */
-  add(id: NoteId, before: string, step: number, isResumed = false): void {
+  add(id: NoteId, before: string, step: number, kind: Write['kind']): void {
     const writes = this.#writes.get(id) ?? []
     const last = writes.at(-1)
     // Only a change of names between two edits makes it necessary to tell them apart.
-    if (last?.isResumed === false && last.step >= this.#changedStep && step > this.#changedStep)
-      return
-    this.#writes.set(id, [...writes, { before, step, isResumed }])
+    const isAlike = last?.kind === kind && kind !== 'resumed'
+    if (isAlike && last.step >= this.#changedStep && step > this.#changedStep) return
+    this.#writes.set(id, [...writes, { before, step, kind }])
   }
 
   onNamesChanged(step: number): void {
@@ -150,19 +150,24 @@ export class OwnLinks {
     this.#takeTyped()
     const writes = this.#writes.get(id) ?? []
     this.#writes.delete(id)
-    const kind = this.#ports.index.get(id)?.names.dataKind ?? null
-    const versions = [...writes.map(({ before }) => sitesIn(asMarkdown(kind, before))), present]
+    const dataKind = this.#ports.index.get(id)?.names.dataKind ?? null
+    const versions = [...writes.map(({ before }) => sitesIn(asMarkdown(dataKind, before))), present]
     const [first = []] = versions
-    let sites: readonly KeptSite[] = writes[0]?.isResumed ? first : links.recognize(id, first)
-    for (const [at, { step, isResumed }] of writes.entries()) {
+    let sites: readonly KeptSite[] =
+      writes[0]?.kind === 'resumed' ? first : links.recognize(id, first)
+    for (const [at, { step, kind }] of writes.entries()) {
       const next = versions[at + 1] ?? []
       const pairs = pairLinks(sites, next, links.rewritesOf(id))
-      const recorded = isResumed ? links.recognize(id, next) : next
+      const recorded = kind === 'resumed' ? links.recognize(id, next) : next
       sites = recorded.map((site: KeptSite) => {
         if (site.kept !== undefined) return site
         const earlier = pairs.get(site)
-        // A rewritten link is a new one, unless it misses its target, and was taken for a link to the namesake.
-        const isSame = earlier?.mark === site.mark || earlier?.kept?.isReported === true
+        const hasTarget = (earlier?.kept?.target ?? null) !== null
+        // A rename goes by what a link opened when it was planned, which need not be the link's target.
+        const isSame =
+          earlier?.mark === site.mark ||
+          (kind === 'rename' && hasTarget) ||
+          earlier?.kept?.isReported
         return { ...site, kept: isSame ? earlier?.kept : { target: null, step } }
       })
     }

@@ -7,6 +7,7 @@ import type { Peers } from '../../network/transport/peer-requests.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import type { Attachments } from '../attachments/attachments.ts'
+import type { GuestPeers } from '../cluster/guest-peers.ts'
 import type { IndexedNotes } from '../link-index/indexed-notes.ts'
 import type { Documents } from '../notes/documents/documents.ts'
 import type { StoredListPorts } from '../notes/stored-list.ts'
@@ -30,6 +31,7 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   readonly conditions: ConditionWaiter
   /** With the guests. */
   readonly peers: Peers
+  readonly guests: Pick<GuestPeers, 'isAdmitted'>
   /** Of the renames. `running`: the id of the one that is making its edits. */
   readonly runner: {
     readonly running: string | null

@@ -41,6 +41,6 @@ export function resumePending(
     const writtenAt = pending.commands.findLast(writesText)?.at
     if (writtenAt === undefined) continue
     const next = all[firstWhere(all, ({ at }) => at > writtenAt)]
-    links.add(noteId, pending.baseText, next === undefined ? last : next.step - 1, true)
+    links.add(noteId, pending.baseText, next === undefined ? last : next.step - 1, 'resumed')
   }
 }

@@ -111,8 +111,11 @@ export class Timeline {
     const earlier = [...before].flatMap(([each, note]) => {
       const names = note?.names ?? index.get(each)?.names
       if (names === undefined) return []
-      return note?.trashed === false ? names : withoutNames(names)
+      return note !== null && (!note.trashed || each === id) ? names : withoutNames(names)
     })
+    // The links of a note in Trash mean what they would if it returned.
+    const own = before.has(id) ? undefined : index.get(id)
+    if (own?.trashed) earlier.push(own.names)
     const isFileUndone =
       undone.some(({ kind }) => kind === 'file') || earlier.some(({ dataKind }) => dataKind)
     return {

@@ -62,7 +62,7 @@ export interface Links
 
 export interface LinksPorts
   extends Pick<RenamesPorts, 'progressed'>,
-    Pick<KeepingPorts, 'disk' | 'peers' | 'history' | 'frames' | 'report' | 'released'> {
+    Pick<KeepingPorts, 'disk' | 'peers' | 'guests' | 'history' | 'frames' | 'report' | 'released'> {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly random: Random

@@ -181,3 +181,36 @@ test('a repair that a full disk has put off is made when there is room again', a
   await world.run(60_000)
   expect(await world.body(diary)).toBe('[[Work/Plan]]')
 })
+
+test('a repair that a person takes back on another device is not made again', async () => {
+  const world = await Pair.on(group)
+  await create(world, { title: 'Plan', notebook: 'Work' })
+  const body = 'See [[Plan]] now'
+  const diary = await create(world, { title: 'Diary', body })
+  const plan = value(await world.call('notes/create', { title: 'Plan', body: '' })).id
+  await world.waitFor(async () => (await world.body(diary, world.other)).includes('Work'))
+  await world.switchOff(world.host)
+  value(await world.call('PUT /v1/notes/{id}', { id: diary, body, queue: true }, world.other))
+  await world.reunite()
+  await world.settle()
+  expect(await world.body(diary)).toBe(body)
+  expect(await targetsOf(world, diary)).toEqual([plan])
+})
+
+test.each([
+  ['passes while it is typed', ['P', 'Plan', 'Planet'], false],
+  ['passes while it is deleted', ['Planet', 'Plan', 'Pl'], false],
+  ['was there before the typing', ['Plan', 'Plane', 'Planet'], true],
+])('an alias that %s', async (_what, aliases, isKept) => {
+  const world = await Pair.on(single)
+  const diary = await create(world, { title: 'Diary', body: '[[Plan]]' })
+  const texts = aliases.map((alias) => `---\naliases: [${alias}]\n---\n`)
+  const id = await create(world, { title: 'Space', body: texts[0] })
+  for (const [at, text] of texts.slice(1).entries()) {
+    const { version } = value(await world.call('notes/open', { id }))
+    const steps = [{ author: 'window', changes: diff(texts[at], text) }]
+    value(await world.call('notes/push', { id, version, steps }))
+    await world.settle()
+  }
+  expect(await targetsOf(world, diary)).toEqual([isKept ? id : null])
+})

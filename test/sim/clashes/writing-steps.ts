@@ -86,7 +86,8 @@ async function pastePicture(step: Step): Promise<void> {
   const added = await computer.done('adding a picture', adding)
   if (!added.ok) throw new Refusal(added.error.message)
   ledger.saved.add(hash)
-  await addLink(step, note, isPasted ? `![](${added.value.link})` : `![[${path}]]`)
+  // Without a majority the file gets another name, which the response tells.
+  await addLink(step, note, isPasted ? `![](${added.value.link})` : `![[${added.value.info.path}]]`)
 }
 
 async function linkToPicture(step: Step): Promise<void> {

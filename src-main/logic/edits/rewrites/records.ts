@@ -111,9 +111,12 @@ export class RewriteGraph {
     )
   }
 
-  /** Whether rewrites connect the two marks in any direction, as when two devices have rewritten one link. */
-  connects(one: string, other: string): boolean {
-    return this.#families.has(one) && this.#families.get(one) === this.#families.get(other)
+  /** Whether rewrites may have changed one mark into the other, also on two devices at once. Only a person takes a rewrite back. */
+  explains(before: string, after: string): boolean {
+    const family = this.#families.get(before)
+    if (family === undefined || family !== this.#families.get(after)) return false
+    const leads = (from: string, to: string) => findReachable(this.#next, from).has(to)
+    return leads(before, after) || !leads(after, before)
   }
 
   #markOf(source: string): string {
