@@ -1,6 +1,6 @@
 /** Takes the meanings of links along into another membership: at a join, a recovery, or a phone's move to another log. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { addressOf, type NamedFile } from '../../../src-shared/files/file.ts'
+import { addressOf, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import type { KeptLink, NamedNote, Target } from './meanings-file.ts'
 import type { Memory } from './memory.ts'
@@ -87,7 +87,8 @@ export async function takeOver(
     const address = typeof target === 'string' ? handover.addresses.get(target) : addressOf(target)
     const file = renamed.files.get(address ?? '')
     const found = file && attachments.at(addressOf(file))
-    if (found) return targetOf(found.note ?? found)
+    // A canvas that is still to be brought over may have a name that another one has given up.
+    if (found && fileKey(found) === fileKey(file)) return targetOf(found.note ?? found)
     return typeof target === 'string' ? renamed.idOf(target) : target
   }
   const step = memory.nextStep()

@@ -109,9 +109,10 @@ async function compare(
 
 async function trashOriginals(parts: MovingParts, notes: readonly LeavingNote[]): Result<Moved> {
   const writes = parts.writes()
-  const results = await Promise.all(
-    notes.map((each) => writes.change(each.note.id, trashIfUnchanged(parts, each), { ms: 0 })),
-  )
+  const trash = (each: LeavingNote) =>
+    writes.change(each.note.id, trashIfUnchanged(parts, each), { ms: 0 })
+  // A link that was repaired between two of these would count as a change of its note.
+  const results = await writes.inBatch(() => Promise.all(notes.map(trash)))
   const errors = results.map((result) => (result.ok ? null : result.error))
   const failure = errors.find(
     (error) => error !== changedMeanwhile && error?.kind !== 'not-found' && error !== null,

@@ -222,7 +222,7 @@ test('a line of version 1 is read', async () => {
 })
 
 test('the file of a newer release is left alone, and new events are still shown', async () => {
-  const newer = stored('{"version":3,"what":"unknown"}')
+  const newer = stored('{"version":4,"what":"unknown"}')
   const disk = await diskWith(newer)
   const { activity } = start(disk)
   activity.record({ kind: 'backup' })

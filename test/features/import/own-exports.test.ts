@@ -137,7 +137,16 @@ test('links and cards that were in Trash during a rename find their files in ano
   value(await renames.rename('new.pdf', 'scan.pdf'))
   await addDataNote(there, 'Second.canvas', lettered('z'))
   value(await linksOn(there).rename(await noteAt(there, 'Second.canvas'), 'Untitled'))
-  expect(await bring(here, await exportOf(there))).toMatchObject({ refused: [], warnings: [] })
+  // The names are taken again, so the card and the embed are respelled.
+  const { notes } = (await there.member()).links
+  await until('both are respelled', async () => {
+    const [embed, card] = await Promise.all(linking.map((id) => notes.text(id)))
+    return embed.includes('Holiday.canvas') && card.includes('bill.pdf')
+  })
+  expect(await bring(here, await exportOf(there))).toMatchObject({
+    refused: [],
+    warnings: [{ path: 'Bills.canvas', reasonI18n: { code: 'import.data-note-updated' } }],
+  })
   const paths = ['bill.pdf', 'scan.pdf', 'Holiday.canvas', 'Untitled.canvas']
   expect(paths.map((path) => attachments.at(path).hash)).toEqual(
     ['scan.pdf', 'another scan', lettered('a'), lettered('z')].map(sha256),

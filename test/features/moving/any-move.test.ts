@@ -79,6 +79,7 @@ class Story {
   }
 
   async #send(source: Collection, target: Collection, ids: string[], isCopy: boolean) {
+    for (const side of [source, target]) await side.repaired()
     const originals = await withLinks(source, ids)
     const residents = await withLinks(
       target,

@@ -47,6 +47,13 @@ export class Collection {
   }
 
   /** Those outside Trash. */
+  /** Resolves when the links that the last changes of names have redirected are repaired. */
+  async repaired(): Promise<void> {
+    const { links } = await this.device.member()
+    await links.keeper.inBatch(async () => undefined)
+    await links.settled()
+  }
+
   async notes() {
     const all = await this.device.notes.all({ dataNotes: true })
     return Promise.all(all.filter(({ trashed }) => !trashed).map(({ id }) => this.read(id)))

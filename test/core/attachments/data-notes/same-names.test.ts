@@ -211,7 +211,7 @@ test('what a phone has written meanwhile reaches its own canvas', async () => {
   })
 })
 
-test('a picture that gets a number does not take the name of another incoming one', async () => {
+test('a picture that loses its name does not take the name of another incoming one', async () => {
   const { world, home, away } = await World.apart(1)
   const put = async ({ device }, path: string, text: string) =>
     value(await world.done(device.files.put(path, [Buffer.from(text)], now)))
@@ -221,7 +221,7 @@ test('a picture that gets a number does not take the name of another incoming on
   const links = [await world.link(away, 'image.png'), await world.link(away, 'image-2.png')]
   await world.unite(home, away)
   expect([await world.shownBy(links[0]), await world.shownBy(links[1])]).toEqual([
-    { path: 'image-3.png', marks: ['markFirst'] },
+    { path: 'image-4b48a0e62d.png', marks: ['markFirst'] },
     { path: 'image-2.png', marks: ['markSecond'] },
   ])
 })
