@@ -1,10 +1,17 @@
 /** Folding of headings and lists. A single fold arrow follows the pointer, so that the lines need no decorations for it. */
 
-import { codeFolding, foldedRanges, syntaxTree, unfoldEffect } from '@codemirror/language'
+import {
+  codeFolding,
+  foldEffect,
+  foldedRanges,
+  syntaxTree,
+  unfoldEffect,
+} from '@codemirror/language'
 import { EditorState, type Extension, type StateEffect } from '@codemirror/state'
 import { Direction, type EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { type Hidden, hiddenText } from '../hidden/hidden-text.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { type Hidden, hiddenText, reachesInto } from '../hidden/hidden-text.ts'
 import { lineMarks } from '../line-marks.ts'
 import { isRevealed } from '../preview/revealing.ts'
 import { editorButton, element, setLabel } from '../preview/widgets.ts'
@@ -126,10 +133,35 @@ const openOrphans = EditorState.transactionExtender.of((transaction) => {
   return effects.length === 0 ? null : { effects }
 })
 
+/** A fold follows its section when an edit from elsewhere continues its last line, or ends the section earlier. */
+const fitFolds = EditorState.transactionExtender.of((transaction) => {
+  const { startState, changes, newDoc, newSelection } = transaction
+  if (!transaction.docChanged || foldedRanges(startState).size === 0) return null
+  const edited = new Map<number, Span>()
+  changes.iterChangedRanges((start) => {
+    foldedRanges(startState).between(start, start, (from, to) => {
+      if (from < start)
+        edited.set(from, { from: changes.mapPos(from, 1), to: changes.mapPos(to, -1) })
+    })
+  })
+  const effects = [...edited.values()].flatMap((fold) => {
+    if (fold.from >= fold.to) return []
+    const node = foldableOn(wholeTree(transaction.state), newDoc.lineAt(fold.from))
+    if (node === null) return [unfoldEffect.of(fold)]
+    const span = foldSpanOf(transaction.state, node)
+    const isContinued = newDoc.sliceString(fold.to, newDoc.lineAt(fold.to).to).trim() !== ''
+    if (span.to >= fold.to && !isContinued) return []
+    const isReached = newSelection.ranges.some((range) => reachesInto(range, span))
+    return isReached ? [unfoldEffect.of(fold)] : [unfoldEffect.of(fold), foldEffect.of(span)]
+  })
+  return effects.length === 0 ? null : { effects }
+})
+
 export const folding: Extension = [
   codeFolding({ placeholderDOM }),
   foldedLines,
   openOrphans,
+  fitFolds,
   foldArrow,
   foldMemory,
 ]

@@ -165,6 +165,30 @@ describe('[W3] around a fold', () => {
     editor.dispatch({ changes: { from, to: from + 7 }, filter: false })
     expect(editor.shows('hunt')).toBe(true)
   })
+
+  test('it takes in what another device adds to its last line', () => {
+    const editor = folded(chapter, 'Owls')
+    const from = chapter.indexOf('\n\n## Bats')
+    editor.dispatch({ changes: { from, insert: ' Alone.\nOr in pairs.' }, filter: false })
+    const words = ['hunt', 'Alone', 'pairs', 'Bats']
+    expect(words.filter((each) => editor.shows(each))).toEqual(['Bats'])
+  })
+
+  test('it ends before a heading that another device puts into it', () => {
+    const editor = folded(chapter, 'Owls')
+    const from = chapter.indexOf('At night')
+    editor.dispatch({ changes: { from, insert: '## Moths\n\n' }, filter: false })
+    const words = ['hunt', 'Moths', 'At night']
+    expect(words.filter((each) => editor.shows(each))).toEqual(['Moths', 'At night'])
+  })
+
+  test('it opens when another device joins the cursor’s line to it', () => {
+    const text = chapter.replace('night.\n\n## Bats', 'night.\n## Bats')
+    const editor = folded(text, 'Owls').at('Bats')
+    const from = text.indexOf('\n## Bats')
+    editor.dispatch({ changes: { from, to: from + 4, insert: ' ' }, filter: false })
+    expect(editor.shows('hunt')).toBe(true)
+  })
 })
 
 describe('[W3] on a folded item', () => {
