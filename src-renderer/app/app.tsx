@@ -24,6 +24,7 @@ import { useSelected, useStore } from '../ui/store.ts'
 import { isTouch } from '../ui/touch.ts'
 import { type Feature, provideFeatures, Slot } from '../workspace/feature.tsx'
 import { isListDisplaced, useLayout, visiblePanes } from '../workspace/layout-store.ts'
+import { ManualLink } from '../workspace/manual-link.tsx'
 import { displayTitle } from '../workspace/open-button.tsx'
 import type { Services } from '../workspace/services.ts'
 import { useTrail } from '../workspace/trail.ts'
@@ -108,7 +109,7 @@ function Frame(services: Services) {
       <Slot name="window" />
       <OpenDialog dialogs={dialogs} />
       <UndeliveredKeys />
-      <NoticeBar Subject={NoticeNote}>
+      <NoticeBar Subject={NoticeNote} Remedy={ManualLink}>
         <ReminderNotices />
         <RenameProgress />
         <UndeliveredNotice />

@@ -6,6 +6,7 @@ import { itemsOffered } from '../bridge/context-items.ts'
 import { isBehindDialog, isInField } from '../commands/behind-dialog.ts'
 import type { Commands } from '../commands/commands.ts'
 import { openDialogs } from '../ui/dialog.tsx'
+import { manualRequest } from '../workspace/manual-link.tsx'
 import type { Services } from '../workspace/services.ts'
 
 export function followNativeMenus(services: Services, commands: Commands): void {
@@ -13,6 +14,7 @@ export function followNativeMenus(services: Services, commands: Commands): void 
   if (menus === null) return
   reportDisabled(menus, services, commands)
   describeClicks(menus, services, commands)
+  menus.onManual((section) => manualRequest.set({ section }))
   keepAltChords()
 }
 

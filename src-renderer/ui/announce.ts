@@ -1,5 +1,6 @@
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { Lock } from '../../src-shared/basics/lock.ts'
+import { type ManualSection, remedyOfError } from '../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { escapeBidi } from './bidi.ts'
 import { createService } from './service.ts'
@@ -9,6 +10,8 @@ import { createStore, type Readable } from './store.ts'
 interface Notice {
   readonly id: number
   readonly text: string
+  /** The section of the manual that explains its error. */
+  readonly remedy: ManualSection | null
   readonly action: NoticeAction | null
   /** The one note that it is about, whose name stands above the text. */
   readonly subject: NoteId | null
@@ -65,7 +68,7 @@ export function createNotices(): Notices {
       steps = [...steps, step].slice(-undoStepsMax)
     }
     const subject = about.length === 1 ? (about[0] ?? null) : null
-    store.set({ id: last, text: escapeBidi(text), action, subject })
+    store.set({ id: last, text: escapeBidi(text), remedy: remedyOfError(text), action, subject })
   }
   const undo = async (id = steps.at(-1)?.id): Promise<void> => {
     const step = steps.find((each) => each.id === id)

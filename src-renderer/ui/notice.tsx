@@ -1,6 +1,7 @@
 import { X } from 'lucide-react'
 import { type ComponentType, type ReactNode, useEffect } from 'react'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
+import type { ManualSection } from '../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type Notices, useNotices } from './announce.ts'
 import { listenForUndo } from './announce-keys.ts'
@@ -15,11 +16,13 @@ const leftMs = 1_000
 interface NoticeBarProps {
   /** Names a notice's subject. */
   readonly Subject: ComponentType<{ readonly id: NoteId }>
+  /** Links to a notice's remedy. */
+  readonly Remedy: ComponentType<{ readonly section: ManualSection | null }>
   /** What lasts, such as the progress of long work. It stands above the notice. */
   readonly children?: ReactNode
 }
 
-export function NoticeBar({ Subject, children }: NoticeBarProps) {
+export function NoticeBar({ Subject, Remedy, children }: NoticeBarProps) {
   const notices = useNotices()
   const notice = useStore(notices)
   useEffect(() => listenForUndo(notices), [notices])
@@ -33,6 +36,7 @@ export function NoticeBar({ Subject, children }: NoticeBarProps) {
             {notice.subject === null ? null : <Subject id={notice.subject} />}
             <span>{notice.text}</span>
           </span>
+          <Remedy section={notice.remedy} />
           {notice.action === null ? null : (
             <Button
               variant="quiet"

@@ -1,8 +1,8 @@
 import { type Text, translateText } from '../../src-shared/i18n/fields.ts'
+import { type ManualSection, remedyOf } from '../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { useCommands } from '../commands/commands.ts'
 import { createStore } from '../ui/store.ts'
-import { type ManualSection, remedyOf } from './manual-sections.ts'
 import './manual-link.css'
 
 export interface ManualRequest {

@@ -73,9 +73,21 @@ export function causeOf(error: unknown): Text {
   return hasMessage ? readField(error as UserError, 'message') : String(error)
 }
 
+export const recentErrorsMax = 20
+let recentErrors: readonly { readonly shown: string; readonly cause: Text }[] = []
+
 /** A returned or thrown error in the language of this process. */
 export function errorText(error: unknown): string {
-  return translateText(causeOf(error))
+  const cause = causeOf(error)
+  const shown = translateText(cause)
+  const others = recentErrors.filter((recent) => recent.shown !== shown)
+  recentErrors = [{ shown, cause }, ...others].slice(0, recentErrorsMax)
+  return shown
+}
+
+/** The recent errors that a text quotes, with their codes. An error is a plain string on its way from `errorText` to a notice. */
+export function causesIn(text: string): readonly Text[] {
+  return recentErrors.filter(({ shown }) => text.includes(shown)).map(({ cause }) => cause)
 }
 
 /** Whole sentences, one after the other. Null is left out. */

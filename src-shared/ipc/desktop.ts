@@ -2,6 +2,7 @@ import type { NoteId } from '../basics/ids.ts'
 import type { Outcome } from '../basics/outcome.ts'
 import type { CallError } from '../i18n/fields.ts'
 import type { LanguageSetting } from '../i18n/languages.ts'
+import type { ManualSection } from '../i18n/manual-sections.ts'
 import type { Bridge } from './calls.ts'
 import type { DesktopCollections } from './collections.ts'
 import type { CommandId } from './commands.ts'
@@ -68,11 +69,13 @@ export interface ContextOffer {
   readonly isNoteText: boolean
 }
 
-/** What the native menus learn from the page. */
+/** What the native menus and message boxes exchange with the page. */
 export interface DesktopMenus {
   setDisabled(commands: readonly CommandId[]): Promise<void>
   /** The one listener is called after each right-click for which the page has shown no menu of its own. */
   onContextMenu(listener: () => ContextOffer): void
+  /** The listener is called when the user chooses “Learn more” in a message box. */
+  onManual(listener: (section: ManualSection | null) => void): void
 }
 
 /** A reminder for which the system shows no notification. Its texts are translated. */

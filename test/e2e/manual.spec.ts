@@ -1,6 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Locator, type Page } from '@playwright/test'
+import { fail } from '../../src-shared/basics/outcome.ts'
+import { userError } from '../../src-shared/i18n/fields.ts'
+import { message } from '../../src-shared/i18n/message.ts'
+import { command } from './state-actions.ts'
 import { expectAccessibleInBothThemes } from './support/axe.ts'
 import { windowUnderTest } from './support/build.ts'
 import { test } from './support/device-fixture.ts'
@@ -181,6 +185,45 @@ test('a message links to its remedy, in the sidebar and on the Devices screen', 
   await page.getByText('Advanced', { exact: true }).click()
   await page.locator('.advanced').getByRole('button', more).click()
   await expectSection(page, 'When too many devices are lost')
+})
+
+test('a notice, a failed import and a line of Activity link to their remedies', async ({
+  page,
+  device,
+}) => {
+  const more = { name: 'Learn more' }
+  const full = message('write.disk-full', 'The disk is full; free up some space and try again.')
+  device.proxy.responses['notes/edit-all'] = () => fail(userError('stopped', full))
+  const at = new Date().toISOString()
+  const event = {
+    id: 1,
+    kind: 'link-changed',
+    since: at,
+    at,
+    device: null,
+    reason: null,
+    count: 1,
+    notes: [],
+    link: 'Plan',
+  } as const
+  device.proxy.responses['activity/list'] = () => ({ events: [event], total: 1 })
+  await start(page, device)
+  await page.keyboard.press('ControlOrMeta+d')
+  await page.locator('.notice').getByRole('button', more).click()
+  await expectSection(page, 'When a disk is too small')
+  await page.keyboard.press('Escape')
+
+  const file = { name: 'Trips.enex', mimeType: 'application/octet-stream', buffer: Buffer.alloc(0) }
+  await page.getByLabel('Files to import').setInputFiles(file)
+  await page.getByRole('dialog').getByRole('button', more).click()
+  await expect(heading(page, 'Apps')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('dialog').getByRole('button', more)).toBeFocused()
+  await page.keyboard.press('Escape')
+
+  await command(page, 'Show activity')
+  await page.getByRole('region', { name: 'Activity' }).getByRole('button', more).click()
+  await expect(heading(page, 'When names clash')).toBeFocused()
 })
 
 test('a manual that cannot load says so, and leaves the keys to the note', async ({

@@ -269,7 +269,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
     const names = ['getOptions', 'setOption', 'setLanguage', 'setShortcuts', 'pauseShortcuts']
     const calls = names.map((name) => [name, (...given: unknown[]) => shell.tell(name, ...given)])
     const preferences = { ...Object.fromEntries(calls), onOptions: () => () => {} }
-    const menus = { setDisabled: async () => {}, onContextMenu: () => {} }
+    const menus = { setDisabled: async () => {}, onContextMenu: () => {}, onManual: () => {} }
     shell.quire = { call: shell.ask, subscribe: () => () => {}, preferences, menus }
   })
   await page.goto(device.open.replace(/#.*/, ''))

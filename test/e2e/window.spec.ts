@@ -445,7 +445,7 @@ test('in the desktop app the page uses the preload bridge and receives native me
       subscribe: () => () => {},
       export: async () => ({ ok: true, value: 'everything.zip' }),
       openLink: async () => {},
-      menus: { setDisabled: async () => {}, onContextMenu: () => {} },
+      menus: { setDisabled: async () => {}, onContextMenu: () => {}, onManual: () => {} },
       onCommand: (listener: (id: string) => void) => {
         listeners.push(listener)
         return () => {}

@@ -49,6 +49,7 @@ export const channels = {
   leaving: 'desktop/leaving',
   left: 'desktop/left',
   command: 'desktop/command',
+  manual: 'desktop/manual',
   disabledCommands: 'desktop/disabled-commands',
   contextWanted: 'desktop/context-wanted',
   contextOffer: 'desktop/context-offer',

@@ -1,9 +1,10 @@
+import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { DesktopSettings } from './desktop-settings.ts'
 import type { Question } from './question.ts'
 
-/** `hide`: the window closes and Quire keeps running. `minimise`: used instead if there is no tray, where that is possible. */
-export type Closing = 'hide' | 'minimise' | 'quit' | 'stay'
+/** `hide`: the window closes and Quire keeps running. `minimise`: used instead if there is no tray, where that is possible. `manual`: stay, and open it. */
+export type Closing = 'hide' | 'minimise' | 'quit' | 'stay' | 'manual'
 
 export interface ClosingState {
   readonly keepsRunning: DesktopSettings['keepsRunning']
@@ -19,9 +20,11 @@ export interface ClosingState {
   readonly unsent: number
   /** Says which devices they wait for. */
   readonly unsentDetail: string
+  /** The section of the manual that explains `unsentDetail`. */
+  readonly unsentRemedy?: ManualSection | null
 }
 
-type Unsent = Pick<ClosingState, 'unsent' | 'unsentDetail'>
+type Unsent = Pick<ClosingState, 'unsent' | 'unsentDetail' | 'unsentRemedy'>
 export type GroupState = Unsent & Pick<ClosingState, 'others'>
 
 /** Whether to ask the user, once, if Quire should keep running. Asked only if it has work to do in the background. */
@@ -45,6 +48,7 @@ export function closingOf(state: ClosingState): Closing | Question<Closing> {
     choices: [
       [t('Quit'), 'quit'],
       [t('Cancel'), 'stay'],
+      ...remedyChoices(state),
       [away === 'hide' ? t('Keep running') : t('Minimize and keep running'), away],
     ],
     usual: away,
@@ -63,17 +67,19 @@ function reasonToRun({ others, hasReminders }: ClosingState): string {
 }
 
 /** Asked before quitting if some edits are only on this device. */
-export function quitQuestion({ unsent, unsentDetail }: Unsent): Question<'quit' | 'stay'> {
+export function quitQuestion(state: Unsent): Question<'quit' | 'stay' | 'manual'> {
+  const { unsent, unsentDetail } = state
   return {
     message: unsentText(unsent),
     detail: unsentDetail,
-    choices: [
-      [t('Quit'), 'quit'],
-      [t('Cancel'), 'stay'],
-    ],
+    choices: [[t('Quit'), 'quit'], [t('Cancel'), 'stay'], ...remedyChoices(state)],
     usual: 'quit',
     cancel: 'stay',
   }
+}
+
+function remedyChoices({ unsent, unsentRemedy }: Unsent): Question<'manual'>['choices'] {
+  return unsent > 0 && unsentRemedy ? [[t('Learn more'), 'manual']] : []
 }
 
 function unsentText(count: number): string {

@@ -229,6 +229,7 @@ export class DesktopApp {
     const state = await this.#groupState()
     if (state.unsent === 0 || signal.aborted) return true
     const choice = await showQuestion(quitQuestion(state), this.#windows.front, signal)
+    if (choice === 'manual') this.#windows.openManual(state.unsentRemedy ?? null)
     return choice === 'quit' || signal.aborted
   }
 
@@ -297,7 +298,8 @@ export class DesktopApp {
     }
     const closing = closingOf(state)
     const choice = typeof closing === 'string' ? closing : await showQuestion(closing, window)
-    if (choice === 'stay') return false
+    if (choice === 'manual') this.#windows.openManual(state.unsentRemedy ?? null)
+    if (choice === 'stay' || choice === 'manual') return false
     if (shouldAskToKeepRunning(state))
       await this.#preferences.turn('keepsRunning', choice !== 'quit')
     if (choice === 'quit') void this.#leave({ isConfirmed: true })

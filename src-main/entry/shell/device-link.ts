@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { WebContents } from 'electron'
 import { translateText } from '../../../src-shared/i18n/fields.ts'
+import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { type DeviceEvent, isForWindow } from '../../app/device/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { leavingDetail, unsentCount } from '../../core/cluster/quit-warning.ts'
@@ -51,8 +52,13 @@ export class DeviceLink {
     const status = await this.device.status()
     const { outbox, members } = status
     const count = members.filter(({ removed }) => !removed).length
-    const unsentDetail = translateText(leavingDetail(status))
-    return { others: count - 1, unsent: count > 1 ? unsentCount(outbox) : 0, unsentDetail }
+    const detail = leavingDetail(status)
+    return {
+      others: count - 1,
+      unsent: count > 1 ? unsentCount(outbox) : 0,
+      unsentDetail: translateText(detail),
+      unsentRemedy: remedyOf(detail),
+    }
   }
 
   async close(): Promise<void> {

@@ -1,4 +1,5 @@
 import { contextBridge, ipcRenderer } from 'electron'
+import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
 import type { CollectionsState } from '../../../src-shared/ipc/collections.ts'
 import { type CommandId, isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { EventName, Events } from '../../../src-shared/ipc/contract.ts'
@@ -69,6 +70,8 @@ const desktop: DesktopBridge = {
   copyText: (text) => ipcRenderer.invoke(channels.copyText, text),
   menus: {
     setDisabled: (ids) => ipcRenderer.invoke(channels.disabledCommands, ids),
+    onManual: (listener) =>
+      void listen(channels.manual, (section) => listener(section as ManualSection | null)),
     onContextMenu: (listener) => {
       describeClick = listener
     },

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { BrowserWindow, nativeTheme, screen } from 'electron'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { channels } from './channels.ts'
@@ -208,6 +209,14 @@ export class Windows {
     if (this.#all.size > 0) return send()
     this.open()
     this.front?.webContents.once('did-finish-load', send)
+  }
+
+  /** A page that has yet to load takes only commands, so there the manual opens at its start. */
+  openManual(section: ManualSection | null): void {
+    const window = this.#main
+    if (window === null) return this.run('help.manual')
+    window.webContents.send(channels.manual, section)
+    bringToFront(window)
   }
 
   /** Closes all windows without asking the user. */

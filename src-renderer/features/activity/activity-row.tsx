@@ -15,6 +15,7 @@ import {
 } from 'lucide-react'
 import { useState } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { translate } from '../../../src-shared/i18n/message.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import {
@@ -31,6 +32,7 @@ import { useDialogs } from '../../ui/dialogs.tsx'
 import { useSelected } from '../../ui/store.ts'
 import { clockTime, exactTime } from '../../ui/time.ts'
 import { Slot } from '../../workspace/feature.tsx'
+import { ManualLink } from '../../workspace/manual-link.tsx'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 
 const icons: Readonly<Record<ActivityKind, LucideIcon>> = {
@@ -83,7 +85,8 @@ export function ActivityRow({ event }: { readonly event: ActivityEvent }) {
     device: (id: string) => devices.find((device) => device.id === id)?.name ?? null,
     title: () => title,
   }
-  const sentence = escapeBidi(translate(activitySentence(event, names)))
+  const message = activitySentence(event, names)
+  const sentence = escapeBidi(translate(message))
   const unfolds = notes.length > 1 && kind !== 'deleted'
   const Icon = icons[kind]
   const isSpan = clockTime(since) !== clockTime(at)
@@ -122,6 +125,7 @@ export function ActivityRow({ event }: { readonly event: ActivityEvent }) {
       ) : (
         <span className="activity-text">{sentence}</span>
       )}
+      <ManualLink section={remedyOf(message)} />
       <time dateTime={at} title={isSpan ? `${exactTime(since)} – ${exactTime(at)}` : exactTime(at)}>
         {isSpan ? `${clockTime(since)}–${clockTime(at)}` : clockTime(at)}
       </time>

@@ -1,11 +1,11 @@
 /** What removing, recovering or erasing would do, as the device explains it. */
 
 import { translateText } from '../../../src-shared/i18n/fields.ts'
+import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Consequences } from '../../../src-shared/ipc/devices.ts'
 import type { Response } from '../../bridge/use-call.ts'
 import { ManualLink } from '../../workspace/manual-link.tsx'
-import { remedyOf } from '../../workspace/manual-sections.ts'
 
 type Explained = Consequences & { readonly confirm?: string }
 

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { QueuedAddition } from '../../../src-shared/ipc/status.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
@@ -8,7 +9,6 @@ import { Button } from '../../ui/button.tsx'
 import { calendarDate } from '../../ui/time.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { ManualLink } from '../../workspace/manual-link.tsx'
-import { remedyOf } from '../../workspace/manual-sections.ts'
 import { Problem } from './parts.tsx'
 
 /** The additions that wait for a majority, on the member and on the new device alike. */

@@ -7,6 +7,7 @@ import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { Slot } from '../../workspace/feature.tsx'
+import { ManualLink } from '../../workspace/manual-link.tsx'
 import { Counted, FileList } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import { type ImportState, type Imports, isUndoable, useImports } from './imports.ts'
@@ -88,7 +89,9 @@ export function ImportDialog() {
     case 'failed':
       return (
         <Result title={state.title}>
-          <p>{escapeBidi(state.message)}</p>
+          <p>
+            {escapeBidi(state.message)} <ManualLink section={state.remedy} />
+          </p>
         </Result>
       )
   }

@@ -1,7 +1,9 @@
-import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { fieldText, readField } from '../../../src-shared/i18n/fields.ts'
+import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
+import { ManualLink } from '../../workspace/manual-link.tsx'
 
 /** Limits the size of the DOM; users do not read longer lists. */
 const listedMax = 500
@@ -25,18 +27,23 @@ export function FileList({ lines, summary, isOpen = false }: FileListProps) {
   const visible = lines.slice(0, listedMax).map((line, at) => ({
     at,
     ...(typeof line === 'string'
-      ? { path: line, reason: null }
-      : { path: line.path, reason: fieldText(line, 'reason') }),
+      ? { path: line, reason: null, remedy: null }
+      : {
+          path: line.path,
+          reason: fieldText(line, 'reason'),
+          remedy: remedyOf(readField(line, 'reason')),
+        }),
   }))
   return (
     <details className="import-files" open={isOpen}>
       <summary>{label}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls, also by keyboard */}
       <ul aria-label={label} tabIndex={0}>
-        {visible.map(({ at, path, reason }) => (
+        {visible.map(({ at, path, reason, remedy }) => (
           <li key={at}>
             <code>{escapeBidi(path)}</code>{' '}
-            {reason === null ? null : <span>{escapeBidi(reason)}</span>}
+            {reason === null ? null : <span>{escapeBidi(reason)}</span>}{' '}
+            <ManualLink section={remedy} />
           </li>
         ))}
         {lines.length > listedMax ? (

@@ -1,6 +1,7 @@
 import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
-import { type CallError, errorText } from '../../../src-shared/i18n/fields.ts'
+import { type CallError, causeOf, errorText } from '../../../src-shared/i18n/fields.ts'
+import { type ManualSection, remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type {
   ImportPreview,
@@ -31,7 +32,12 @@ export type ImportState =
   | { readonly kind: 'done'; readonly report: ImportReport }
   | { readonly kind: 'asking-undo'; readonly report: ImportReport }
   | { readonly kind: 'undone'; readonly undone: ImportUndone }
-  | { readonly kind: 'failed'; readonly title: string; readonly message: string }
+  | {
+      readonly kind: 'failed'
+      readonly title: string
+      readonly message: string
+      readonly remedy: ManualSection | null
+    }
 
 export interface Imports extends Readable<ImportState> {
   /** The notebook as typed in the preview. It outlasts reading the files again. */
@@ -79,7 +85,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     if (response.ok) return response
     const message = errorText(response.error)
     if (response.error.kind === 'to-confirm') store.set({ kind: 'asking', question: message })
-    else store.set({ kind: 'failed', title, message })
+    else store.set({ kind: 'failed', title, message, remedy: remedyOf(causeOf(response.error)) })
     return null
   }
 

@@ -1,5 +1,6 @@
 import { CircleAlert, Info, KeyRound } from 'lucide-react'
 import { readField, translateText } from '../../../src-shared/i18n/fields.ts'
+import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { keptNotesMessage } from '../../../src-shared/ipc/kept-notes.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
@@ -8,7 +9,6 @@ import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { type Readable, useSelected, useStore } from '../../ui/store.ts'
 import { ManualLink } from '../../workspace/manual-link.tsx'
-import { remedyOf } from '../../workspace/manual-sections.ts'
 import './failure-strip.css'
 
 interface FailureStripProps {

@@ -48,3 +48,10 @@ test('quitting with unsynced edits prompts and can be canceled', () => {
   expect(choices({ unsent })).toEqual(['quit', 'stay', 'hide'])
   expect(choices({ keepsRunning: 'yes', unsent })).toBe('hide')
 })
+
+test('a warning whose remedy is in the manual offers to open it', () => {
+  const removed = { unsent, unsentRemedy: 'rejoin' } as const
+  expect(choices({ ...removed, keepsRunning: 'no' })).toEqual(['quit', 'stay', 'manual'])
+  expect(choices(removed)).toEqual(['quit', 'stay', 'manual', 'hide'])
+  expect(choices({ ...removed, unsent: 0 })).toEqual(['quit', 'stay', 'hide'])
+})

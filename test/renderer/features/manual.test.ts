@@ -8,12 +8,22 @@ import {
 import { placeOf } from '../../../src-renderer/features/manual/pages.ts'
 import { visitsAfter, visitsMax } from '../../../src-renderer/features/manual/visits.ts'
 import { picturesOf, readChapters } from '../../../src-renderer/manual-assets.config.ts'
+import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import {
-  manualSections,
-  remedies,
-  remedyOf,
-} from '../../../src-renderer/workspace/manual-sections.ts'
-import { sentences } from '../../../src-shared/i18n/fields.ts'
+  errorText,
+  recentErrorsMax,
+  sentences,
+  userError,
+} from '../../../src-shared/i18n/fields.ts'
+import { manualSections, remedies, remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
+import {
+  type ActivityKind,
+  type ActivityReason,
+  activityKinds,
+  activityReasons,
+  isProblem,
+} from '../../../src-shared/ipc/activity.ts'
+import { activitySentence } from '../../../src-shared/ipc/activity-sentence.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { extractTexts, root } from '../../i18n/extract.ts'
@@ -77,15 +87,42 @@ describe('links from the window', () => {
 
   test('every message that names a remedy of the manual has its section', () => {
     const namesRemedy =
-      /Recover with this copy|[Ff]irewall (?:is|on|may)|[Uu]pdate Quire|with a new code|Devices, Advanced|[Ff]ree up/
-    /** The manual adds nothing to these, or they go to an import's report, a box of the system, the command line or a phone. */
-    const elsewhere =
-      /^(?:(?:attachment|mirror)\.disk-full|import\.|log\.|quit\.|start\.|trouble\.phone-full)/
+      /Recover with this copy|[Ff]irewall (?:is|on|may)|[Uu]pdate Quire|with a new code|Devices, Advanced|[Ff]ree up|[Ee]xport (?:it )?again|to its group again/
+    /** These appear where no manual can open: after a failed start, and on a phone. */
+    const elsewhere = /^(?:log\.advice-newer|start\.(?:newer|part-missing)|trouble\.phone-full)$/
     const naming = coded.filter(
       ({ key, english }) => namesRemedy.test(english) && !elsewhere.test(key),
     )
     expect(naming.length).toBeGreaterThan(30)
     expect(naming.map(({ key }) => key).filter((key) => remedyOf(sent(key)) === null)).toEqual([])
+  })
+
+  test('every problem in Activity has its section, whatever its reason', () => {
+    const names = { device: () => 'Desktop', title: () => 'Plan' }
+    const event = { id: 1, since: '', at: '', device: null, count: 2, notes: [] }
+    const sectionOf = (kind: ActivityKind, reason: ActivityReason | null = null) =>
+      remedyOf(activitySentence({ ...event, kind, reason }, names))
+    const unlinked = activityKinds
+      .filter(isProblem)
+      .filter((kind) => [null, ...activityReasons].some((why) => sectionOf(kind, why) === null))
+    expect(unlinked).toEqual([])
+    expect(sectionOf('link-changed')).toBe('nameClash')
+    expect(sectionOf('backup-failed', 'key')).toBe('encryption')
+    expect(sectionOf('arrived')).toBeNull()
+  })
+
+  test('a notice has the section of the error that it quotes, among the recent ones', () => {
+    const notices = createNotices()
+    const remedyOfNotice = (text: string) => {
+      notices.notify(text)
+      return notices.get()?.remedy
+    }
+    const full = errorText(userError('stopped', { ...sent('write.disk-full'), text: 'No room.' }))
+    for (let count = 1; count < recentErrorsMax; count += 1) errorText(`Error ${count}.`)
+    expect(remedyOfNotice(`Couldn’t save “Plan”. ${full}`)).toBe('diskSpace')
+    expect(remedyOfNotice('Error 1.')).toBeNull()
+    errorText('One more.')
+    expect(remedyOfNotice(full)).toBeNull()
   })
 
   test('a remedy is found in any sentence of a text, and the cause’s own section comes first', () => {
@@ -109,6 +146,7 @@ describe('the search', () => {
     ['backup', 'backup.md: Backups'],
     ['firewall', 'devices.md: Firewalls and networks'],
     ['lost phone', 'phone.md: A lost phone'],
+    ['footnote', 'writing.md: Footnotes'],
     ['print', 'writing.md: Print, PDF and HTML'],
   ])('“%s” lists %s first', (typed, first) => {
     expect(found(typed)[0]).toBe(first)

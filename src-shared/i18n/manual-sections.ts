@@ -1,5 +1,5 @@
 /** The sections of the manual that the window links to, and the messages whose remedies they explain. */
-import type { Text } from '../../src-shared/i18n/fields.ts'
+import { causesIn, type Text } from './fields.ts'
 
 export const manualSections = {
   start: 'getting-started.md',
@@ -32,6 +32,14 @@ export const manualSections = {
   damagedFile: 'troubleshooting.md#a-file-is-damaged',
   damagedBackup: 'backup.md#if-a-backup-is-damaged',
   encryption: 'backup.md#encrypt-backups',
+  conflict: 'history.md#review-a-conflict',
+  nameClash: 'links.md#when-names-clash',
+  droppedChange: 'attachments.md#while-your-other-devices-are-off',
+  lostHost: 'phone.md#if-the-host-is-lost',
+  importApps: 'import.md#apps',
+  importAgain: 'import.md#importing-again',
+  importPhone: 'import.md#from-a-phone',
+  importLimits: 'import.md#limits',
 } as const
 
 export type ManualSection = keyof typeof manualSections
@@ -58,8 +66,17 @@ export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[]
     'relink.update-first',
     'joining.stalled-leader',
     'doctor.update-for-names',
+    'import.newer-manifest',
+    'activity.why-outdated',
   ],
-  ['copied', 'status.copied', 'status.older-copy', 'trouble.clone', 'trouble.forked'],
+  [
+    'copied',
+    'status.copied',
+    'status.older-copy',
+    'trouble.clone',
+    'trouble.forked',
+    'activity.why-clone',
+  ],
   [
     'recover',
     'status.recover',
@@ -81,6 +98,7 @@ export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[]
     'removal.removes',
     'device.out-of-group',
     'device.removed-read-only',
+    'quit.removed',
   ],
   ['unmet', 'status.unmet', 'status.unknown-caller', 'doctor.unmet'],
   [
@@ -90,6 +108,7 @@ export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[]
     'write.disk-full',
     'joining.no-room',
     'pairing.newcomer-full',
+    'attachment.disk-full',
   ],
   ['farApart', 'doctor.probe-no-name', 'reach.no-name', 'pairing.stalled'],
   [
@@ -102,11 +121,55 @@ export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[]
     'doctor.probe-silent',
   ],
   ['rarelyTogether', 'pairing.host-no-majority', 'pairing.added-no-majority', 'joining.queued'],
-  ['notSyncing', 'trouble.disk-read-only'],
-  ['damagedFile', 'loss.edits', 'upgrade.damaged'],
+  [
+    'notSyncing',
+    'trouble.disk-read-only',
+    'activity.not-syncing',
+    'activity.not-saving',
+    'activity.note-files',
+  ],
+  ['damagedFile', 'loss.edits', 'upgrade.damaged', 'activity.edits-lost'],
   ['addPhone', 'phone-certificates.', 'phones.damaged'],
-  ['encryption', 'backup.key-unavailable'],
+  ['encryption', 'backup.key-unavailable', 'activity.why-key'],
   ['keyFile', 'key-ring.missing'],
+  ['backups', 'activity.backup-failed'],
+  ['mirror', 'mirror.disk-full', 'activity.mirror-failed', 'activity.mirror-skipped'],
+  ['lostHost', 'activity.older-copy'],
+  ['conflict', 'activity.conflict'],
+  ['nameClash', 'activity.link-changed', 'activity.gone-link-changed', 'activity.file-name-taken'],
+  ['droppedChange', 'activity.file-not-'],
+  ['importPhone', 'import.copy-'],
+  [
+    'importAgain',
+    'import.unsure-twin',
+    'import.attachment-replaced',
+    'import.attachment-outdated',
+    'import.attachment-conflict',
+    'import.data-note-updated',
+  ],
+  [
+    'importLimits',
+    'import.too-long',
+    'import.upload-too-large',
+    'import.tags-dropped',
+    'import.date-ambiguous',
+  ],
+  [
+    'importApps',
+    'import.unknown-format',
+    'import.unknown-json',
+    'import.empty-file',
+    'import.archive-cut-off',
+    'import.first-notes',
+    'import.not-enex',
+    'import.evernote-',
+    'import.joplin-encrypted',
+    'import.standard-notes-encrypted',
+    'import.bear-encrypted',
+    'import.office',
+    'import.word-protected',
+    'import.app-',
+  ],
 ]
 
 /** The section that explains what the text tells the user to do; null if there is none. */
@@ -116,6 +179,15 @@ export function remedyOf(text: Text | null | undefined): ManualSection | null {
     starts.some((start) => codes.some((code) => code.startsWith(start))),
   )
   return row?.[0] ?? null
+}
+
+/** The same for a text that quotes an error which `errorText` has just translated. */
+export function remedyOfError(shown: string): ManualSection | null {
+  return (
+    causesIn(shown)
+      .map(remedyOf)
+      .find((section) => section !== null) ?? null
+  )
 }
 
 function codesIn(text: Text | number | null | undefined): readonly string[] {
