@@ -61,6 +61,7 @@ export class LinkKeeper implements NoteObserver {
     await this.#memory.open()
     this.#state = 'open'
     resumePending(this.#ports, this.#memory, this.#changes, this.#links)
+    for (const { noteId } of [...this.#ports.documents.withPending()]) this.#ports.released(noteId)
   }
 
   /** Repairs begin once the membership is the device's own. */
@@ -140,9 +141,9 @@ export class LinkKeeper implements NoteObserver {
     if (await this.#links.declare(id, links, this.#memory.nextStep())) await this.#memory.save()
   }
 
-  /** Whether the note's commands must wait, because its change of names is being stored. */
+  /** Whether the note's commands must wait, because its change of names is being stored, or may yet be found in the outbox. */
   isHeld(id: NoteId): boolean {
-    return this.#changes.isHeld(id)
+    return this.#state === 'new' || this.#changes.isHeld(id)
   }
 
   /**
