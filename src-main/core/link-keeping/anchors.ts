@@ -144,7 +144,8 @@ function pairAlike<Earlier extends Anchor, Later extends Anchor>(
   return pairs
 }
 
-const linkLike = /\[\[.*?\]\]|\][(:][^)\n]*|(?:src|href|poster|data)\s*=\s*\S*/gi
+const linkLike =
+  /\[\[.*?\]\]|\]\((?:.*\)|.*)|\]:.*|(?:src|href|poster|data)\s*=\s*(?:"[^"\n]*|'[^'\n]*|\S*)/gi
 
 /** False if the edit has neither added a link nor changed one. Much faster than a parse. */
 export function mayChangeLinks(before: string, after: string): boolean {
