@@ -464,6 +464,11 @@ const sweep = [
   'sim/',
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
+  'core/link-keeping/assistants.test.ts',
+  'core/link-keeping/devices.test.ts',
+  'core/link-keeping/kills.test.ts',
+  'core/link-keeping/rule.test.ts',
+  'core/link-keeping/stored.test.ts',
   'core/notes/reading/first-text.test.ts',
   'entry/cli/device.test.ts',
   'features/activity/devices.test.ts',

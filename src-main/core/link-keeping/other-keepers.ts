@@ -12,7 +12,7 @@ export const keptLinksRequest = 'links/kept'
 export const linkReportRequest = 'links/report'
 const requestMs = 5_000
 /** More notes are asked for in several requests. */
-const askedNotesMax = 200
+export const askedNotesMax = 200
 
 const id = z.string().refine(isNoteId)
 const questionSchema = z.object({

@@ -21,7 +21,7 @@ import type { KeepingPorts } from './ports.ts'
 import { isMove } from './timeline.ts'
 
 /** Further changes of one note count as part of its last one. */
-const changesPerNoteMax = 16
+export const changesPerNoteMax = 16
 
 type AppliedToNote = Extract<Applied, { kind: 'note' }>
 

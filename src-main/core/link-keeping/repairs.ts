@@ -35,7 +35,7 @@ import { destinationOf, isMergedInto, opens, targetOf } from './targets.ts'
 import type { PlacedLink, Timeline } from './timeline.ts'
 
 /** A link that another device has redirected this often is reported, so that no two devices rewrite it back and forth. */
-const contestsMax = 2
+export const contestsMax = 2
 
 type Verdict =
   /** It opens its target, or nothing while that is in Trash. */

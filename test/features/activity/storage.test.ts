@@ -23,7 +23,15 @@ function start(disk: LyingDisk, index = 0, members: readonly object[] = []) {
   const clock = new ManualClock()
   const warnings: string[] = []
   const log = { warn: (line: string) => warnings.push(line) }
-  const activity = new Activity({ disk, clock, log, mirror: () => null, changed: () => undefined })
+  const links = new Map<string, string>()
+  const activity = new Activity({
+    disk,
+    clock,
+    log,
+    mirror: () => null,
+    linkIn: async ([id], linkId) => links.get(`${id} ${linkId}`),
+    changed: () => undefined,
+  })
   const group = { members: new Map(), confState: { voters: [] } }
   const machine = { index, state: { notes: new Map(), purged: new Map(), ...group } }
   const arrivals = { joining: [] as string[] }
@@ -47,7 +55,7 @@ function start(disk: LyingDisk, index = 0, members: readonly object[] = []) {
     clock.advance(ms)
     await activity.list()
   }
-  return { activity, clock, machine, warnings, edit, pass, arrivals }
+  return { activity, clock, machine, warnings, edit, pass, arrivals, links }
 }
 
 const event = (id: number) => ({
@@ -219,6 +227,28 @@ test('a line of version 1 is read', async () => {
       at: '2026-05-03T04:11:00.000Z',
     },
   ])
+})
+
+test('a line of version 3 is read, and shows its link while the note has it', async () => {
+  const disk = await diskWith(
+    stored(
+      '{"version":3,"id":4,"kind":"link-changed","since":"2026-05-03T04:10:00.000Z","at":"2026-05-03T04:10:00.000Z","device":null,"reason":null,"count":1,"notes":["00000000000000000000000000000001"],"linkId":"64879f"}',
+    ),
+  )
+  const { activity, links } = start(disk)
+  const reported = {
+    id: 4,
+    kind: 'link-changed',
+    device: null,
+    reason: null,
+    count: 1,
+    notes: [noteId(1)],
+    since: '2026-05-03T04:10:00.000Z',
+    at: '2026-05-03T04:10:00.000Z',
+  }
+  expect((await activity.list()).events).toEqual([reported])
+  links.set(`${noteId(1)} 64879f`, 'Plan')
+  expect((await activity.list()).events).toEqual([{ ...reported, link: 'Plan' }])
 })
 
 test('the file of a newer release is left alone, and new events are still shown', async () => {

@@ -1,0 +1,94 @@
+/** [E39] Links keep their targets between devices, and on a phone. */
+import { expect, test } from 'vitest'
+import type { Computer } from '../../sim/clashes/computer.ts'
+import {
+  create,
+  openedBy,
+  reportsOn,
+  rest,
+  revOf,
+  roundMs,
+  storedMeanings,
+  withGroup,
+} from './support.ts'
+
+/** The agenda's link was written for Work/Plan, and another Plan is made while the agenda is in Trash. */
+async function clashInTrash(on: Computer) {
+  const plan = await create(on, 'Work/Plan')
+  const agenda = await create(on, 'Agenda', 'See [[Plan]].')
+  await on.call('notes/trash', { ids: [agenda] })
+  await on.world.run(roundMs)
+  return { plan, agenda }
+}
+
+test.for([
+  ['the same', 0],
+  ['another', 1],
+] as const)(
+  'a note in Trash is not written, and is repaired when %s device restores it',
+  ([, at]) =>
+    withGroup(2, async (cast, ...computers) => {
+      const [laptop] = computers
+      const { plan, agenda } = await clashInTrash(laptop)
+      const rev = await revOf(laptop, agenda)
+      await create(laptop, 'Plan')
+      await rest(cast)
+      expect(await revOf(laptop, agenda)).toBe(rev)
+      expect(await laptop.textOf(agenda)).toBe('See [[Plan]].')
+
+      await computers[at].call('notes/restore', { ids: [agenda] })
+      await rest(cast)
+      for (const on of computers) expect(await openedBy(on, agenda)).toEqual([plan])
+    }),
+)
+
+test('[A7] a clash does not defeat Empty Trash on a device that is apart', () =>
+  withGroup(3, async (cast, laptop, _server, desktop) => {
+    const { agenda } = await clashInTrash(laptop)
+    await rest(cast)
+    cast.world.apart.add(desktop.machine)
+    await desktop.call('notes/purge', { ids: [agenda], confirmed: true })
+    await create(laptop, 'Plan')
+    await cast.world.run(5_000)
+    expect(storedMeanings(laptop)).toContain(agenda)
+    await rest(cast)
+
+    for (const on of cast.computers)
+      expect((await on.call('notes/list', {})).map(({ id }) => id)).not.toContain(agenda)
+    expect(storedMeanings(laptop)).not.toContain(agenda)
+  }))
+
+test('the phone repairs the links that its new note would take, and its own waiting ones', () =>
+  withGroup(1, async (cast, host) => {
+    const plan = await create(host, 'Work/Plan')
+    const trip = await create(host, 'Work/Trip')
+    const agenda = await create(host, 'Agenda', 'See [[Plan]].')
+    await cast.addPhone()
+    const [phone] = cast.phones
+    cast.world.apart.add(phone.machine)
+    await create(phone, 'Plan')
+    const diary = await create(phone, 'Diary', 'See [[Trip]].')
+    expect(await openedBy(phone, agenda)).toEqual([plan])
+    await create(host, 'Trip')
+    await rest(cast)
+
+    for (const on of [host, phone])
+      expect([await openedBy(on, agenda), await openedBy(on, diary)]).toEqual([[plan], [trip]])
+    expect(await reportsOn(host)).toEqual([])
+  }))
+
+test('the phone reports in its host’s Activity, also after a time apart and a restart', () =>
+  withGroup(1, async (cast, host) => {
+    const first = await create(host, 'Plan')
+    await create(host, 'Plan')
+    const agenda = await create(host, 'Agenda', 'See [[Plan]].')
+    await cast.addPhone()
+    const [phone] = cast.phones
+    cast.world.apart.add(phone.machine)
+    await phone.call('notes/trash', { ids: [first] })
+    await cast.world.run(roundMs)
+    phone.kill()
+    await phone.start()
+    await rest(cast)
+    expect(await reportsOn(host)).toEqual([[agenda, 'Plan']])
+  }))
