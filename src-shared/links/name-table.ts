@@ -105,10 +105,10 @@ export class NameTable {
   }
 
   /** Whether a link to this note could be one to another: that has one of its names, or has it apart from a number. */
-  hasNamesakeOf(note: NoteNames): boolean {
+  hasNamesakeOf(note: NoteNames, isIgnored?: (id: NoteId) => boolean): boolean {
     const names = [...fileNamesOf(note)]
     return [...names, ...names.map((name) => name.replace(/ \(\d{1,6}\)(?=\.[^.]+$)/, ''))].some(
-      (name) => this.#ownersOf(name).some(({ id }) => id !== note.id),
+      (name) => this.#ownersOf(name).some(({ id }) => id !== note.id && !isIgnored?.(id)),
     )
   }
 

@@ -31,6 +31,8 @@ const hardSeeds = Object.entries({
   'a note returns from Trash under the number that its link has': 2058,
   'a note in Trash moves to the name that its link has': 2106,
   'a note and a namesake of its target return together': 2080,
+  'two devices take a link in Trash for one to different notes': 2108,
+  'a link is committed before the creation that it followed, and a kill comes': 2137,
   'a kill follows a clashing creation and a link to it': 2010,
   'a namesake arrives while a rename rewrites the link': 2079,
   'a phone keeps a link that a device other than its host would infer': 2017,

@@ -50,7 +50,10 @@ export class Comparison {
   async find(changes: readonly NameChange[]): Promise<readonly RedirectedNote[]> {
     const found: RedirectedNote[] = []
     const slice = this.#ports.slices()
+    const lastStep = changes.reduce((last, { step }) => Math.max(last, step), 0)
     for (const id of await this.#sourcesFor(changes)) {
+      if (this.#ports.isClosed()) break
+      if ((this.#created.get(id) ?? 0) >= lastStep) continue
       const sites = this.#links.recognize(id, await this.#links.sitesOf(id))
       const stamp = this.#ports.notes.note(id)?.stamp
       const redirected = await this.#redirectedIn(id, sites)

@@ -12,6 +12,7 @@ import type { NotesState } from '../../logic/replicated/state.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
+import { mayChangeLinks } from './anchors.ts'
 import { type Handover, handOver, type Renamed, takeOver } from './handover.ts'
 import { Memory } from './memory.ts'
 import { type Author, OwnChanges } from './own-changes.ts'
@@ -91,7 +92,7 @@ export class LinkKeeper implements NoteObserver {
     this.#takeTyped()
     if (this.#add(change, { ...author, step: author.step ?? this.#nextStep() }))
       void this.#runRound()
-    this.#changes.holdBehindOthers(change.after.noteId)
+    this.#holdNewLinks(change)
     this.#timer.onChanged()
   }
 
@@ -99,7 +100,7 @@ export class LinkKeeper implements NoteObserver {
   onTyped(before: Document, after: Document): void {
     if (this.#typed?.after.noteId !== after.noteId) this.#takeTyped()
     this.#typed = { before: this.#typed?.before ?? before, after }
-    this.#changes.holdBehindOthers(after.noteId)
+    this.#holdNewLinks({ before, after })
     this.#timer.onChanged()
   }
 
@@ -127,7 +128,9 @@ export class LinkKeeper implements NoteObserver {
     const batch = { step: this.#memory.nextStep(), files: this.#ports.attachments.names }
     this.#batches.add(batch)
     this.#links.openSteps.add(batch.step)
+    this.#changes.loneStep = batch.step
     try {
+      await this.#ports.index.waitForNames()
       return await work(batch.step)
     } finally {
       this.#batches.delete(batch)
@@ -154,9 +157,14 @@ export class LinkKeeper implements NoteObserver {
     const { machine, selfId, warn } = this.#ports
     const { changes, unsaved } = this.#memory
     const hasNews =
-      changes.size > 0 || this.#typed !== null || !this.#links.isEmpty || unsaved.links
+      this.#batches.size > 0 ||
+      changes.size > 0 ||
+      this.#typed !== null ||
+      !this.#links.isEmpty ||
+      unsaved.links
     if (this.#state === 'new' || !hasNews) return null
     if (entries !== undefined && !hasOthersCommand(entries, machine.state, selfId)) return null
+    this.#changes.loneStep = null
     this.#takeTyped()
     for (const [{ index }, progress] of changes) progress.hasMetOthers ||= index === null
     this.#rounds.forgetHarmless()
@@ -218,6 +226,7 @@ export class LinkKeeper implements NoteObserver {
   /** Returns whether the write may redirect a link that this device has. */
   #add(change: NoteChange, author: Author, isTyped = false): boolean {
     const { before, after } = change
+    if (author.step !== this.#changes.loneStep) this.#changes.loneStep = null
     const progress = this.#changes.addNote(change, author, isTyped)
     if (progress !== null) this.#links.onNamesChanged(author.step)
     const kind = isTyped || this.#ports.runner.running === null ? 'edit' : 'rename'
@@ -225,6 +234,16 @@ export class LinkKeeper implements NoteObserver {
     if (before?.text !== after.text && !this.#rounds.isRepair(after))
       this.#links.add(after.noteId, before?.text ?? '', author.step, kind)
     return progress?.mayAffect === true
+  }
+
+  /** A link that is written after a change may be committed before it. After a kill, it would then pass for the older one. */
+  #holdNewLinks({ before, after }: NoteChange): void {
+    const { runner, warn } = this.#ports
+    if (this.#memory.changes.size === 0 || this.#batches.size > 0 || runner.running !== null) return
+    if (before === null || this.#rounds.isRepair(after)) return
+    if (!mayChangeLinks(before.text, after.text) || !this.#changes.isAnyWaiting) return
+    const storing = this.#links.record().then(() => this.#memory.save())
+    this.#changes.holdUntil(after.noteId, storing.catch(warn))
   }
 
   /** A rename's writes share a step, because no link was written for the names in between. */

@@ -87,6 +87,12 @@ export class Memory {
     return this.#byNote.get(id) ?? []
   }
 
+  /** The step at which this device has created the note, while that is remembered. */
+  creationOf(id: NoteId): number | undefined {
+    const [first] = this.changesOf(id)
+    return first?.before === null ? first.step : undefined
+  }
+
   /** Resolves when all so far is durable, or the disk has refused it. The outbox then still has what a start needs most. */
   async save(): Promise<void> {
     if (this.#nextSave === null && (this.unsaved.links || this.unsaved.changes || this.#isStale)) {

@@ -56,9 +56,9 @@ export function inferredChange(
 
 /** A note in Trash has no names, but its own links start at its notebook. */
 export function isNameChange(before: NamedNote | null, after: NamedNote | null): boolean {
-  if (before?.trashed === false || after?.trashed === false)
-    return JSON.stringify(before) !== JSON.stringify(after)
-  return before !== null && after !== null && before.names.folder !== after.names.folder
+  if (before === null || after === null) return isListed(before ?? after)
+  if (!before.trashed || !after.trashed) return JSON.stringify(before) !== JSON.stringify(after)
+  return before.names.folder !== after.names.folder
 }
 
 function isListed(note: NamedNote | null): note is NamedNote {

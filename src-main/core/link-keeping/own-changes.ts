@@ -32,10 +32,10 @@ export class OwnChanges {
   readonly #memory: Memory
   /** The notes whose change must not be committed before it is stored. */
   readonly #held = new Map<NoteId, Promise<void>>()
-  /** The save of the newest such change. */
-  #saving: Promise<void> = Promise.resolve()
   /** The last that a window has typed. */
   #typedAliases: { readonly id: NoteId; readonly aliases: readonly string[] } | null = null
+  /** The step of a batch that began with all names read, until anything else changes a note. */
+  loneStep: number | null = null
 
   constructor(ports: KeepingPorts, memory: Memory) {
     this.#ports = ports
@@ -46,9 +46,11 @@ export class OwnChanges {
     return this.#held.has(id)
   }
 
-  /** A link that is written after a change must not be committed before it. After a kill, only the log tells their order. */
-  holdBehindOthers(id: NoteId): void {
-    if (this.#held.size > 0 && !this.#held.has(id)) this.#holdUntilSaved(id)
+  /** Whether a change that may redirect a link is not committed yet. */
+  get isAnyWaiting(): boolean {
+    return [...this.#memory.changes].some(
+      ([{ index }, { mayAffect }]) => mayAffect && index === null,
+    )
   }
 
   /** Null: the write changes no name. `isTyped`: it may be half of a word. */
@@ -109,7 +111,7 @@ export class OwnChanges {
         }
     Object.assign(change, { index: null, after: hashOfNames(after) })
     const progress = memory.changes.get(change) ?? memory.add(change, {})
-    const mayAffect = this.#mayAffect(change.before, after)
+    const mayAffect = this.#mayAffect(change, after)
     const isUnderWay = isTyped === true
     Object.assign(progress, {
       mayAffect: progress.mayAffect || mayAffect,
@@ -117,10 +119,7 @@ export class OwnChanges {
       isUnderWay,
     })
     memory.unsaved.changes = true
-    if (mayAffect) {
-      this.#saving = memory.save()
-      this.#holdUntilSaved(id)
-    }
+    if (mayAffect) this.holdUntil(id, memory.save())
     return progress
   }
 
@@ -160,6 +159,14 @@ export class OwnChanges {
       return isOwn && byRename && command.kind === 'note.set'
         ? this.#addMoved(note, index)
         : undefined
+    // `followAll` is exact enough for these, and saves an import from reading each note's names twice.
+    if (
+      isOwn &&
+      last.step === this.loneStep &&
+      last.before === null &&
+      !memory.changes.get(last)?.mayAffect
+    )
+      return
     const committed = namedStateOf(note, note.body)
     if (!isOwn) {
       first.before = deepCopy(committed)
@@ -210,8 +217,15 @@ export class OwnChanges {
     }
   }
 
-  #mayAffect(before: NamedNote | null, after: NamedNote | null): boolean {
+  #mayAffect({ before, step }: NoteNameChange, after: NamedNote | null): boolean {
     const { index, runner } = this.#ports
+    // Namesakes within an import redirect no link, so its own notes need not be read yet.
+    if (step === this.loneStep && before === null && after && after.names.dataKind === undefined) {
+      const isOfBatch = (id: NoteId): boolean => this.#memory.creationOf(id) === step
+      return [index.names, index.trashedNames].some((it) =>
+        it.hasNamesakeOf(after.names, isOfBatch),
+      )
+    }
     const isLinked = () => index.mayBeLinked([before, after].flatMap((note) => note?.names ?? []))
     const isMoved = isMove(before, after ?? undefined)
     if (isMoved && after?.trashed === true) return true
@@ -220,9 +234,8 @@ export class OwnChanges {
     return sharesName(index, before, after) && (after?.names.dataKind !== undefined || isLinked())
   }
 
-  /** While the change is pending, a start finds it in the outbox. Afterwards only the file tells of it. */
-  #holdUntilSaved(id: NoteId): void {
-    const saving = this.#saving
+  /** While an edit is pending, a start finds it in the outbox. Afterwards only the file tells of it. */
+  holdUntil(id: NoteId, saving: Promise<void>): void {
     this.#held.set(id, saving)
     void saving.then(() => {
       if (this.#held.get(id) !== saving) return

@@ -69,12 +69,20 @@ export class OwnLinks {
   /** Forgets the edits that need no record. Returns whether `record` has anything to do. */
   prune(): boolean {
     const { documents, notes, attachments } = this.#ports
-    const isQuiet = this.#memory.changes.size === 0
+    const memory = this.#memory
+    const isQuiet = memory.changes.size === 0
+    const areAlone = [...memory.changes.values()].every(({ hasMetOthers }) => !hasMetOthers)
     for (const id of this.#dueIds()) {
       const [first, second] = this.#writes.get(id) ?? []
       // The links of a committed edit are the business of whoever changes a name next.
+      // No comparison takes a new note's links for older than the note.
+      const isNewest =
+        areAlone &&
+        second === undefined &&
+        first?.step === this.#changedStep &&
+        memory.creationOf(id) === first.step
       const isOver =
-        isQuiet && documents.pending(id) === null && this.#memory.links.of(id).length === 0
+        (isQuiet || isNewest) && documents.pending(id) === null && memory.links.of(id).length === 0
       const text = attachments.dataFiles.of(id) === null ? notes.note(id)?.text : null
       const isLinkless =
         second === undefined &&
@@ -108,6 +116,7 @@ export class OwnLinks {
         ...this.#dueIds(),
         ...waiting.filter((each) => !this.#writes.has(each)),
       ])) {
+        if (this.#ports.isClosed()) return
         if (madeAt !== this.#changedStep) {
           madeAt = this.#changedStep
           timeline = undefined

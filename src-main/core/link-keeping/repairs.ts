@@ -119,6 +119,8 @@ export class Repairs {
     })
     switch (verdict.kind) {
       case 'right':
+        // Another device may have seen it while it missed, and have taken what it opened then for its target.
+        if (kept.step === 0 && this.#ports.notes.note(id)?.trashed) return kept
         return isOver && !this.#isUnnamed(kept.target) && kept.awaited === undefined
           ? undefined
           : { ...kept, isReported: undefined }

@@ -24,7 +24,12 @@ function start() {
     },
   }
   const keepers = new OtherKeepers(
-    { peers, machine: { index: 1 }, conditions: { until: async () => true } },
+    {
+      peers,
+      guests: { isAdmitted: () => false },
+      machine: { index: 1 },
+      conditions: { until: async () => true },
+    },
     {
       links: { of: () => [{ ...sites[0], kept: { target: null, step: 1 } }, sites[1]] },
       record: async () => undefined,

@@ -18,16 +18,12 @@ test('from source the app keeps its notes where the installed one does, apart fr
   await type(page, 'first words')
   await page.getByText('Saved here').first().waitFor()
   expect(await shell.quit()).toBe(0)
-  expect(readdirSync(machine.notes).sort()).toEqual([
-    'history',
-    'identity',
-    'logs',
-    'notes',
-    'outbox',
-    'settings.json',
-    'snap',
-    'wal',
-  ])
+  // `names` is there only if the new note's name was stored before it was committed.
+  expect(
+    readdirSync(machine.notes)
+      .filter((name) => name !== 'names')
+      .sort(),
+  ).toEqual(['history', 'identity', 'logs', 'notes', 'outbox', 'settings.json', 'snap', 'wal'])
   expect(readdirSync(machine.profile)).toEqual(
     expect.arrayContaining(['Local Storage', 'desktop.json']),
   )

@@ -289,6 +289,10 @@ test('a canvas is merged by its cards, and a picture returns although the host h
   await home.sync()
   const { nodes } = JSON.parse((await onHost(home, otherId)).body)
   expect(nodes.map((node) => node.id).sort()).toEqual(['a', 'b', 'c'])
+  // The app does this for each membership.
+  home.guest.current.links.start(() => undefined)
+  await home.waitFor(async () => !(await onHost(home, id)).body.includes('(a.gif)'))
+  await home.sync()
   const linked = computer.attachments.links
     .filesOf(id)
     .map((file) => computer.attachments.info(file))
