@@ -33,6 +33,7 @@ const hardSeeds = Object.entries({
   'a note and a namesake of its target return together': 2080,
   'two devices take a link in Trash for one to different notes': 2108,
   'a link is committed before the creation that it followed, and a kill comes': 2137,
+  'a new link has the spelling that its neighbor had before a repair': 1068,
   'a kill follows a clashing creation and a link to it': 2010,
   'a namesake arrives while a rename rewrites the link': 2079,
   'a phone keeps a link that a device other than its host would infer': 2017,

@@ -107,13 +107,11 @@ export class Comparison {
   async #redirectedIn(id: NoteId, sites: readonly KeptSite[]): Promise<readonly Redirected[]> {
     const timeline = this.#timeline
     const createdAt = this.#created.get(id) ?? 0
-    const versions = new Map<number | null, Promise<ReadonlyMap<Site, Site> | null>>()
-    const pairsAt = (index: number | null) => {
-      const pairs =
-        versions.get(index) ??
-        this.#committedSites(id, index).then((earlier) => earlier && pairLinks(earlier, sites))
-      versions.set(index, pairs)
-      return pairs
+    const versions = new Map<number | null, Promise<ReadonlySet<Site> | null>>()
+    const presentAt = (index: number | null) => {
+      const present = versions.get(index) ?? this.#presentAt(id, sites, index)
+      versions.set(index, present)
+      return present
     }
     const redirected: Redirected[] = []
     for (const site of sites.filter(({ kept }) => kept === undefined || kept.isTheirs)) {
@@ -126,13 +124,13 @@ export class Comparison {
       const later: NameChange[] = []
       let isKnown = true
       for (const change of changes) {
-        const pairs = await pairsAt(change.index)
-        isKnown &&= pairs !== null
-        if (pairs === null || pairs.has(site)) later.push(change)
+        const present = await presentAt(change.index)
+        isKnown &&= present !== null
+        if (present === null || present.has(site)) later.push(change)
       }
       // A link that this device knew when it made the changes meant what it did then, whatever other devices have named since.
       const [first] = later
-      if (first !== undefined && (await pairsAt(first.seen))?.has(site))
+      if (first !== undefined && (await presentAt(first.seen))?.has(site))
         later.unshift(...(await this.#changesSince(first, placed)))
       const found = this.#compare(id, site, later)
       if (found !== null) redirected.push(isKnown ? found : { site, target: null })
@@ -175,6 +173,18 @@ export class Comparison {
       timeline.changesFor(placed).some((change) => isReturnOf(id, change))
     const rival = wasInTrash ? timeline.trashedMeaning(placed, undone) : undefined
     return { site, target: rival === undefined || rival === id ? target : null }
+  }
+
+  /** Those of the note's links that it had in this spelling at a log index. One that was respelled since must not pass for a new one like it. */
+  async #presentAt(
+    id: NoteId,
+    sites: readonly Site[],
+    index: number | null,
+  ): Promise<ReadonlySet<Site> | null> {
+    const earlier = await this.#committedSites(id, index)
+    if (earlier === null) return null
+    const pairs = pairLinks(earlier, sites, this.#links.rewritesOf(id))
+    return new Set(sites.filter((site) => pairs.get(site)?.mark === site.mark))
   }
 
   /** The note's links at a log index, or without its pending edits. Null: that version is not to be had. */
