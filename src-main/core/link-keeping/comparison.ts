@@ -1,4 +1,5 @@
 /** Finds the committed links that changes of names have redirected, by resolving them with and without those changes. */
+import { pushTo } from '../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { keysOf } from '../../../src-shared/links/name-table.ts'
@@ -11,7 +12,7 @@ import { inferredChange, keysOfChange, losesName, nameKeyOf, sharesName } from '
 import { noteAt } from './past-notes.ts'
 import type { KeepingPorts } from './ports.ts'
 import { opens, targetOf } from './targets.ts'
-import { isMove, type PlacedLink, Timeline } from './timeline.ts'
+import { isMove, type PlacedLink, Timeline, undoings } from './timeline.ts'
 
 export interface Redirected {
   readonly site: Site
@@ -34,6 +35,7 @@ export class Comparison {
   readonly #timeline: Timeline
   /** The step at which this device created each of these notes. */
   readonly #created = new Map<NoteId, number>()
+  #changed?: { seen: number; until: number; byKey: ReadonlyMap<string, readonly NoteId[]> }
 
   /** The names must be current. `changes`: all that may be undone. */
   constructor(ports: KeepingPorts, links: KeptLinks, changes: readonly NameChange[]) {
@@ -108,7 +110,9 @@ export class Comparison {
     const timeline = this.#timeline
     const createdAt = this.#created.get(id) ?? 0
     const versions = new Map<number | null, Promise<ReadonlySet<Site> | null>>()
-    const presentAt = (index: number | null) => {
+    const presentAt = (at: number | null) => {
+      const last = this.#ports.machine.state.notes.get(id)?.index ?? 0
+      const index = at === null || at >= last ? null : at
       const present = versions.get(index) ?? this.#presentAt(id, sites, index)
       versions.set(index, present)
       return present
@@ -118,8 +122,7 @@ export class Comparison {
       const placed = { id, link: site.link }
       const since = Math.max(createdAt, site.kept?.step ?? 0)
       const changes = timeline.changesFor(placed).filter((change) => change.step > since)
-      const suffixes = changes.map((_, at) => changes.slice(at))
-      if (!suffixes.some((undone) => this.#compare(id, site, undone) !== null)) continue
+      if (!undoings(changes).some((undone) => this.#compare(id, site, undone) !== null)) continue
       // A link that was committed after a change is its author's business.
       const later: NameChange[] = []
       let isKnown = true
@@ -140,18 +143,37 @@ export class Comparison {
 
   /** What the log has done to the notes that may concern the link, since this device made the change. */
   async #changesSince({ seen, step }: NameChange, { id, link }: PlacedLink): Promise<NameChange[]> {
-    const { index, machine } = this.#ports
+    const { notes } = this.#ports.machine.state
     const changes: NameChange[] = []
-    const key = nameKeyOf(link.path)
-    for (const note of machine.index > seen ? [...machine.state.notes.values()] : []) {
-      const names = note.index > seen ? index.get(note.id)?.names : undefined
-      const isConcerned =
-        names !== undefined && (note.id === id || [...keysOf(names)].map(nameKeyOf).includes(key))
-      const past = isConcerned ? await noteAt(this.#ports, note.id, seen) : undefined
+    for (const each of new Set([
+      ...(this.#changedSince(seen).get(nameKeyOf(link.path)) ?? []),
+      id,
+    ])) {
+      const index = notes.get(each)?.index ?? 0
+      // This device's own creation is among the changes already.
+      const past =
+        index > seen && this.#created.get(each) !== step
+          ? await noteAt(this.#ports, each, seen)
+          : undefined
       if (past !== undefined)
-        changes.push(inferredChange(note.id, past?.named ?? null, { step, index: note.index }))
+        changes.push(inferredChange(each, past?.named ?? null, { step, index }))
     }
     return changes
+  }
+
+  /** The notes that have changed after a log index, by the keys of their names. */
+  #changedSince(seen: number): ReadonlyMap<string, readonly NoteId[]> {
+    const { index, machine } = this.#ports
+    if (this.#changed?.seen === seen && this.#changed.until === machine.index)
+      return this.#changed.byKey
+    const byKey = new Map<string, NoteId[]>()
+    for (const note of machine.state.notes.values()) {
+      const names = note.index > seen ? index.get(note.id)?.names : undefined
+      for (const key of names === undefined ? [] : keysOf(names))
+        pushTo(byKey, nameKeyOf(key), note.id)
+    }
+    this.#changed = { seen, until: machine.index, byKey }
+    return byKey
   }
 
   /** Null: the link has kept its target, or has got its first one. */

@@ -32,7 +32,7 @@ import type { Kept, NameChange, Target } from './meanings-file.ts'
 import { withTarget } from './own-links.ts'
 import type { KeepingPorts, LinkReport } from './ports.ts'
 import { destinationOf, isMergedInto, opens, targetOf } from './targets.ts'
-import type { PlacedLink, Timeline } from './timeline.ts'
+import { type PlacedLink, type Timeline, undoings } from './timeline.ts'
 
 /** A link that another device has redirected this often is reported, so that no two devices rewrite it back and forth. */
 export const contestsMax = 2
@@ -176,10 +176,10 @@ export class Repairs {
   /** The newest of this device's changes before which the link opened its target. */
   #causeOf(placed: PlacedLink, kept: Kept, target: Target): NameChange | undefined {
     const changes = this.#timeline.changesFor(placed).filter(({ step }) => step >= kept.step)
-    return changes.findLast(({ step }) => {
-      const undone = changes.filter((change) => change.step >= step)
-      return opens(this.#ports, this.#timeline.meaning(placed, undone), target)
-    })
+    const since = undoings(changes).findLast((undone) =>
+      opens(this.#ports, this.#timeline.meaning(placed, undone), target),
+    )
+    return since?.findLast(({ step }) => step === since[0]?.step)
   }
 
   /** Whether the link was written for what it opens now, before that was there. */

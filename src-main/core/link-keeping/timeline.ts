@@ -6,6 +6,7 @@ import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import type { NameTable } from '../../../src-shared/links/name-table.ts'
+import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
@@ -30,6 +31,9 @@ export class Timeline {
   readonly #byKey = new Map<string, NameChange[]>()
   /** The moves and the returns from Trash, which concern the note's own links. */
   readonly #moves = new Map<NoteId, NameChange[]>()
+  readonly #nameless = new Map<NoteNames, NoteNames>()
+  /** By the first of `earlier`. */
+  readonly #tables = new Map<NoteNames, { earlier: readonly NoteNames[]; table: NameTable }>()
   #attachments: Map<string, FileRecord[]> | undefined
 
   constructor(ports: Ports, changes: readonly NameChange[]) {
@@ -61,8 +65,7 @@ export class Timeline {
 
   /** What the link meant before these changes, or else what it came alive with. */
   firstMeaning(placed: PlacedLink, changes: readonly NameChange[]): Meaning | undefined {
-    for (const step of new Set(changes.map((change) => change.step))) {
-      const undone = changes.filter((change) => change.step >= step)
+    for (const undone of undoings(changes)) {
       const meaning = this.meaning(placed, undone)
       if (meaning !== undefined) return meaning
     }
@@ -111,7 +114,7 @@ export class Timeline {
     const earlier = [...before].flatMap(([each, note]) => {
       const names = note?.names ?? index.get(each)?.names
       if (names === undefined) return []
-      return note !== null && (!note.trashed || each === id) ? names : withoutNames(names)
+      return note !== null && (!note.trashed || each === id) ? names : this.#withoutNames(names)
     })
     // The links of a note in Trash mean what they would if it returned.
     const own = before.has(id) ? undefined : index.get(id)
@@ -119,11 +122,31 @@ export class Timeline {
     const isFileUndone =
       undone.some(({ kind }) => kind === 'file') || earlier.some(({ dataKind }) => dataKind)
     return {
-      names: earlier.length === 0 ? this.#names : this.#names.with(earlier),
+      names: earlier.length === 0 ? this.#names : this.#namesWith(earlier),
       files: isFileUndone ? this.#filesBefore(nameKeyOf(link.path), undone) : attachments.names,
       location: before.get(id)?.names ?? index.get(id)?.names ?? { id, source: '', folder: '' },
       home: homeOfNote(notes.note(id)?.origin ?? null),
     }
+  }
+
+  #withoutNames(names: NoteNames): NoteNames {
+    const nameless = this.#nameless.get(names) ?? withoutNames(names)
+    this.#nameless.set(names, nameless)
+    return nameless
+  }
+
+  /** Thousands of links may ask for the names before one import. */
+  #namesWith(earlier: readonly NoteNames[]): NameTable {
+    const first = earlier[0] as NoteNames
+    const known = this.#tables.get(first)
+    if (
+      known?.earlier.length === earlier.length &&
+      known.earlier.every((it, at) => it === earlier[at])
+    )
+      return known.table
+    const table = this.#names.with(earlier)
+    this.#tables.set(first, { earlier, table })
+    return table
   }
 
   /** Only those that a link with this key may find. */
@@ -149,6 +172,12 @@ export class Timeline {
     }
     return this.#attachments.get(key) ?? []
   }
+}
+
+/** For each step, oldest first: the changes from that step on. */
+export function undoings(changes: readonly NameChange[]): readonly (readonly NameChange[])[] {
+  const steps = new Set(changes.map(({ step }) => step))
+  return Array.from(steps, (first) => changes.filter(({ step }) => step >= first))
 }
 
 export function isMove(before: NamedNote | null, now: NamedNote | undefined): boolean {
