@@ -275,12 +275,14 @@ export class Repairs {
       return ok(after)
     }
     let now: readonly Site[] | undefined
+    const known = this.#links.of(id)
     const written = await ports.write(id, rewrite, verdicts[0]?.by)
     if (!written.ok) ports.warn(`a link was not repaired: ${written.error.message}`)
     if (!written.ok || now === undefined) return true
     if (now.length !== sites.length) return false
     const respelled = now.map((site, at) => ({ ...site, kept: sites[at]?.kept }))
-    if (!ports.isUnrecorded(id)) this.#links.set(id, respelled)
+    // An edit may have been made, and even recorded, while the repair was saved.
+    if (!ports.isUnrecorded(id) && this.#links.of(id) === known) this.#links.set(id, respelled)
     return true
   }
 
