@@ -10,7 +10,7 @@ export const notInBrowser: ReadonlySet<CommandId> = new Set([...onlyOnPhone, ...
 /** The commands that the phone app leaves out. No menu, button or palette offers them there. */
 export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   ...onlyOnDesktop,
-  // They need a device's files or its history.
+  // They need a device's files, or the whole history of its notes.
   'files.import',
   'files.import-files',
   'files.import-folder',
@@ -28,7 +28,6 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'pictures.open',
   'find.deleted',
   'go.past',
-  'note.history',
   'note.origin',
   // Its pages and pictures would be downloaded with every update.
   'help.manual',

@@ -8,6 +8,7 @@ import type { Feature } from '../workspace/feature.tsx'
 import type { Services } from '../workspace/services.ts'
 import type { GuestStore } from './guest-status.ts'
 import { createNoteBadges } from './note-badges.ts'
+import { OfflineVersions } from './offline-versions.tsx'
 import { providePhone } from './phone-state.ts'
 import { ShareDialog } from './share-dialog.tsx'
 import { shareCurrentNote } from './share-note.ts'
@@ -55,7 +56,7 @@ export function phoneFeature(services: Services, engine: Engine): Feature {
   }
   return {
     commands: { 'note.share': () => void shareCurrentNote(services) },
-    slots: { belowList: SyncLine },
+    slots: { belowList: SyncLine, aboveVersions: OfflineVersions },
     providers: [
       provideBadgeRules(badges),
       providePhone({

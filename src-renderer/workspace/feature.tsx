@@ -66,6 +66,8 @@ interface Slots {
   readonly window: object
   /** On a phone, in place of the group's status. */
   readonly belowList: object
+  /** In the version history. */
+  readonly aboveVersions: object
   /** In place of the text of a note that is a drawing. */
   readonly drawing: { readonly session: NoteSession; readonly isWritable: boolean }
   /** In place of the text of a canvas or a view spec, and of a former version of it. */

@@ -28,6 +28,8 @@ export interface NoteVersion extends Public<typeof noteVersion> {
   readonly isImported?: true
   /** Only in a list of versions: the titles given while this was the newest version, oldest first. */
   readonly renames?: readonly Rename[]
+  /** Only on a phone, which has the text but not the edit that made it. `at` is the note's creation, and `deviceId` is empty. */
+  readonly isUndated?: true
 }
 
 /** A title is not part of the text, so a rename makes no version. */

@@ -27,7 +27,7 @@ export class GuestLifecycle {
   /** Resolves when the stored log is replayed. Until `takeOver`, the membership only fetches the log. */
   async start(): Promise<void> {
     const parts = this.#parts
-    // This ends the scans for missing histories. One that a merge needs is still fetched.
+    // This ends the scans for missing histories. One that a merge or the user needs is still fetched.
     parts.fetcher.close()
     await startNotes(parts)
     parts.confirmed.start()

@@ -40,6 +40,7 @@ export function createFeatureParts(parts: NoteParts) {
     fetcher,
     offload,
     clock,
+    isGuest: parts.self.isGuest,
   })
   const forgetter = new Forgetter({
     documents,

@@ -48,6 +48,7 @@ import { withPendingVersions } from './pending-versions.ts'
 import { type ReviewedHistory, withMerges } from './recorded-merges.ts'
 import { extentOf } from './replacements.ts'
 import { reviewsOf } from './reviews.ts'
+import { undatedVersionsOf } from './undated-versions.ts'
 
 export interface PendingOption {
   /** True: the edits that no majority has yet count as versions too. */
@@ -98,6 +99,7 @@ export interface HistoryViewPorts {
   readonly fetcher: Pick<HistoryFetcher, 'fetch'>
   readonly offload: Offload
   readonly clock: Pick<Clock, 'now' | 'after'>
+  readonly isGuest: boolean
 }
 
 /** When a query needs versions that this device lacks, they are fetched from the other members first. */
@@ -116,7 +118,9 @@ export class HistoryView {
     if (history === undefined) return fail(noSuchNote)
     if (history === null)
       return this.#ports.documents.get(id) === undefined ? fail(noSuchNote) : ok(emptyHistory)
-    const all = versionsOf(history).filter(({ rev }) => rev < before)
+    const all = [...versionsOf(history), ...this.#undated(history)]
+      .filter(({ rev }) => rev < before)
+      .sort((a, b) => b.rev - a.rev)
     const versions = all.slice(0, request.limit).map((version) => describeVersion(history, version))
     const last = versions.at(-1)
     const hasMore = all.length > versions.length && last !== undefined
@@ -135,10 +139,17 @@ export class HistoryView {
     )
     if (!found.ok) return found
     const text = textAt(found.value, rev)
-    const version = found.value.known.get(rev)?.version
+    const version =
+      found.value.known.get(rev)?.version ??
+      this.#undated(found.value).find((each) => each.rev === rev)
     if (text === null || version === undefined) return fail(versionUnavailable)
     const hashed = await this.#hashed(text, option)
     return hashed.ok ? ok({ ...version, text, ...hashed.value }) : hashed
+  }
+
+  /** A member needs none: it fetches all histories in the background. */
+  #undated(history: NoteHistory): readonly NoteVersion[] {
+    return this.#ports.isGuest ? undatedVersionsOf(history) : []
   }
 
   /** The edits between two revisions and the text before them, from which `revert.ts` undoes them. */

@@ -73,8 +73,8 @@ export function FilesPage({ before }: { readonly before: ReactNode }) {
             pdfs: t('PDFs'),
             others: t('Other files'),
             ...(hasUnsearchable && { unsearchable: t('Not searchable') }),
-            // It needs the notes' history.
-            ...(has('note.history') && { unused: t('Unused') }),
+            // Like that search, it needs the history of all notes.
+            ...(has('find.deleted') && { unused: t('Unused') }),
             trash: t('Deleted'),
           }}
           value={filter.choice}

@@ -19,7 +19,7 @@ const versionsMax = 500
 export function Unreadable({ session, isWritable }: UnreadableProps) {
   const bridge = useBridge()
   const notices = useNotices()
-  const { has, run } = useCommands()
+  const { run } = useCommands()
   const restore = async (): Promise<void> => {
     const { doc } = session.state
     const text = await lastReadable(bridge, session.id ?? '')
@@ -29,7 +29,7 @@ export function Unreadable({ session, isWritable }: UnreadableProps) {
   return (
     <div className="no-note drawing-problem" role="status">
       <p>{t('This drawing’s data is damaged.')}</p>
-      {isWritable && has('note.history') ? (
+      {isWritable ? (
         <Button variant="main" onClick={() => void restore()}>
           {t('Restore the last readable version')}
         </Button>

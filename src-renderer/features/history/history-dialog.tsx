@@ -13,6 +13,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps } from '../../ui/dialog.tsx'
 import { useSelected, useStore } from '../../ui/store.ts'
 import { relativeTimePhrase, useNow } from '../../ui/time.ts'
+import { Slot } from '../../workspace/feature.tsx'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import { ChosenVersion } from './chosen-version.tsx'
 import { ForgetDialog } from './forget-dialog.tsx'
@@ -77,13 +78,17 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const [forgetting, setForgetting] = useState<VersionGroup | null>(null)
   const [isReverting, setReverting] = useState(false)
   const oldestKept = kept?.from ?? 1
+  // An incomplete history may lack only the times of its undated versions.
+  const isAllListed = isComplete || versions?.length === (currentRev ?? 0) - oldestKept + 1
   const whole = versionGroup ? wholeChange(versionGroup, oldestKept) : null
   const undoDisabledReason =
     version === undefined || isCutOff
       ? t('Select a version first.')
       : whole === null
         ? t('There are no older versions.')
-        : null
+        : version.isUndated
+          ? t('Older versions are on devices that are offline.')
+          : null
   const restoreDisabledReason =
     version?.rev === currentRev ? t('This is the current version.') : null
   const seenVersion = useSeenVersion(note.id, version)
@@ -92,7 +97,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const restore = async (): Promise<void> => {
     const found = await seenVersion()
     if (!found.ok) return notices.notify(found.error, null, [note.id])
-    const { rev, at, hash } = found.value
+    const { rev, at, hash, isUndated } = found.value
     const text = textOf(found.value.text)
     const before = session.state.doc
     const request = { id: note.id, rev, hash, pending: true }
@@ -100,7 +105,9 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
     if (failure !== null) return notices.notify(failure, null, [note.id])
     const time = relativeTimePhrase(at, Date.now())
     notices.notify(
-      t('Restored the version saved {time}.', { time }),
+      isUndated
+        ? t('Restored the earlier version.')
+        : t('Restored the version saved {time}.', { time }),
       undoTextAction(sessions, session, before, text),
       [note.id],
     )
@@ -108,6 +115,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   return (
     <>
       <Dialog title={t('Version history')} placement="wide" onClose={onClose}>
+        <Slot name="aboveVersions" />
         <div className="history">
           <div className="history-list">
             <VersionGroupList
@@ -123,12 +131,15 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
                 {t('Show older versions')}
               </Button>
             )}
-            {isComplete ? null : (
+            {isAllListed ? null : (
               <p className="history-hint">{t('Older versions are on devices that are offline.')}</p>
             )}
           </div>
           <div className="history-text">
             {problem === null ? null : <p className="history-hint">{problem}</p>}
+            {problem === null && versions === undefined ? (
+              <p className="history-hint">{t('Loading…')}</p>
+            ) : null}
             {versionGroup === undefined || version === undefined || isSeeking ? null : (
               <ChosenVersion
                 session={session}
@@ -143,14 +154,19 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           </div>
         </div>
         <DialogActions>
-          <p className="history-retention">{retentionSentence(kept, hasPending)}</p>
-          <Button
-            variant="quiet"
-            blocked={forgetDisabledReason(versionGroup, kept, readOnlyReason)}
-            onClick={() => setForgetting(versionGroup ?? null)}
-          >
-            {t('Delete older versions…')}
-          </Button>
+          {/* Only a member of the group can delete versions, and has them all. */}
+          {bridge.shell === 'phone' ? null : (
+            <>
+              <p className="history-retention">{retentionSentence(kept, hasPending)}</p>
+              <Button
+                variant="quiet"
+                blocked={forgetDisabledReason(versionGroup, kept, readOnlyReason)}
+                onClick={() => setForgetting(versionGroup ?? null)}
+              >
+                {t('Delete older versions…')}
+              </Button>
+            </>
+          )}
           <Button blocked={blocked ?? undoDisabledReason} onClick={() => setReverting(true)}>
             {t('Undo this change…')}
           </Button>

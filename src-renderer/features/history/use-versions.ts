@@ -12,7 +12,13 @@ import { useStatusStore } from '../../bridge/status.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { useSelected } from '../../ui/store.ts'
 
-/** Loads the versions page by page. While some are pending, it loads them again whenever the note changes. */
+/** How often the versions are asked for again while some are on a device that is offline. */
+const incompleteRetryMs = 5_000
+
+/**
+ * Loads the versions page by page. While some are pending, it loads them again whenever the note changes. A phone always does, because
+ * it may be catching up with its host.
+ */
 export function useVersions({ id, rev, pending, updatedAt }: NoteSummary) {
   const bridge = useBridge()
   const state = `${rev} ${pending} ${updatedAt}`
@@ -26,13 +32,16 @@ export function useVersions({ id, rev, pending, updatedAt }: NoteSummary) {
       },
       initialPageParam: null as string | null,
       getNextPageParam: ({ cursor }) => cursor,
+      refetchInterval: (query) =>
+        query.state.data?.pages.at(-1)?.isComplete === false && incompleteRetryMs,
     },
     useQueries().client,
   )
   const versions = useMemo(() => data?.pages.flatMap((page) => page.versions), [data])
   const hasPending = versions?.[0]?.pending === true
   const isWaiting = useSelected(useStatusStore(), (status) => status?.steady.isWaiting ?? false)
-  const isOutdated = (hasPending || (isWaiting && pending > 0)) && data?.pages[0]?.state !== state
+  const isFollowing = bridge.shell === 'phone' || hasPending || (isWaiting && pending > 0)
+  const isOutdated = isFollowing && data?.pages[0]?.state !== state
   const isDue = isOutdated && !isFetching && error === null
   // biome-ignore lint/correctness/useExhaustiveDependencies: a response may be outdated when it arrives.
   useEffect(() => {

@@ -44,8 +44,11 @@ export function VersionGroupList(props: VersionGroupListProps) {
       {...first}
     >
       {versionGroups.map((versionGroup, at) => {
-        const when = relativeTimePhrase(versionGroup.newest.at, now)
-        const after = lateTimes[at] ?? null
+        const { isUndated } = versionGroup.newest
+        const when = isUndated
+          ? t('Earlier version')
+          : relativeTimePhrase(versionGroup.newest.at, now)
+        const after = isUndated ? null : (lateTimes[at] ?? null)
         return (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
           // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.
@@ -56,13 +59,13 @@ export function VersionGroupList(props: VersionGroupListProps) {
             role="option"
             aria-selected={at === chosen}
             className={classes('version', at === chosen && 'is-chosen')}
-            title={exactTime(versionGroup.newest.at)}
+            title={isUndated ? undefined : exactTime(versionGroup.newest.at)}
             onClick={() => onChoose(at)}
           >
             <span className="version-when">
               {versionGroup.newest.rev === newest ? t('Current version') : when}
               <span className="version-clock">
-                {clockRange(versionGroup.oldest.at, versionGroup.newest.at)}
+                {isUndated ? null : clockRange(versionGroup.oldest.at, versionGroup.newest.at)}
               </span>
             </span>
             <span className="version-who">{authorsOf(versionGroup, nameOf)}</span>
@@ -111,6 +114,7 @@ function Renames({
 }
 
 function authorsOf(versionGroup: VersionGroup, nameOf: NameOf): string {
+  if (versionGroup.newest.isUndated) return t('Time and device not known on this phone')
   const device = namesOf(versionGroup, nameOf)
   if (versionGroup.newest.isImported) return t('Imported on {device}', { device })
   const count = versionGroup.versions.length

@@ -77,6 +77,7 @@ function isBoundary(
   deleted: number,
 ): boolean {
   const version = versions[at] as NoteVersion
+  if (version.isUndated || later.isUndated) return true
   if (version.isImported || version.pending !== later.pending) return true
   if (version.rev !== later.rev - 1 || gapMs(version, later) > pauseMs) return true
   if (deleted >= largeDeletionMin && version.shrank === 0) return true

@@ -44,9 +44,8 @@ export function ConflictCopies({ path, className }: Omit<SaveFailureProps, 'atta
     ))
 }
 
-/** For a note whose text cannot be read. A phone has no history. */
+/** For a note whose text cannot be read. */
 export function HistoryOffer() {
-  const { has, run } = useCommands()
-  if (!has('note.history')) return <p>{t('You can restore an earlier version on a computer.')}</p>
+  const { run } = useCommands()
   return <Button onClick={() => run('note.history')}>{t('Version history…')}</Button>
 }

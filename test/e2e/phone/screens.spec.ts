@@ -1,10 +1,9 @@
 /** The phone app's screens, by touch and with a phone's keyboard. */
 import { expect, type Page } from '@playwright/test'
 import { pluginFile, shape } from '../../shared/drawings/scenes.ts'
-import { AxeBuilder } from '../support/axe.ts'
 import { addFiles } from '../support/sample-files.ts'
 import { compose, systemBack } from '../support/touch-input.ts'
-import { expectLargeTargets } from '../support/touch-targets.ts'
+import { expectFitForPhone } from './support/fit-for-phone.ts'
 import { test } from './support/phone-fixture.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -24,31 +23,6 @@ function recordFrames(): void {
 }
 
 const framesOf = (page: Page) => page.evaluate<string[]>('fromWorker')
-
-/** Runs in the page. iOS zooms in on a field with less than 16 px. */
-function misfits(): readonly string[] {
-  const all = (selector: string) =>
-    [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility())
-  const small = all(':read-write:is(input, textarea, .cm-content), select').filter(
-    (field) => Number.parseFloat(getComputedStyle(field).fontSize) < 16,
-  )
-  const wide = all('html, .cm-scroller, .note-list, .page-scroll, .dialog-body').filter(
-    (box) => box.scrollWidth > box.clientWidth,
-  )
-  return [...small, ...wide, ...all('kbd')].map((each) => `${each.tagName} ${each.className}`)
-}
-
-async function expectFitForPhone(page: Page, place: string): Promise<void> {
-  await expectLargeTargets(page, place)
-  expect.soft(await page.evaluate(misfits), place).toEqual([])
-  const { violations } = await new AxeBuilder({ page }).analyze()
-  expect
-    .soft(
-      violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`),
-      place,
-    )
-    .toEqual([])
-}
 
 test('at 360 px the screens are accessible, take touches, and offer only what a phone can do', async ({
   host,
@@ -74,7 +48,9 @@ test('at 360 px the screens are accessible, take touches, and offer only what a 
   await page.getByRole('menuitem', { name: 'Command palette…' }).tap()
   const palette = page.getByRole('dialog').getByRole('listbox')
   await expect(palette).toContainText('Fold or unfold section')
-  await expect(palette).not.toContainText(/history|import|export|backup|device|permanent|\btab\b/i)
+  await expect(palette).toContainText('Version history…')
+  await expect(palette).not.toContainText(/back in time|deleted text|come from/i)
+  await expect(palette).not.toContainText(/import|export|backup|device|permanent|\btab\b/i)
   await expectFitForPhone(page, 'palette')
   await systemBack(page, 2)
   await systemBack(page, 1)
@@ -88,6 +64,7 @@ test('at 360 px the screens are accessible, take touches, and offer only what a 
   await button(page, 'Attachments').tap()
   await expect(button(page, 'Open coast.svg')).toBeVisible()
   await expect(button(page, 'Delete')).toHaveCount(0)
+  await expect(page.locator('.file-filters')).not.toContainText('Unused')
   expect((await framesOf(page)).filter((frame) => JSON.parse(frame).problem)).toEqual([])
 })
 

@@ -1,11 +1,13 @@
-/** The day of `offline.spec.ts` in Safari's engine. */
+/** The day of `offline.spec.ts` and the slips of `history.spec.ts`, in Safari's engine. */
 
 import { expect } from '@playwright/test'
 import { Resvg } from '@resvg/resvg-js'
 import { confirmPhone, invitePhone, rootPemOf } from '../../support/phones.ts'
 import { svgPicture } from '../support/editor-page.ts'
+import type { TestDevice } from '../support/test-device.ts'
 import { test as base } from './support/phone-fixture.ts'
 import { namedAddress, type Route } from './support/phone-network.ts'
+import { requireSnapshot, weekend } from './support/slips.ts'
 import { keys, WebKit, webkitSkipReason } from './support/webkit.ts'
 
 const test = base.extend<{ readonly webkit: { browser: WebKit; route: Route; appUrl: string } }>({
@@ -40,6 +42,15 @@ function expectPhoto(browser: WebKit): Promise<void> {
   return expect.poll(() => browser.evaluate(width)).toBe(120)
 }
 
+async function pair(browser: WebKit, host: TestDevice, appUrl: string): Promise<void> {
+  await browser.goto(appUrl)
+  await browser.click('button', 'Continue in the browser')
+  await browser.type('input[inputmode="numeric"]', (await invitePhone(host.api)).code)
+  await browser.click('button', 'Pair')
+  await confirmPhone(host.api)
+  await browser.find(syncLine, 'Connected to Laptop')
+}
+
 const overview = 'All of them\n\n```base\nviews:\n  - type: table\n    name: Names\n```\n'
 
 test('in WebKit, what was written offline and at home stands once on the phone and its host', async ({
@@ -48,12 +59,7 @@ test('in WebKit, what was written offline and at home stands once on the phone a
 }) => {
   const id = await host.add({ body: before })
   await host.add({ title: 'Overview', body: overview })
-  await browser.goto(appUrl)
-  await browser.click('button', 'Continue in the browser')
-  await browser.type('input[inputmode="numeric"]', (await invitePhone(host.api)).code)
-  await browser.click('button', 'Pair')
-  await confirmPhone(host.api)
-  await browser.find(syncLine, 'Connected to Laptop')
+  await pair(browser, host, appUrl)
 
   route.line.cut()
   await browser.goto(appUrl)
@@ -97,4 +103,46 @@ test('in WebKit, what was written offline and at home stands once on the phone a
   await browser.find(text, `keys.${atHome}milkeggsmilkWe walk to the lake. We walk and walk.milk`)
   await browser.click(back)
   await browser.find(syncLine, 'No unsent notes')
+})
+
+test('in WebKit, a slip is taken back offline and online', async ({
+  host,
+  webkit: { browser, route, appUrl },
+}) => {
+  const id = await host.add({ body: weekend })
+  await requireSnapshot(host)
+  await pair(browser, host, appUrl)
+  const typeOverAll = async (): Promise<void> => {
+    await browser.click('.cm-line', 'We walk')
+    await browser.type(text, keys.selectAll)
+    await browser.type(text, 'x')
+  }
+  const compareWithPrevious = async (): Promise<void> => {
+    await browser.click('[aria-label="More actions"]')
+    await browser.click('[role="menuitem"]', 'Version history…')
+    await browser.click('.version:nth-child(2)')
+    await browser.find('.version-text', 'We walk to the lake')
+    await browser.click('.history-tools button', 'Compare with current')
+    await browser.find('.cm-deletedChunk', 'Weekend')
+  }
+
+  route.line.cut()
+  await browser.goto(appUrl)
+  await browser.click('.note-row', 'Weekend')
+  await typeOverAll()
+  await browser.find(badge, 'Only on this phone')
+  await compareWithPrevious()
+  await browser.find('dialog', 'There may be more on Laptop.')
+  await browser.click('button', 'Restore this version')
+  await browser.find('.cm-content[contenteditable="true"]', 'We walk to the lake')
+
+  route.line.heal()
+  await browser.evaluate(() => dispatchEvent(new Event('online')))
+  await browser.find(badge, 'Synced')
+  expect(await host.text(id)).toBe(weekend)
+  await typeOverAll()
+  await expect.poll(() => host.text(id)).toBe('x')
+  await compareWithPrevious()
+  await browser.click('button', 'Restore this version')
+  await expect.poll(() => host.text(id)).toBe(weekend)
 })

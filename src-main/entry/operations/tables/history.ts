@@ -19,7 +19,6 @@ import {
   stringOrNull,
 } from '../../../../src-shared/ipc/public-schema.ts'
 import { bodyBytesMax, sectionsMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import type { Device } from '../../../app/device/open-device.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
@@ -30,7 +29,7 @@ import type { Wait } from '../../../core/requests/wait.ts'
 import { historyPageVersions, type VersionOption } from '../../../features/history/history-view.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/reviews.ts'
-import { fallible, guest, route, write } from '../operation.ts'
+import { guest, route, write } from '../operation.ts'
 import {
   flag,
   integer,
@@ -79,7 +78,7 @@ const review = parameter(
 const viewOf = async (device: NotesDevice) => (await device.member()).historyView
 
 export const historyOperations = [
-  fallible('notes/history', page, async ({ id, ...request }, device) =>
+  guest.fallible('notes/history', page, async ({ id, ...request }, device) =>
     (await viewOf(device)).versions(id, { limit: historyPageVersions, ...request }),
   ),
   route('GET /v1/notes/{id}/history', 'List the versions of a note, newest first', {
@@ -100,10 +99,10 @@ export const historyOperations = [
       return ok({ ...listed.value, complete: isComplete, retention })
     },
   }),
-  fallible('notes/revert-preview', oldChange, async ({ id, ...range }, device) =>
+  guest.fallible('notes/revert-preview', oldChange, async ({ id, ...range }, device) =>
     previewRevert(await device.member(), id, range),
   ),
-  write('notes/revert', oldChange, async ({ id, ...range }, device, { wait, window }) => {
+  guest.write('notes/revert', oldChange, async ({ id, ...range }, device, { wait, window }) => {
     const member = await device.member()
     return revert(member, member.writes(window), id, range, wait)
   }),
@@ -116,22 +115,24 @@ export const historyOperations = [
       return revert(member, member.writes(), id, range, wait)
     },
   }),
-  fallible(
-    'notes/version',
-    oneNote.extend({ rev: int.min(0), ...pendingField }),
-    async ({ id, rev, pending }, device) => (await viewOf(device)).version(id, rev, { pending }),
-  ).route('GET /v1/notes/{id}/history/{rev}', 'Read a version', {
-    // A read does not wait, but rejects an invalid value.
-    params: { id: note, rev: revision, wait, pending: flag },
-    output: object(() => ({
-      id: string,
-      ...versionFields(),
-      body: string,
-      hash: string.optional(),
-    })),
-    present: (found, { id }) => ({ ...found, id, body: found.text }),
-  }),
-  write(
+  guest
+    .fallible(
+      'notes/version',
+      oneNote.extend({ rev: int.min(0), ...pendingField }),
+      async ({ id, rev, pending }, device) => (await viewOf(device)).version(id, rev, { pending }),
+    )
+    .route('GET /v1/notes/{id}/history/{rev}', 'Read a version', {
+      // A read does not wait, but rejects an invalid value.
+      params: { id: note, rev: revision, wait, pending: flag },
+      output: object(() => ({
+        id: string,
+        ...versionFields(),
+        body: string,
+        hash: string.optional(),
+      })),
+      present: (found, { id }) => ({ ...found, id, body: found.text }),
+    }),
+  guest.write(
     'notes/restore-version',
     oneNote.extend({ rev: int.min(1), ...seenVersion }),
     ({ id, ...version }, device, { window }) => restoreInWindow(device, id, version, window),
@@ -201,7 +202,7 @@ async function resolveIn(
 
 /** Restores a version as the window's own edit: it can undo that, and links follow a changed title as after typing. */
 async function restoreInWindow(
-  device: Device,
+  device: NotesDevice,
   id: NoteId,
   { rev, ...option }: { readonly rev: number } & VersionOption,
   window: WindowId,

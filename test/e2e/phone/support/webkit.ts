@@ -28,7 +28,7 @@ const startDriver = `
   exec WebKitWebDriver --host=127.0.0.1 --port=${driverPort}`
 
 /** WebDriver's codes. */
-export const keys = { enter: '\uE007', end: '\uE010' } as const
+export const keys = { enter: '\uE007', end: '\uE010', selectAll: '\uE009a\uE000' } as const
 
 /** Null: WebKit can be driven here. */
 export function webkitSkipReason(): string | null {
