@@ -5,6 +5,11 @@ import { phoneBridge } from '../bridge/phone-bridge.ts'
 import { applyAppearance } from '../features/settings/appearance.ts'
 import type { Feature } from '../workspace/feature.tsx'
 import type { Services } from '../workspace/services.ts'
+import {
+  followCollectionName,
+  loadCollectionName,
+  refreshCollectionName,
+} from './collection-name.ts'
 import { phoneFeature } from './feature.tsx'
 import { followGuest } from './guest-status.ts'
 import { isPlaced, standalone, stayInBrowser } from './home-screen.ts'
@@ -39,6 +44,7 @@ export async function boot(
   const screen = createRoot(document.getElementById('page') as HTMLElement)
   if (!isCached) return install(screen)
   navigator.serviceWorker.addEventListener('controllerchange', () => location.reload()) // [V33]
+  await loadCollectionName()
   if (worker === null) {
     if (!isPlaced()) await askForHomeScreen(screen)
     screen.render(<Elsewhere />)
@@ -53,6 +59,7 @@ export async function boot(
   const { isFailing } = restarts
   const guest = followGuest(bridge)
   const updates = followUpdates(guest)
+  followCollectionName(guest)
   answerFileRequests(bridge)
   await new Promise<void>((onDone) =>
     screen.render(
@@ -77,6 +84,7 @@ async function install(screen: Root): Promise<void> {
 }
 
 function askForHomeScreen(screen: Root): Promise<unknown> {
+  void refreshCollectionName() // for the icon
   return new Promise((resolve) => {
     const skip = (): void => resolve(stayInBrowser())
     standalone.addEventListener('change', resolve)

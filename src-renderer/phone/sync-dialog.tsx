@@ -3,6 +3,7 @@ import { useBridge } from '../bridge/bridge.ts'
 import { Dialog, type DialogProps } from '../ui/dialog.tsx'
 import { useStore } from '../ui/store.ts'
 import { useNow } from '../ui/time.ts'
+import { collectionName } from './collection-name.ts'
 import { HostAddresses } from './host-addresses.tsx'
 import { usePhone } from './phone-state.ts'
 import { SaveAll } from './save-all.tsx'
@@ -16,10 +17,12 @@ export function SyncDialog({ onClose }: DialogProps) {
   const guest = useStore(phone.guest)
   const unsent = useStore(phone.unsentCount)
   const mayBeEvicted = useStore(phone.mayBeEvicted)
+  const name = useStore(collectionName)
+  const title = name === null ? t('This phone') : t('“{name}” on this phone', { name })
   const now = useNow()
   const { connection, hostName: host } = guest
   return (
-    <Dialog title={t('This phone')} onClose={onClose}>
+    <Dialog title={title} onClose={onClose}>
       <div className="dialog-body phone-dialog">
         <p role="status" className="phone-summary">
           <strong>{unsentText(unsent)}</strong> <span>{contactText(guest, now)}</span>

@@ -7,6 +7,7 @@ import { useDialogs } from '../ui/dialogs.tsx'
 import { useStore } from '../ui/store.ts'
 import { createStoredFlag } from '../ui/stored.ts'
 import { useNow } from '../ui/time.ts'
+import { collectionName } from './collection-name.ts'
 import { HostNotice } from './host-notice.tsx'
 import { usePhone } from './phone-state.ts'
 import { SyncDialog } from './sync-dialog.tsx'
@@ -25,6 +26,7 @@ export function SyncLine() {
   const unsent = useStore(phone.unsentCount)
   const mayBeEvicted = useStore(phone.mayBeEvicted)
   const isKnown = useStore(knowsOfEviction)
+  const collection = useStore(collectionName)
   const status = useStatus()
   const now = useNow()
   const Icon = icons[guest.connection]
@@ -51,6 +53,7 @@ export function SyncLine() {
       >
         <Icon size={18} aria-hidden />
         <span>
+          {collection === null ? null : <span className="phone-collection">{collection} </span>}
           <strong>{unsentText(unsent)}</strong> <span>{contactText(guest, now)}</span>
         </span>
         <ChevronRight size={16} aria-hidden />

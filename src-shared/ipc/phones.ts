@@ -57,6 +57,17 @@ export const phonesState = namedObject('Phones', () => ({
   phones: z.array(phone),
 }))
 
+/** The stored port, also while nothing listens on it. */
+export interface PhonePort {
+  readonly port: number
+  /** Phones have the proxy's address, which does not change with the port. */
+  readonly hasProxy: boolean
+  /** The ports that this user's other collections have stored. */
+  readonly others: readonly number[]
+  /** One that no collection has stored. */
+  readonly suggested: number
+}
+
 /** An absent field keeps its stored value. */
 export interface PhoneListenerOptions {
   /** The origin of the user's own HTTPS proxy. Null: none. */

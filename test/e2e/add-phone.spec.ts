@@ -2,9 +2,12 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import { pairWithHost } from '../../src-main/features/guests/pair-with-host.ts'
+import { value } from '../app/support/devices.ts'
 import { dialPorts, pairOnly, rootPemOf } from '../support/phones.ts'
+import { unassignedPort } from '../support/tcp-proxy.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
+import { TestDevice } from './support/test-device.ts'
 
 async function expectAccessible(page: Page): Promise<void> {
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
@@ -134,4 +137,92 @@ test('Devices lists the addresses for phones, and replaces the certificate after
   await expect(page.getByRole('dialog')).toContainText('Keep the app')
   expect(await fingerprint()).not.toBe(former)
   await expect(page.locator('.fingerprint')).toHaveText((await fingerprint()).replaceAll(':', ' '))
+})
+
+test('a port that another collection has too is changed, after the steps', async ({
+  page,
+  device,
+}) => {
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
+  const dialog = page.getByRole('dialog')
+  const change = async (port: number | string) => {
+    await dialog.getByLabel('New port').fill(String(port))
+    await press('Change port')
+  }
+  await device.add({ body: 'hello' })
+  await pairOnly(device.api)
+  const { port } = (await device.api.phones.state()).listener
+  const work = await TestDevice.start()
+  const home = await TestDevice.start()
+  try {
+    await device.stop()
+    value(await work.api.phones.invite({ port }))
+    const homePort = await unassignedPort()
+    value(await home.api.phones.invite({ port: homePort }))
+    device.collections.others = [work.dataDir, home.dataDir]
+    await device.restart()
+    await page.goto(device.open)
+    await press('Manage devices')
+    const warning = page.getByText(`Another collection also has port ${port}`)
+    await expect(warning).toBeVisible()
+
+    await press('Change port…')
+    await expect(dialog.getByRole('listitem')).toHaveText([
+      /^Quit the other collection/,
+      /No unsent notes/,
+      /^Change the port here/,
+      /^Remove the old app only once its notes show on a computer/,
+    ])
+    await expect(dialog.getByLabel('New port')).toHaveValue('7847')
+    await expectAccessible(page)
+    for (const [typed, refusal] of [
+      [1_023, 'from 1024 to 65535'],
+      [port, 'the present port'],
+      [65_536, 'from 1024 to 65535'],
+      [homePort, 'Another collection has that port'],
+      ['8e3', 'from 1024 to 65535'],
+      [new URL(device.open).port, 'another program is using port'],
+    ]) {
+      await change(typed)
+      await expect(dialog.getByRole('alert')).toContainText(String(refusal))
+    }
+    expect((await device.api.phones.port()).port).toBe(port)
+
+    const free = await unassignedPort()
+    await change(free)
+    await expect(dialog).toContainText(`Phones now connect on port ${free}.`)
+    await press('Done')
+    await expect(warning).toBeHidden()
+    await device.restart()
+    expect(await device.api.phones.state()).toMatchObject({
+      listener: { port: free },
+      problem: null,
+      phones: [{ name: 'Phone' }],
+    })
+  } finally {
+    await work.close()
+    await home.close()
+  }
+})
+
+test('behind a proxy, a change of port keeps the proxy and asks for no new app', async ({
+  page,
+  device,
+}) => {
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
+  const proxy = 'https://notes.test'
+  await device.add({ body: 'hello' })
+  value(await device.api.phones.invite({ proxy, port: await unassignedPort() }))
+  await page.goto(device.open)
+  await press('Manage devices')
+  await press('Change port…')
+  await expect(page.getByRole('dialog')).toContainText('Phones keep their address.')
+  const port = await unassignedPort()
+  await page.getByLabel('New port').fill(String(port))
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('dialog')).toContainText(`Have your proxy forward to port ${port}.`)
+  expect(await device.api.phones.state()).toMatchObject({
+    listener: { proxy, port },
+    invitation: null,
+  })
 })

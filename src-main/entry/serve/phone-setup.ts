@@ -60,11 +60,16 @@ export async function setupResponse(request: Request, setup: Setup): Promise<Res
     return new Response(Uint8Array.from(setup.rootDer), { headers })
   }
   if (pathname !== '/setup') return null
-  const preferred = request.headers.get('accept-language')?.split(',') ?? []
-  const tags = preferred.map((each) => each.replace(/;.*/, '').trim())
   const agent = request.headers.get('user-agent') ?? ''
   const headers = headersOf('text/html; charset=utf-8')
-  return new Response(await pageOf(setup, chooseLanguage(null, tags), agent), { headers })
+  return new Response(await pageOf(setup, languageOf(request), agent), { headers })
+}
+
+/** The phone's language, which need not be that of this process. */
+export function languageOf(request: Request): Language {
+  const preferred = request.headers.get('accept-language')?.split(',') ?? []
+  const tags = preferred.map((each) => each.replace(/;.*/, '').trim())
+  return chooseLanguage(null, tags)
 }
 
 async function pageOf(setup: Setup, language: Language, agent: string): Promise<string> {

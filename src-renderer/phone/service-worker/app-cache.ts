@@ -1,5 +1,6 @@
 /** The files of one build in the browser's cache. The numbers refer to ../README.md. */
 import { toHex } from '../../../src-shared/basics/bytes.ts'
+import { manifestPath } from './messages.ts'
 
 /** Written into the service worker by src-main/entry/launch/phone-build.ts. */
 export interface Build {
@@ -61,10 +62,18 @@ export class AppCache {
     return Object.hasOwn(this.#build.files, path) ? this.#get(path) : null
   }
 
+  /** The host writes the collection's name into the manifest. If it does not answer with one, the cached one stays. */
+  refreshManifest(): Promise<Response> {
+    return this.#download(manifestPath).catch(() => this.#get(manifestPath))
+  }
+
   async #get(path: string): Promise<Response> {
+    const options = { cacheName: this.#name, ignoreVary: true }
+    return (await this.#ports.caches.match(path, options)) ?? this.#download(path)
+  }
+
+  async #download(path: string): Promise<Response> {
     const { caches, fetch } = this.#ports
-    const cached = await caches.match(path, { cacheName: this.#name, ignoreVary: true })
-    if (cached !== undefined) return cached
     const response = await fetch(path, { cache: 'no-store', redirect: 'error' })
     if (!response.ok || !(await this.#belongs(path, response.clone())))
       throw new Error(`the host has no ${path} of this build`)
@@ -74,6 +83,7 @@ export class AppCache {
 
   async #belongs(path: string, response: Response): Promise<boolean> {
     if (path === pagePath) return (await response.text()).includes(this.#build.entry)
+    if (path === manifestPath) return (await response.json()).id === pagePath
     const hash = await crypto.subtle.digest('SHA-256', await response.arrayBuffer())
     return toHex(new Uint8Array(hash)) === this.#build.files[path]
   }

@@ -1,7 +1,7 @@
 /** The service worker: it serves the app from the cache, and attachments from the page's worker. */
 import { AppCache, type Build } from './app-cache.ts'
 import { attachmentResponse } from './attachment-response.ts'
-import { activateMessage, type FileRequest } from './messages.ts'
+import { activateMessage, type FileRequest, manifestPath, refreshQuery } from './messages.ts'
 
 interface Page {
   postMessage(request: FileRequest, transfer: readonly Transferable[]): void
@@ -38,8 +38,10 @@ self.addEventListener('message', (event) => {
   if (event.data === activateMessage) event.waitUntil(self.skipWaiting())
 })
 self.addEventListener('fetch', (event) => {
-  const { origin, pathname } = new URL(event.request.url)
+  const { origin, pathname, search } = new URL(event.request.url)
   if (origin !== location.origin || event.request.method !== 'GET') return
+  if (pathname === manifestPath && search === refreshQuery)
+    return event.respondWith(app.refreshManifest())
   const response = pathname.startsWith('/files/')
     ? attachment(event, pathname)
     : app.respond(pathname)

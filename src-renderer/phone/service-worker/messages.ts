@@ -7,3 +7,7 @@ export const activateMessage = 'activate'
 export interface FileRequest {
   readonly hash: string
 }
+
+export const manifestPath = '/manifest.webmanifest'
+/** After `manifestPath`: the service worker first asks the host for it again. */
+export const refreshQuery = '?refresh'

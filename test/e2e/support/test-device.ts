@@ -45,6 +45,8 @@ export class TestDevice {
   wallTime: string | null = null
   /** The build that it serves to phones, from its next start on. */
   phoneAssets = windowUnderTest
+  /** Its collection's name, and the data folders of the user's other collections. */
+  collections: { name: string | null; others: readonly string[] } = { name: null, others: [] }
   /** How it finds and judges web servers, from its next start on. */
   web: DeviceOptions['web']
   readonly #household: Household
@@ -259,6 +261,8 @@ export class TestDevice {
       offload: noOffload,
       startProcess: startBuiltReader,
       startPhoneListener,
+      collectionName: () => this.collections.name,
+      otherCollections: () => this.collections.others,
       web: this.web,
       mcpProgram: () => ['/opt/My Apps/quire'],
     }

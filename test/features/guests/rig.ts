@@ -39,6 +39,7 @@ export class Rig {
   /** True: the network drops this message, or the closing ('close'). */
   drops: (message: unknown) => boolean = () => false
   collection: string | null = null
+  otherCollections: readonly string[] = []
   #hangUps: (() => void)[] = []
 
   async start(): Promise<this> {
@@ -58,6 +59,7 @@ export class Rig {
       member: async () => member,
       name: () => 'Laptop',
       collectionName: () => this.collection,
+      otherCollections: () => this.otherCollections,
       changed: nothing,
       record: nothing,
     })

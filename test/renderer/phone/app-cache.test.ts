@@ -165,3 +165,26 @@ test('whatever the host serves and however an update is cut off, the active buil
     cases(25),
   )
 })
+
+test('[V32] the manifest may name a collection, and only a manifest of the app replaces it', async () => {
+  const path = '/manifest.webmanifest'
+  const named = (name: string) => JSON.stringify({ id: '/', name })
+  const { build, contents } = release('0.8.0')
+  const withManifest = (manifest: string): Release => ({
+    build: { ...build, files: { ...build.files, [path]: 'the hash of the unnamed one' } },
+    contents: { ...contents, [path]: manifest },
+  })
+  await expect(new World().install(withManifest('<h1>Sign in</h1>'))).rejects.toThrow()
+
+  const world = new World()
+  const cache = await world.install(withManifest(named('Work')))
+  const refreshed = async () => (await cache.refreshManifest()).text()
+  world.host = () => named('Office')
+  expect(await textOf(cache, path)).toBe(named('Work'))
+  expect(await refreshed()).toBe(named('Office'))
+  for (const answer of [undefined, '<h1>Sign in</h1>', 'null', '{"id":"/other"}']) {
+    world.host = () => answer
+    expect(await refreshed()).toBe(named('Office'))
+  }
+  expect(await textOf(cache, path)).toBe(named('Office'))
+})

@@ -36,6 +36,7 @@ export const phoneOperations = [
     'List the phones, and read the state of adding one',
     state,
   ),
+  call('phones/port', nothing, (_, { phones }) => phones.port()),
   fallible('phones/off', nothing, (_, { phones }) => phones.turnOff()).route(
     'DELETE /v1/phones',
     'Stop listening for phones',

@@ -21,6 +21,7 @@ import { headerBytesMax } from '../../../network/transport/limits.ts'
 import { pathOf } from '../gate.ts'
 import { phoneAsset } from './phone-assets.ts'
 import { PhoneConnections, type Stranger } from './phone-connections.ts'
+import { manifestPath, nameManifest } from './phone-manifest.ts'
 import type { PhoneSite } from './phone-site.ts'
 import { phoneSockets } from './phone-sockets.ts'
 
@@ -168,7 +169,8 @@ class Listener implements PhoneListener {
     if (setup) return setup
     const path = pathOf(request.url) ?? ''
     const asset = this.#isSecure(incoming) ? await phoneAsset(this.#assets, path) : null
-    return asset ?? refusal(404, 'Not found')
+    if (asset === null) return refusal(404, 'Not found')
+    return path === manifestPath ? nameManifest(asset, request, this.#request) : asset
   }
 }
 

@@ -17,6 +17,10 @@ export interface ListenerPorts {
   readonly log: Log
   /** Multicast may be used to answer for the device's name. */
   readonly discovery: boolean
+  /** Null: the default collection, until the user names it. */
+  collectionName(): string | null
+  /** The data folders of this user's other collections. */
+  otherCollections(): readonly string[]
 }
 
 export interface ListenerRequest extends ListenerPorts {

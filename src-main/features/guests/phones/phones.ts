@@ -3,7 +3,11 @@ import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf, englishOf, type Text, textField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import type { PhoneListenerOptions, PhonesState } from '../../../../src-shared/ipc/phones.ts'
+import type {
+  PhoneListenerOptions,
+  PhonePort,
+  PhonesState,
+} from '../../../../src-shared/ipc/phones.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import { Coalesced } from '../../../logic/scheduling/coalesce.ts'
 import { type GuestHost, guestsMax, type HostingMember } from '../guest-host.ts'
@@ -13,6 +17,7 @@ import { Invitation } from './invitation.ts'
 import type { ListenerError, ListenerPorts, PhoneListener, StartListener } from './listener-port.ts'
 import { PhoneSession, type PhoneSocket } from './phone-session.ts'
 import type { ListenerSettings, StoredPhones } from './phones-file.ts'
+import { storedPorts, usualPorts } from './port-choice.ts'
 import {
   busy,
   describeSaveFailure,
@@ -23,8 +28,6 @@ import {
 } from './problems.ts'
 import { hashOfToken, newToken } from './tokens.ts'
 
-/** Below the ports that systems give to outgoing connections, one of which could otherwise take it. */
-const usualPorts = [7847, 7848, 7849, 7850, 0]
 /** How often the listener looks for new addresses, or tries a busy port again. */
 export const refreshEveryMs = 15_000
 /** The least time between two notices to the phones that the log has grown. */
@@ -39,7 +42,6 @@ export interface PhonesPorts extends ListenerPorts {
   readonly peerHost: string | null
   member(): Promise<HostingMember>
   name(): string
-  collectionName(): string | null
   changed(): void
   record(event: { readonly kind: 'added' | 'removed'; readonly device: DeviceId }): void
 }
@@ -71,6 +73,16 @@ export class Phones {
 
   state(): Promise<PhonesState> {
     return this.#inTurn(async () => this.#state())
+  }
+
+  /** Null: phones were never turned on. */
+  async port(): Promise<PhonePort | null> {
+    const listener = await this.#inTurn(async () => this.#ports.stored.listener)
+    if (listener === null) return null
+    const { port, proxy } = listener
+    const others = await storedPorts(this.#ports.otherCollections())
+    const [suggested = port] = usualPorts([port, ...others])
+    return { port, hasProxy: proxy !== null, others, suggested }
   }
 
   /** Of all phones that were ever added, revoked ones too. */
@@ -176,7 +188,7 @@ export class Phones {
 
   /** Null: it listens as requested. If it cannot, it listens as before. */
   async #turnOn(options: PhoneListenerOptions): Promise<Text | null> {
-    const { stored, startListener } = this.#ports
+    const { stored, startListener, otherCollections } = this.#ports
     if (stored.error?.kind === 'newer') return fileProblem(stored)
     if (startListener === undefined || this.#isClosed) {
       return message('phones.not-running', 'Start Quire first, so that a phone can reach it.')
@@ -192,7 +204,8 @@ export class Phones {
     const isRootInUse = former?.proxy === null && this.#listAdmitted().length > 0
     const mayMakeRoot = !isRootInUse || this.#error?.kind === 'certificates'
     await this.#stop()
-    const ports = port === undefined ? usualPorts : [port]
+    const ports =
+      port === undefined ? [...usualPorts(await storedPorts(otherCollections())), 0] : [port]
     const started = await this.#listen(startListener, { proxy, host, ports, mayMakeRoot })
     if (started.ok) return this.#save({ isOn: true, port: started.value.state.port, proxy, host })
     // Only a listener that is turned on has a problem to show.

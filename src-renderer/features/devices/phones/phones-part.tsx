@@ -11,13 +11,15 @@ import { useDialogs } from '../../../ui/dialogs.tsx'
 import { Dot } from '../../../ui/dot.tsx'
 import { exactTime, relativeTimePhrase, useNow } from '../../../ui/time.ts'
 import { Problem } from '../parts.tsx'
-import { turnPhonesOn, usePhones } from './use-phones.ts'
+import { turnPhonesOn, usePhonePort, usePhones } from './use-phones.ts'
 
 /** The phones that this device serves. */
 export function PhonesPart() {
   const bridge = useBridge()
   const { run } = useCommands()
+  const dialogs = useDialogs()
   const state = usePhones()
+  const stored = usePhonePort()
   const [revoking, setRevoking] = useState<Phone | null>(null)
   const [failure, setFailure] = useState<string | null>(null)
   const phones = state?.phones ?? []
@@ -30,6 +32,10 @@ export function PhonesPart() {
   const add = (): void => {
     setFailure(null)
     run('devices.add-phone')
+  }
+  const changePort = (): void => {
+    setFailure(null)
+    dialogs.open(defer(async () => (await import('./port-dialog.tsx')).PortDialog))
   }
   const isPaused = !isOn && phones.length > 0
   return (
@@ -48,6 +54,14 @@ export function PhonesPart() {
         </ul>
       )}
       <Problem text={failure ?? problem} />
+      {stored?.others.includes(stored.port) ? (
+        <p className="phones-shared-port">
+          {t(
+            'Another collection also has port {port}, so only the one that starts first serves its phones. Change the port in one of them.',
+            { port: String(stored.port) },
+          )}
+        </p>
+      ) : null}
       <div className="phones-actions">
         <Button onClick={add}>{t('Add a phone…')}</Button>
         {isOn || isPaused ? (
@@ -55,6 +69,11 @@ export function PhonesPart() {
             {isOn ? t('Turn off phone access') : t('Turn on phone access')}
           </Button>
         ) : null}
+        {stored === null ? null : (
+          <Button variant="quiet" onClick={changePort}>
+            {t('Change port…')}
+          </Button>
+        )}
       </div>
       {state?.listener ? <PhoneAddresses listener={state.listener} /> : null}
       {revoking === null ? null : (

@@ -1,4 +1,8 @@
-import type { PhoneListenerOptions, PhonesState } from '../../../../src-shared/ipc/phones.ts'
+import type {
+  PhoneListenerOptions,
+  PhonePort,
+  PhonesState,
+} from '../../../../src-shared/ipc/phones.ts'
 import {
   type ErrorMessage,
   errorMessageOf,
@@ -10,6 +14,11 @@ import { useCall } from '../../../bridge/use-call.ts'
 /** Null until the device has answered. */
 export function usePhones(): PhonesState | null {
   return useCall('phones/get', null, { follows: { event: 'phones' } }).data
+}
+
+/** Null until the device has answered, and if phones were never turned on. */
+export function usePhonePort(): PhonePort | null {
+  return useCall('phones/port', null, { follows: { event: 'phones' } }).data
 }
 
 /** Starts the listener, and leaves no code open: one is shown only after the fingerprint was compared. */

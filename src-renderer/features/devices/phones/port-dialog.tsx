@@ -1,0 +1,147 @@
+/** Moves the listener for phones to another port. It is loaded on first use. */
+import { type SubmitEvent, useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { PhonePort } from '../../../../src-shared/ipc/phones.ts'
+import { useBridge } from '../../../bridge/bridge.ts'
+import { Button } from '../../../ui/button.tsx'
+import { Dialog, DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { Problem } from '../parts.tsx'
+import { StepBody, useStepAction } from './step.tsx'
+import { turnPhonesOn, usePhonePort, usePhones } from './use-phones.ts'
+
+/** Lower ones need an administrator's rights on some systems. */
+const portMin = 1_024
+const portMax = 65_535
+
+export function PortDialog({ onClose }: DialogProps) {
+  const stored = usePhonePort()
+  const [isChanged, setIsChanged] = useState(false)
+  return (
+    <Dialog
+      title={isChanged ? t('The port was changed') : t('Change the port for phones')}
+      onClose={onClose}
+    >
+      {stored === null ? null : isChanged ? (
+        <NextSteps onClose={onClose} />
+      ) : (
+        <PortForm stored={stored} onDone={() => setIsChanged(true)} onClose={onClose} />
+      )}
+    </Dialog>
+  )
+}
+
+interface PortFormProps extends DialogProps {
+  readonly stored: PhonePort
+  readonly onDone: () => void
+}
+
+function PortForm({ stored, onDone, onClose }: PortFormProps) {
+  const bridge = useBridge()
+  const [typed, setTyped] = useState(String(stored.suggested))
+  const { failure, run } = useStepAction(onDone)
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault()
+    const port = /^\d+$/.test(typed.trim()) ? Number(typed) : 0
+    void run(async () => refusalOf(port, stored) ?? turnPhonesOn(bridge, { port }))
+  }
+  return (
+    <form className="add-phone-form" onSubmit={submit}>
+      <StepBody>
+        {stored.hasProxy ? (
+          <p>
+            {t('Phones keep their address. They sync again once your proxy uses the new port.')}
+          </p>
+        ) : (
+          <Steps stored={stored} />
+        )}
+        <label className="add-phone-check">
+          {t('New port')}
+          <input
+            className="add-phone-proxy phone-port"
+            inputMode="numeric"
+            value={typed}
+            onChange={(event) => setTyped(event.target.value)}
+          />
+        </label>
+        <Problem text={failure} />
+      </StepBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t('Cancel')}</Button>
+        <Button type="submit" variant="main">
+          {t('Change port')}
+        </Button>
+      </DialogActions>
+    </form>
+  )
+}
+
+function Steps({ stored: { port, others } }: { readonly stored: PhonePort }) {
+  return (
+    <>
+      <p className="add-phone-caution">
+        {t('The app’s address changes with the port, so each phone needs the app anew.')}
+      </p>
+      <ol className="phone-port-steps">
+        {others.includes(port) ? (
+          <li>
+            {t('Quit the other collection that uses port {port}, so that this one can sync.', {
+              port: String(port),
+            })}
+          </li>
+        ) : null}
+        <li>
+          {t(
+            'Open this collection’s app on each phone. Wait until it is connected and says “No unsent notes”.',
+          )}
+        </li>
+        <li>{t('Change the port here, and add each phone again.')}</li>
+        <li>{t('Remove the old app only once its notes show on a computer.')}</li>
+      </ol>
+    </>
+  )
+}
+
+function NextSteps({ onClose }: DialogProps) {
+  const listener = usePhones()?.listener
+  if (!listener) return null
+  const port = String(listener.port)
+  const address = new URL(listener.appUrl).host
+  return (
+    <>
+      <StepBody>
+        {listener.proxy === null ? (
+          <>
+            <p>{t('Phones now connect on port {port}. Add each phone again.', { port })}</p>
+            <p className="add-phone-caution">
+              {t('Remove the old app only once its notes show on a computer.')}
+            </p>
+            <p>
+              {t(
+                'If it still has unsent notes, tap the line below its list, and enter {address} there.',
+                { address },
+              )}
+            </p>
+          </>
+        ) : (
+          <p>{t('Have your proxy forward to port {port}.', { port })}</p>
+        )}
+      </StepBody>
+      <DialogActions>
+        <Button variant="main" onClick={onClose}>
+          {t('Done')}
+        </Button>
+      </DialogActions>
+    </>
+  )
+}
+
+/** Null: the port may be tried. */
+function refusalOf(port: number, stored: PhonePort): string | null {
+  if (port < portMin || port > portMax) {
+    return t('Enter a number from {min} to {max}.', { min: String(portMin), max: String(portMax) })
+  }
+  if (port === stored.port) return t('That is the present port. Choose another.')
+  return stored.others.includes(port)
+    ? t('Another collection has that port. Choose another.')
+    : null
+}
