@@ -4,6 +4,7 @@ import { createBrowseStore, provideBrowse } from '../notes/browse-store.ts'
 import { createNotesStore, type NotesStore, provideNoteStore } from '../notes/notes-store.ts'
 import { createOrganize, provideOrganize } from '../notes/organize.ts'
 import { createSelection, provideSelection } from '../notes/selection.ts'
+import { createAdditions } from '../session/additions.ts'
 import { createDrafts } from '../session/drafts/drafts.ts'
 import { provideFieldDrafts } from '../session/drafts/field-draft.ts'
 import { preserveUnsentEdits } from '../session/edit-recovery.ts'
@@ -27,7 +28,7 @@ export function createServices(bridge: WindowBridge): Services {
   const status = createStatus(bridge)
   const notices = createNotices()
   const sessions = createSessions(bridge)
-  const additions: Services['additions'] = new Map()
+  const additions = createAdditions()
   const store: NotesStore = createNotesStore(bridge, sessions.purged, () =>
     firstScreenDrawn(workspace),
   )

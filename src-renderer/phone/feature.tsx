@@ -10,6 +10,7 @@ import type { GuestStore } from './guest-status.ts'
 import { createNoteBadges } from './note-badges.ts'
 import { OfflineVersions } from './offline-versions.tsx'
 import { providePhone } from './phone-state.ts'
+import { createPicks } from './picked/picks.ts'
 import { ShareDialog } from './share-dialog.tsx'
 import { shareCurrentNote } from './share-note.ts'
 import { waitingShared } from './shared-text.ts'
@@ -28,7 +29,8 @@ export function phoneFeature(services: Services, engine: Engine): Feature {
   const { updates, isFailing } = engine
   const { sessions, notices, dialogs, editRecovery, unconfirmed, workspace } = services
   const guest = whilePaired(engine.guest)
-  const badges = createNoteBadges({ guest, sessions })
+  const picks = createPicks(services)
+  const badges = createNoteBadges({ guest, sessions, picks })
   const mayBeEvicted = createStore(false)
   /** Keys that the worker has not confirmed when the page goes are stored for the next one. */
   const update = async (): Promise<void> => {
@@ -63,10 +65,12 @@ export function phoneFeature(services: Services, engine: Engine): Feature {
         guest,
         unsentCount: badges.unsentCount,
         mayBeEvicted,
+        picks,
         updates: { isReady: updates.isReady, apply: update },
       }),
     ],
     start,
+    prepare: picks.load,
   }
 }
 

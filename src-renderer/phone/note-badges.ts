@@ -5,6 +5,7 @@ import type { Durability } from '../../src-shared/ipc/contract.ts'
 import type { GuestBadge, PairedGuest } from '../../src-shared/ipc/guest.ts'
 import type { BadgeRules } from '../notes/badge.tsx'
 import type { Readable } from '../ui/store.ts'
+import type { Picks } from './picked/picks.ts'
 
 interface Ports {
   readonly guest: Readable<PairedGuest>
@@ -13,6 +14,7 @@ interface Ports {
     readonly unsent: Readable<number>
     unconfirmed(): readonly { readonly id: NoteId | null }[]
   }
+  readonly picks: Pick<Picks, 'subscribe' | 'unsavedNotes'>
 }
 
 export interface NoteBadges extends BadgeRules {
@@ -33,19 +35,25 @@ function badgeFor({ state, carriedBy }: Durability): GuestBadge {
   return state === 'unsaved' ? 'unsaved' : 'synced'
 }
 
-export function createNoteBadges({ guest, sessions }: Ports): NoteBadges {
+export function createNoteBadges({ guest, sessions, picks }: Ports): NoteBadges {
   const unconfirmedIds = () => sessions.unconfirmed().map(({ id }) => id)
-  /** The worker knows nothing of keys that are on their way to it [V37]. */
+  /** The worker knows nothing of keys and files that are on their way to it [V37]. */
   const badgeOf = (id: NoteId): GuestBadge => {
+    if (picks.unsavedNotes().includes(id)) return 'unsaved'
     const reported = guest.get().badges[id] ?? 'synced'
     return reported !== 'unsaved' && unconfirmedIds().includes(id) ? 'only-here' : reported
   }
   const countUnsent = (): number => {
     const reported = Object.entries(guest.get().badges).filter(([, badge]) => badge !== 'on-host')
-    return new Set([...reported.map(([id]) => id), ...unconfirmedIds()]).size
+    return new Set([...reported.map(([id]) => id), ...unconfirmedIds(), ...picks.unsavedNotes()])
+      .size
   }
   const subscribe = (listener: () => void): (() => void) => {
-    const stops = [guest.subscribe(listener), sessions.unsent.subscribe(listener)]
+    const stops = [
+      guest.subscribe(listener),
+      sessions.unsent.subscribe(listener),
+      picks.subscribe(listener),
+    ]
     return () => {
       for (const stop of stops) stop()
     }

@@ -10,6 +10,7 @@ import { useNow } from '../ui/time.ts'
 import { collectionName } from './collection-name.ts'
 import { HostNotice } from './host-notice.tsx'
 import { usePhone } from './phone-state.ts'
+import { PickNotices } from './picked/pick-notices.tsx'
 import { SyncDialog } from './sync-dialog.tsx'
 import { contactText, evictionText, unsentText } from './sync-texts.ts'
 import { UpdateOffer } from './update-offer.tsx'
@@ -46,6 +47,7 @@ export function SyncLine() {
           <Button onClick={() => knowsOfEviction.set(true)}>{t('OK')}</Button>
         </div>
       ) : null}
+      <PickNotices picks={phone.picks} />
       <button
         type="button"
         className={classes('phone-sync', isWaiting && 'is-waiting')}

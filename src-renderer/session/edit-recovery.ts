@@ -26,6 +26,8 @@ export interface EditRecovery {
   now(): boolean
   /** The name of another device for which this tab still stores unsent edits, or null. */
   readonly otherDevice: Readable<string | null>
+  /** Resolves once the edits that earlier pages have left count among the sessions' unconfirmed ones. */
+  readonly resending: Promise<void>
 }
 
 /** The values that stay the same each time that one session's edits are stored. */
@@ -139,6 +141,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
       edits.note,
     ])
   }
+  const isResending = createStore(false)
   whenConnected(bridge, async () => {
     if (install !== null) return
     const alive = await bridge.call('status/alive', null)
@@ -151,10 +154,17 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
     // Only a phone has one page at a time. A duplicate of a browser's tab may be sending the same edits.
     for (const edits of own)
       pushTo(runs, bridge.shell === 'phone' ? edits.note : edits.author, edits)
-    for (const run of runs.values()) void withArrivalChecked(bridge, run).then(resend)
+    const begun = [...runs.values()].map(async (run) => {
+      void resend(await withArrivalChecked(bridge, run))
+    })
+    void Promise.all(begun).finally(() => isResending.set(true))
     otherDevice.set(all.find((edits) => edits.install !== install)?.device ?? null)
   })
-  return { now: () => save(Number.NEGATIVE_INFINITY), otherDevice }
+  return {
+    now: () => save(Number.NEGATIVE_INFINITY),
+    otherDevice,
+    resending: new Promise((resolve) => when(isResending, isResending.get, resolve)),
+  }
 }
 
 /**

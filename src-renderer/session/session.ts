@@ -125,6 +125,11 @@ export class NoteSession {
     return this.#id
   }
 
+  /** The id that the note has, or gets when it is created. */
+  get futureId(): NoteId {
+    return this.#id ?? this.#ports.tentativeId
+  }
+
   get state(): EditorState {
     return this.#document.state
   }

@@ -11,6 +11,7 @@ import type { Connection, WindowBridge } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
 import { createStore, type Readable, when } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
+import type { Additions } from './additions.ts'
 import type { Drafts } from './drafts/drafts.ts'
 import type { NoteSession } from './session.ts'
 import type { Sessions } from './sessions.ts'
@@ -35,7 +36,7 @@ interface NotSaved {
 }
 
 export interface UnconfirmedEdits {
-  /** Null: all that was typed up to a second ago is on the disk, and no field has a draft. */
+  /** Null: all that was typed up to a second ago is on the disk, no file is being added, and no field has a draft. */
   readonly notSaved: Readable<NotSaved | null>
   /** How many steps, edited attachments and other edits the device has not taken. */
   readonly unsent: Readable<number>
@@ -62,8 +63,7 @@ interface Ports {
   readonly sessions: Pick<Sessions, 'unsent' | 'unconfirmed'>
   readonly drafts: Pick<Drafts, 'notes' | 'edited' | 'commitAll' | 'flush' | 'unconfirmed'>
   readonly status: Readable<Status | null>
-  /** Files that are being added, each with its note. */
-  readonly additions: ReadonlyMap<Promise<unknown>, NoteSession>
+  readonly additions: Pick<Additions, 'get' | 'subscribe'>
 }
 
 export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
@@ -72,12 +72,15 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
   const overdue = createStore<Omit<NotSaved, 'edited'> | null>(null)
   const combine = (): void => {
     const late = overdue.get()
-    const notes = new Set([...(late?.notes ?? []), ...drafts.notes.get()])
-    const edited = new Set([...drafts.edited.get()].filter((id) => !late?.notes.has(id)))
-    const next = notes.size === 0 ? null : { ...(late ?? draftReason), notes, edited }
+    const unsaved = new Set([...(late?.notes ?? []), ...additions.get().map(({ note }) => note.id)])
+    const notes = new Set([...unsaved, ...drafts.notes.get()])
+    const edited = new Set([...drafts.edited.get()].filter((id) => !unsaved.has(id)))
+    const why = late ?? (unsaved.size > 0 ? addingReason : draftReason)
+    const next = notes.size === 0 ? null : { ...why, notes, edited }
     if (next === null || !isSame(next, notSaved.get())) notSaved.set(next)
   }
   overdue.subscribe(combine)
+  additions.subscribe(combine)
   drafts.notes.subscribe(combine)
   const files: EditedFile[] = []
   const unsavedFiles = () => files.filter((file) => file.isUnsaved())
@@ -116,7 +119,7 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
     isAtRisk: () => {
       // Start saving the files now. That goes on while the browser asks the user whether to leave.
       for (const file of unsavedFiles()) void file.flush()
-      if (additions.size > 0 || unsavedFiles().length > 0) return true
+      if (additions.get().length > 0 || unsavedFiles().length > 0) return true
       const isDisconnected = bridge.connection.get().kind !== 'open'
       // Saving a draft to an existing note takes one request, which is in flight already and needs no response.
       if (drafts.unconfirmed().some(({ note }) => isDisconnected || note === null)) return true
@@ -134,18 +137,19 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
       await Promise.race([
         Promise.allSettled([
           drafts.flush(),
-          ...additions.keys(),
+          ...additions.get().map(({ done }) => done),
           ...unsavedFiles().map((file) => file.flush()),
         ]).then(() => Promise.all(sessions.unconfirmed().map(whenAllDurable))),
         deadline,
       ])
       const left = sessions.unconfirmed()
-      const edited = new Set([...left, ...additions.values(), ...unsavedFiles()]).size
+      const adding = additions.get().map(({ note }) => note)
+      const edited = new Set([...left, ...adding, ...unsavedFiles()]).size
       // A draft that is being saved usually counts in `edited` too, so the two numbers are not added.
       const notes = Math.max(edited, new Set(drafts.unconfirmed().map(({ note }) => note)).size)
-      const isAdding = left.length === 0 && additions.size > 0
+      const isAdding = left.length === 0 && adding.length > 0
       const [problem] = left.length > 0 ? [] : files.flatMap((file) => file.problem() ?? [])
-      const cause = isAdding ? t('A file is still being added.') : (problem ?? reason(left).reason)
+      const cause = isAdding ? addingReason.reason : (problem ?? reason(left).reason)
       return notes === 0 ? null : { notes, why: cause }
     },
   }
@@ -167,6 +171,11 @@ export type Reason = Pick<NotSaved, 'label' | 'reason'>
 export const editing: Reason = {
   label: t('Editing'),
   reason: t('What you type is saved to the note when you leave the field.'),
+}
+
+const addingReason: Reason = {
+  label: t('Not saved yet'),
+  reason: t('A file is still being added.'),
 }
 
 const draftReason: Omit<NotSaved, 'notes' | 'edited'> = {

@@ -4,10 +4,10 @@ import type { BrowseStore } from '../notes/browse-store.ts'
 import type { NotesStore } from '../notes/notes-store.ts'
 import type { Organize } from '../notes/organize.ts'
 import type { NoteSelection } from '../notes/selection.ts'
+import type { Additions } from '../session/additions.ts'
 import type { Drafts } from '../session/drafts/drafts.ts'
 import type { EditRecovery } from '../session/edit-recovery.ts'
 import type { PresenceStore } from '../session/presence-store.ts'
-import type { NoteSession } from '../session/session.ts'
 import type { Sessions } from '../session/sessions.ts'
 import type { UnconfirmedEdits } from '../session/unconfirmed.ts'
 import type { Notices } from '../ui/announce.ts'
@@ -28,8 +28,7 @@ export interface Services {
   readonly notices: Notices
   readonly dialogs: Dialogs
   readonly sessions: Sessions
-  /** Files that are being added, each with its note. One resolves when its links are in the text. */
-  readonly additions: Map<Promise<unknown>, NoteSession>
+  readonly additions: Additions
   readonly drafts: Drafts
   readonly unconfirmed: UnconfirmedEdits
   readonly editRecovery: EditRecovery

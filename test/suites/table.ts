@@ -159,6 +159,7 @@ const gate = [
   'e2e/layouts.spec.ts',
   'e2e/notebooks.spec.ts',
   'e2e/phone/drafts.spec.ts',
+  'e2e/phone/photos.spec.ts',
   'e2e/pictures.spec.ts',
   'e2e/print.spec.ts',
   'e2e/real-copies.spec.ts',

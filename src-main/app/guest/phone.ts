@@ -1,5 +1,7 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
+import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { causeOf, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { GuestStatus, SavedNotes } from '../../../src-shared/ipc/guest.ts'
@@ -21,11 +23,12 @@ import type { GuestPorts } from './guest-storage.ts'
 import { collectHeldNotes, type HeldNotes, salvageHeld } from './held-notes.ts'
 import { KeptPairing } from './kept-pairing.ts'
 import { pairingFile, readPairing, type StoredPairing } from './pairing-file.ts'
-import { type UnsentZip, zipAll, zipUnsent } from './saved-notes.ts'
+import { type PickedPorts, readPicked, type UnsentZip, zipAll, zipUnsent } from './saved-notes.ts'
 
 export interface PhonePorts
   extends DialPorts,
     FullStoragePorts,
+    PickedPorts,
     Omit<GuestPorts, 'contents' | 'versionFloor' | 'events'> {
   /** Where the app came from: "https://HOST:PORT". */
   readonly origin: string
@@ -203,11 +206,21 @@ export class Phone {
   async #begin(guest: Guest, stored: StoredPairing): Promise<void> {
     await this.#storage.watch(guest)
     const device = new GuestDevice(guest, this.#ports, this.events)
-    device.loss.reportInterrupted(await this.#contents.removeInterrupted())
+    device.loss.reportInterrupted(await this.#lostAdditions())
     const pairing = new KeptPairing(this.#ports, stored, guest, () => this.#onChanged())
     this.#become({ kind: 'paired', device, pairing })
     this.events.begin()
     await this.#follow(guest.current)
+  }
+
+  /** The files that the last worker was adding, without those that the page accounts for [V57]. */
+  async #lostAdditions(): Promise<readonly string[]> {
+    const names = await this.#contents.removeInterrupted()
+    if (names.length === 0) return names
+    // A HEIC photo gets another ending.
+    const stemOf = (name: string): string => portableFileName(name).replace(/\.[^.]*$/, '')
+    const kept = ((await readPicked(this.#ports)) ?? []).map(({ name }) => stemOf(name))
+    return names.filter((path) => !kept.includes(stemOf(fileNameOf(path))))
   }
 
   async #follow(member: GuestMembership): Promise<void> {

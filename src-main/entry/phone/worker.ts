@@ -7,6 +7,7 @@ import { zipAll } from '../../app/guest/saved-notes.ts'
 import { servePhone } from '../operations/phone-frames.ts'
 import type { Frame } from '../operations/window-frames.ts'
 import { phoneDisk } from './phone-disk.ts'
+import { readPickedFiles } from './picked-files.ts'
 import { workerPorts } from './worker-ports.ts'
 
 /** Every release must take this lock before it opens the storage [V15]. */
@@ -38,7 +39,7 @@ function post(frame: Frame): void {
 
 /** A failure of IndexedDB costs only what it was to read. */
 async function salvage(): Promise<void> {
-  const ports = { ...workerPorts, disk: phoneDisk(workerPorts.log.warn) }
+  const ports = { ...workerPorts, disk: phoneDisk(workerPorts.log.warn), picked: readPickedFiles }
   postMessage(await zipAll(await salvageHeld(ports), ports))
 }
 
@@ -47,6 +48,7 @@ function run(): Promise<never> {
   const phone = new Phone({
     ...workerPorts,
     disk: phoneDisk(crash),
+    picked: readPickedFiles,
     restart: () => crash(storageFull),
     wasFull: self.name === storageFull,
   })

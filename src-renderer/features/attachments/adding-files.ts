@@ -5,14 +5,15 @@
 
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { isCanvas, isPdf, isViewSpec } from '../../../src-shared/files/media.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
-import type { NamedBytes } from '../../bridge/upload.ts'
 import { linkWords } from '../../editor/media/embed-switch.ts'
 import { fileInsertion } from '../../editor/media/file-insertion.ts'
-import { type FilesView, nameByTime } from '../../editor/media/file-store.ts'
+import { nameByTime } from '../../editor/media/file-store.ts'
 import { isOnWeb } from '../../editor/media/web-picture-widget.ts'
 import { element, PropsWidget } from '../../editor/preview/widgets.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -100,14 +101,29 @@ function onlyNames(text: string, files: readonly File[]): boolean {
   return lines.length <= files.length && lines.every(isName)
 }
 
+/** How a file is stored. The optional steps let a phone record how far it has got. */
+interface FileSteps<Picked> {
+  add(note: NoteId, file: Picked): Promise<Outcome<AddedFile, string>>
+  beforeLink?(file: Picked, added: AddedFile, link: string): Promise<void>
+  afterLink?(file: Picked, behind: number): Promise<void>
+}
+
+interface FilesToAdd<Picked> {
+  readonly files: readonly Picked[]
+  readonly at: number
+  /** For the rest of an addition that was cut off: it had one file in all, and some are linked already. */
+  readonly isAlone?: boolean
+  readonly isFurther?: boolean
+}
+
 /** Resolves when every file is linked or has failed. Returns all error messages as one text, or null. */
-export async function addFiles(
+export async function addFiles<Picked extends { readonly name: string }>(
   session: NoteSession,
-  store: Pick<FilesView, 'add'>,
-  { files, at }: { readonly files: readonly NamedBytes[]; readonly at: number },
+  steps: FileSteps<Picked>,
+  { files, at, isAlone = files.length === 1, isFurther = false }: FilesToAdd<Picked>,
 ): Promise<string | null> {
   const id = crypto.randomUUID()
-  const waitFor = (left: readonly NamedBytes[], at: number) => {
+  const waitFor = (left: readonly Picked[], at: number) => {
     const label =
       left.length === 1
         ? t('Adding {name}…', { name: escapeBidi(left[0]?.name ?? '') })
@@ -119,22 +135,24 @@ export async function addFiles(
   )
   /** The names of the failed files by reason, so that a full disk is reported once. */
   const errors = new Map<string, readonly string[]>()
-  let isFurther = false
+  let hasLinked = isFurther
   try {
     const note = await session.ensureNote()
     for (const [index, file] of files.entries()) {
-      const response = await store.add(note, file)
+      const response = await steps.add(note, file)
       if (!response.ok) {
         const { error } = response
         const name = error.includes(file.name) ? [] : [`“${file.name}”`]
         errors.set(error, [...(errors.get(error) ?? []), ...name])
         continue
       }
-      const link = markdownFor(response.value, files.length === 1)
-      const behind = insertLink(session, id, link, isFurther)
+      const link = markdownFor(response.value, isAlone)
+      await steps.beforeLink?.(file, response.value, link)
+      const behind = insertLink(session, id, link, hasLinked)
       const effects = [end.of(id), ...waitFor(files.slice(index + 1), behind)]
       session.change((state) => state.update({ effects }))
-      isFurther = true
+      hasLinked = true
+      await steps.afterLink?.(file, behind)
     }
   } catch (error) {
     errors.set(errorText(error), [])
@@ -174,7 +192,7 @@ function insertLink(session: NoteSession, id: string, link: string, isFurther: b
 }
 
 /** Several documents at once become a list of links, since their embeds would bury the note. */
-function markdownFor({ link, name, type }: AddedFile, isAlone: boolean): string {
+export function markdownFor({ link, name, type }: AddedFile, isAlone: boolean): string {
   const isDocument =
     isPdf({ type, path: name }) || isViewSpec({ path: name }) || isCanvas({ path: name })
   if (/^(?:image|audio|video)\//.test(type) || (isDocument && isAlone)) return `![](${link})`

@@ -13,7 +13,6 @@ import type { FilePorts } from '../../editor/media/file-widget.ts'
 import { relinking } from '../../markdown/file-links.ts'
 import { nameDialog } from '../../notes/name-dialog.tsx'
 import { announceRename } from '../../notes/rename-notice.ts'
-import type { NoteSession } from '../../session/session.ts'
 import { undoAction } from '../../ui/announce.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Store } from '../../ui/store.ts'
@@ -74,10 +73,6 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   }
   const openOutside = (file: FileInfo): void =>
     void bridge.openFile(outside(file)).then(notices.report, notifyError)
-  const track = <T>(session: NoteSession, addition: Promise<T>): Promise<T> => {
-    additions.set(addition, session)
-    return addition.finally(() => additions.delete(addition))
-  }
   /** Adds a file, then points the matching links of the open note to it. */
   const relink = async (
     adding: (note: NoteId) => Promise<Outcome<AddedFile, string>>,
@@ -95,7 +90,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
         return state.update({ changes, userEvent: 'input.paste' })
       })
     })
-    await track(session, linking)
+    await additions.track(session, linking)
   }
   const saveFromWeb = (address: string): void =>
     void relink(
@@ -153,7 +148,12 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
     if (session === null || files.length === 0) return
     if (!notices.report(wrongKindReason('note.attach', ports.workspace))) return
     const position = at ?? session.state.selection.main.head
-    notices.report(await track(session, addFiles(session, store, { files, at: position })))
+    const adding =
+      additions.adder?.(session, files, position) ??
+      addFiles(session, store, { files, at: position })
+    // The addition reports it if the note cannot be created.
+    if (session.id === null) session.ensureNote().then(additions.renew, () => undefined)
+    notices.report(await additions.track(session, adding))
   }
   const textItems: NoteFiles['textItems'] = (file) => {
     if (bridge.shell === 'phone' || !isReadablePicture(file) || file.isTrashed) return []

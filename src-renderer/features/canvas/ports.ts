@@ -16,4 +16,6 @@ export interface CardPorts {
     task?: EmbeddedTaskPort,
   ): RenderPorts & { destroy(): void }
   readonly addFile: FilesView['add']
+  /** Counts the open note as not saved until the files have their cards. */
+  whileAdding(adding: Promise<void>): Promise<void>
 }

@@ -86,7 +86,7 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
         notify(errorMessage(error))
       }
     }
-    const attach = async (files: readonly NamedBytes[], at = center()): Promise<void> => {
+    const addCards = async (files: readonly NamedBytes[], at: Point): Promise<void> => {
       for (const file of files) {
         const added = await ports.addFile(from, file)
         if (!added.ok) {
@@ -99,6 +99,8 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
       }
       focusUnlessTyping()
     }
+    const attach = (files: readonly NamedBytes[], at = center()): Promise<void> =>
+      ports.whileAdding(addCards(files, at))
     /** Edits a text or a label, and opens what another card shows. */
     const enter = (
       part: Part,

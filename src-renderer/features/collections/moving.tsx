@@ -12,7 +12,7 @@ export async function askToMove(services: Services, request: MoveRequest): Promi
   const { bridge, dialogs, notices, additions } = services
   if (bridge.collections === undefined) return false
   // A file that is being attached has no link in its note yet.
-  await Promise.allSettled(additions.keys())
+  await Promise.allSettled(additions.get().map(({ done }) => done))
   const preview = await bridge.call('moves/preview', request)
   if (!preview.ok) return notices.report(errorText(preview.error))
   const { all, current } = await bridge.collections.get()

@@ -145,11 +145,10 @@ export function followDrawing(
       for (const file of Object.values(files)) {
         if (stored.has(file.id) || sync.embeds.has(file.id)) continue
         stored.add(file.id)
-        const adding: Promise<void> = uploadLock
+        const adding = uploadLock
           .run(() => attach(file))
           .catch((error) => notices.notify(errorMessage(error)))
-          .finally(() => additions.delete(adding))
-        additions.set(adding, session)
+        void additions.track(session, adding)
       }
       noticeChange()
       if (changedAt !== null || isBehind) advanceIn(0)

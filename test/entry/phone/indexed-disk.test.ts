@@ -8,7 +8,8 @@ import { diskContract } from '../../support/contracts/disk.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { firstSeed } from '../../support/volume.ts'
-import { bundle, diskIn, dump, launch, newPage, newSite, origin } from './support/browser.ts'
+import { bundle, diskIn, launch, newPage, newSite, origin } from './support/browser.ts'
+import { dump } from './support/dump.ts'
 
 let browser: Browser
 let script: string

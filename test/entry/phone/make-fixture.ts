@@ -4,7 +4,8 @@ import { gzipSync } from 'node:zlib'
 import { appVersion } from '../../../src-main/app/version.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { confirmPhone, invitePhone, servingPhones } from '../../support/phones.ts'
-import { bundle, dump, launch, newPage, newSite, startWorker } from './support/browser.ts'
+import { bundle, launch, newPage, newSite, startWorker } from './support/browser.ts'
+import { dump } from './support/dump.ts'
 
 const house = new Household()
 const browser = await launch()

@@ -7,17 +7,8 @@ import type { Rolldown } from 'vite'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { until } from '../../app/support/devices.ts'
 import type { WorkerPage } from '../../support/worker-page.ts'
-import {
-  bundle,
-  type Dump,
-  dump,
-  launch,
-  newPage,
-  newSite,
-  origin,
-  restore,
-  startWorker,
-} from './support/browser.ts'
+import { bundle, launch, newPage, newSite, origin, startWorker } from './support/browser.ts'
+import { type Dump, dump, restore } from './support/dump.ts'
 
 const folder = new URL('fixtures/', import.meta.url)
 const fixtures = readdirSync(folder)

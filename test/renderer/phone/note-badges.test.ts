@@ -19,12 +19,15 @@ function phoneWith(reported: PairedGuest['badges']) {
   const unsent = createStore(0)
   let typedIn: readonly (string | null)[] = []
   const unconfirmed = () => typedIn.map((id) => ({ id }))
-  const badges = createNoteBadges({ guest, sessions: { unsent, unconfirmed } })
+  const picked = createStore<readonly string[]>([])
+  const picks = { subscribe: picked.subscribe, unsavedNotes: picked.get }
+  const badges = createNoteBadges({ guest, sessions: { unsent, unconfirmed }, picks })
   // What a guest's summary says of the group is ignored.
   const durability = { state: 'all', holders: 3, members: 3 } as const
   return {
     guest,
     badges,
+    picked,
     label: (id: string) => badges.label(badges.durabilityOf({ id, durability })),
     typeIn: (...ids: (string | null)[]) => {
       typedIn = ids
@@ -55,6 +58,13 @@ test('each note that the host may lack counts once, a tentative note too', () =>
   expect(unsentText(phone.badges.unsentCount.get())).toBe('2 notes only on this phone')
   phone.typeIn('a', 'b', null)
   expect(phone.badges.unsentCount.get()).toBe(4)
+})
+
+test('[V57] a note with a picked file on its way is not saved, and counts as unsent', () => {
+  const phone = phoneWith({})
+  phone.picked.set(['a', 'a'])
+  expect([phone.label('a'), phone.label('b')]).toEqual(['Not saved yet', 'Synced'])
+  expect(phone.badges.unsentCount.get()).toBe(1)
 })
 
 test('a key and a status are both announced, until the listener leaves', () => {

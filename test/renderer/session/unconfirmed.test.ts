@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { createAdditions } from '../../../src-renderer/session/additions.ts'
 import { followUnconfirmed, unsavedMs } from '../../../src-renderer/session/unconfirmed.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
 import { settledMs } from '../../../src-renderer/ui/use-settled.ts'
@@ -14,10 +15,28 @@ test('handing over reports a file that is still being added after a second', asy
     sessions: { unsent: createStore(0), unconfirmed: () => [] },
     drafts: new DraftScene().openPage(),
     status: createStore(null),
-    additions: new Map([[new Promise(() => {}), session]]),
+    additions: createStore([{ note: session, done: new Promise(() => {}) }]),
   }).handOver()
   await vi.advanceTimersByTimeAsync(unsavedMs)
   expect(await left).toEqual({ notes: 1, why: 'A file is still being added.' })
+})
+
+test('a note is not saved from the moment that a file is being added to it', async () => {
+  const additions = createAdditions()
+  const { notSaved } = followUnconfirmed({
+    bridge: { connection: createStore({ kind: 'open', visit: 1 } as const) },
+    sessions: { unsent: createStore(0), unconfirmed: () => [] },
+    drafts: new DraftScene().openPage(),
+    status: createStore(null),
+    additions,
+  })
+  const adding = additions.track({ id: 'trip' }, Promise.resolve())
+  expect(notSaved.get()).toMatchObject({
+    notes: new Set(['trip']),
+    reason: 'A file is still being added.',
+  })
+  await adding
+  expect(notSaved.get()).toBeNull()
 })
 
 test('handing over commits a field only once the held keys have reached it', async () => {
@@ -27,7 +46,7 @@ test('handing over commits a field only once the held keys have reached it', asy
     sessions: { unsent: createStore(0), unconfirmed: () => [] },
     drafts,
     status: createStore(null),
-    additions: new Map(),
+    additions: createAdditions(),
   })
   const committed: string[] = []
   const type = (text: string) =>
@@ -54,7 +73,7 @@ test('closing asks about a new edit for as long as the note is shown as not save
     sessions: { unsent, unconfirmed: () => (unsent.get() > 0 ? [session] : []) },
     drafts: new DraftScene().openPage(),
     status: createStore(null),
-    additions: new Map(),
+    additions: createAdditions(),
   })
   const setUnsent = (count: number) => {
     session.status.merge({ unsent: count, since: count > 0 ? performance.now() : null })

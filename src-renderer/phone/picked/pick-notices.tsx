@@ -1,0 +1,55 @@
+import { t } from '../../../src-shared/i18n/translate.ts'
+import { Button } from '../../ui/button.tsx'
+import { useStore } from '../../ui/store.ts'
+import { type FilePick, fullText } from './pick.ts'
+import { lostText, namesOf, type Picks } from './picks.ts'
+
+/** Below the list: how far the picked files are, and which have not made it. */
+export function PickNotices({ picks }: { readonly picks: Picks }) {
+  const all = useStore(picks)
+  const running = all.filter((pick) => pick.isRunning && pick.waiting.length > 0)
+  const left = running.reduce((sum, { waiting }) => sum + waiting.length, 0)
+  const total = running.reduce((sum, { stored }) => sum + stored.total, 0)
+  const label = t('Adding {count, plural, one {# file} other {# files}}…', { count: left })
+  return (
+    <>
+      {left === 0 ? null : (
+        <div className="phone-advice">
+          <p role="status">{label}</p>
+          <progress aria-label={label} value={total - left} max={total} />
+        </div>
+      )}
+      {all.map((pick) =>
+        pick.isRunning ? null : (
+          <LeftOver key={pick.stored.id} pick={pick} retry={() => picks.retry(pick)} />
+        ),
+      )}
+    </>
+  )
+}
+
+function LeftOver({ pick, retry }: { readonly pick: FilePick; readonly retry: () => void }) {
+  const { lost, waiting, problem } = pick
+  return (
+    <>
+      {lost.length === 0 ? null : (
+        <div className="phone-advice">
+          <p role="alert">{pick.wasFull ? `${fullText} ${lostText(lost)}` : lostText(lost)}</p>
+          <Button onClick={() => void pick.forget(lost)}>{t('OK')}</Button>
+        </div>
+      )}
+      {waiting.length === 0 ? null : (
+        <div className="phone-advice">
+          <p role="alert">
+            {t('Kept on this phone, but not added yet: {names}.', { names: namesOf(waiting) })}{' '}
+            {problem}
+          </p>
+          <Button onClick={retry}>{t('Try again')}</Button>
+          <Button variant="quiet" onClick={() => void pick.forget(waiting)}>
+            {t('Discard')}
+          </Button>
+        </div>
+      )}
+    </>
+  )
+}

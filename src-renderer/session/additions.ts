@@ -1,0 +1,41 @@
+/** The files that are on their way into a note. Until they are linked there, the note is not saved. */
+import type { NamedBytes } from '../bridge/upload.ts'
+import { createStore, type Readable } from '../ui/store.ts'
+import type { NoteSession } from './session.ts'
+
+interface Addition {
+  readonly note: Pick<NoteSession, 'id'>
+  /** Settles when the links are in the text, or have failed. */
+  readonly done: Promise<unknown>
+}
+
+/** Stores files and links them at a place in the text. Resolves to the error messages as one text, or null. */
+export type FileAdder = (
+  session: NoteSession,
+  files: readonly NamedBytes[],
+  at: number,
+) => Promise<string | null>
+
+export interface Additions extends Readable<readonly Addition[]> {
+  /** Counts the addition until it settles. */
+  track<T>(note: Addition['note'], adding: Promise<T>): Promise<T>
+  /** Tells the listeners that a tentative note has got its id. */
+  renew(): void
+  /** Replaces the usual way to add files. A phone sets it, since it is closed without being asked. */
+  adder: FileAdder | null
+}
+
+export function createAdditions(): Additions {
+  const all = createStore<readonly Addition[]>([])
+  return {
+    get: all.get,
+    subscribe: all.subscribe,
+    track: (note, done) => {
+      const addition = { note, done }
+      all.set([...all.get(), addition])
+      return done.finally(() => all.set(all.get().filter((each) => each !== addition)))
+    },
+    renew: () => all.set([...all.get()]),
+    adder: null,
+  }
+}
