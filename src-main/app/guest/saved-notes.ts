@@ -43,10 +43,11 @@ const sliceMs = 50
 
 /** Every note, also in Trash, and the attachments whose bytes are here. Null: there is nothing. */
 export async function zipAll(held: HeldNotes, ports: Ports): Promise<SavedNotes | null> {
-  const notes = await readNotes(held, held.notes.keys(), ports)
-  const records = held.files.filter(({ state }) => state === 'active')
+  // First: a file that the engine takes meanwhile is not in `held`, and must be named as lacking.
   const found = await readPicked(ports)
   const picked = found ?? []
+  const notes = await readNotes(held, held.notes.keys(), ports)
+  const records = held.files.filter(({ state }) => state === 'active')
   if (notes.length + records.length + picked.length === 0) return null
   const zip = (isWanted: (file: FileRecord) => boolean, hasPicked = true) =>
     zipOf({ held, notes, records, isWanted, picked, hasPicked }, ports)
@@ -64,12 +65,12 @@ export async function zipAll(held: HeldNotes, ports: Ports): Promise<SavedNotes 
 
 /** The unsent notes, their attachments, and all others that the host has not confirmed. */
 export async function zipUnsent(held: HeldNotes, ports: Ports): Promise<UnsentZip> {
+  const picked = (await readPicked(ports)) ?? []
   const unsent = await readNotes(held, held.unsentIds, ports)
   const active = held.files.filter(({ state }) => state === 'active')
   const records = [
     ...new Set([...filesLinkedFrom(unsent, active), ...active.filter(held.isUnsent)]),
   ]
-  const picked = (await readPicked(ports)) ?? []
   if (unsent.length + records.length + picked.length === 0) return null
   const linked = records
     .flatMap(({ note }) => note ?? [])

@@ -1,5 +1,7 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
+import { Confirm } from '../../ui/confirm.tsx'
+import { useDialogs } from '../../ui/dialogs.tsx'
 import { useStore } from '../../ui/store.ts'
 import { type FilePick, fullText } from './pick.ts'
 import { lostText, namesOf, type Picks } from './picks.ts'
@@ -30,6 +32,20 @@ export function PickNotices({ picks }: { readonly picks: Picks }) {
 
 function LeftOver({ pick, retry }: { readonly pick: FilePick; readonly retry: () => void }) {
   const { lost, waiting, problem } = pick
+  const dialogs = useDialogs()
+  // A photo that was taken from the picker has no other copy.
+  const askToDiscard = (): void =>
+    dialogs.open((props) => (
+      <Confirm
+        {...props}
+        title={t('Discard these files?')}
+        confirmLabel={t('Discard')}
+        destroys
+        onConfirm={() => void pick.forget(waiting)}
+      >
+        <p>{namesOf(waiting)}</p>
+      </Confirm>
+    ))
   return (
     <>
       {lost.length === 0 ? null : (
@@ -45,7 +61,7 @@ function LeftOver({ pick, retry }: { readonly pick: FilePick; readonly retry: ()
             {problem}
           </p>
           <Button onClick={retry}>{t('Try again')}</Button>
-          <Button variant="quiet" onClick={() => void pick.forget(waiting)}>
+          <Button variant="quiet" onClick={askToDiscard}>
             {t('Discard')}
           </Button>
         </div>

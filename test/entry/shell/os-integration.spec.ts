@@ -4,7 +4,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect } from '@playwright/test'
 import { test } from './support/fixture.ts'
-import { holdNotes, inEditor, listed, noteAddress, type } from './support/page.ts'
+import { drawing, holdNotes, inEditor, listed, noteAddress, pasteFiles, type } from './support/page.ts'
 import { Shell } from './support/shell.ts'
 
 test('notes come from the quick window and from a terminal, and Escape loses none', async ({
@@ -171,6 +171,28 @@ test('the prompt about unsaved edits closes once they are saved, and the app qui
   await machine.display.dialog()
   await holdNotes(page, 0)
   expect(await shell.app.ended).toBe(0)
+})
+
+test('closing or quitting asks while a pasted file is being added, and quits once it is linked', async ({
+  machine,
+}) => {
+  const shell = Shell.start(machine)
+  const page = await shell.opened()
+  await type(page, 'Garden')
+  await page.evaluate(`{
+    const read = Blob.prototype.arrayBuffer
+    const allowed = new Promise((resolve) => { globalThis.allowReading = resolve })
+    Blob.prototype.arrayBuffer = function () { return allowed.then(() => read.call(this)) }
+  }`)
+  await pasteFiles(page, [drawing])
+  await expect(page.locator('.saved-button')).toContainText('Not saved yet')
+  await shell.closeWindow()
+  expect(await shell.answer('Cancel')).toBe('A note isn’t saved yet')
+  await shell.run(({ app }) => app.quit())
+  await machine.display.dialog()
+  await page.evaluate('allowReading()')
+  expect(await shell.app.ended).toBe(0)
+  await (await Shell.start(machine).opened()).locator('.cm-content img[src]').first().waitFor()
 })
 
 test('a slow window triggers a prompt that lasts until it responds', async ({ machine }) => {
