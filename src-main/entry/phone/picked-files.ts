@@ -1,5 +1,5 @@
 /** Reads the files that the page has stored and not passed on yet. It writes nothing [V55]. */
-import { picksDatabase, pieceCount, type StoredPick } from '../../../src-shared/files/picks.ts'
+import { picksDatabase, pieceCount, type StoredPick } from '../../../src-shared/ipc/picks.ts'
 import type { PickedFile } from '../../app/guest/saved-notes.ts'
 import { resultOf } from './database.ts'
 

@@ -5,7 +5,7 @@ import {
   pieceCount,
   type StoredFile,
   type StoredPick,
-} from '../../../src-shared/files/picks.ts'
+} from '../../../src-shared/ipc/picks.ts'
 import type { Bytes, NamedBytes } from '../../bridge/upload.ts'
 import { parseJson, tryToStore } from '../../ui/storage.ts'
 

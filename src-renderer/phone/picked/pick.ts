@@ -1,7 +1,7 @@
 /** Takes the files of one pick into their note, so that the page may end at any point [V57]. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import type { StoredFile, StoredPick } from '../../../src-shared/files/picks.ts'
+import type { StoredFile, StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'

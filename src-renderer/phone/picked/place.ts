@@ -1,4 +1,4 @@
-import type { Place } from '../../../src-shared/files/picks.ts'
+import type { Place } from '../../../src-shared/ipc/picks.ts'
 
 /** How much text identifies a place, in UTF-16 units. */
 export const placeLengthMax = 64

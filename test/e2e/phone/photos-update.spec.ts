@@ -11,10 +11,10 @@ const release = '39c0134'
 
 test(`a phone of ${release} with unsent notes and photos updates, and loses nothing`, async ({
   network,
-}) => {
-  if (typeof network === 'string') return test.skip(true, network)
+}, info) => {
+  if (typeof network === 'string') return info.skip(true, network)
   const reason = unavailableReason(release)
-  if (reason !== null) return test.skip(true, reason)
+  if (reason !== null) return info.skip(true, reason)
   // The first run builds the release.
   test.setTimeout(1_200_000)
   const program = await releaseProgram(release, 'windowed')

@@ -3,7 +3,7 @@
  * export. It is a released format: see docs/formats.md.
  */
 import type { NoteId } from '../basics/ids.ts'
-import type { AddedFile } from '../ipc/files.ts'
+import type { AddedFile } from './files.ts'
 
 /** The store `picks` maps an id to a `StoredPick`, and `pieces` maps `[StoredFile.id, number]` to bytes. */
 export const picksDatabase = { name: 'quire-picked', version: 1 } as const
