@@ -10,7 +10,7 @@ interface Addition {
 }
 
 /** Stores files and links them at a place in the text. Resolves to the error messages as one text, or null. */
-export type FileAdder = (
+type FileAdder = (
   session: NoteSession,
   files: readonly NamedBytes[],
   at: number,

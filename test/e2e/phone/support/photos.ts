@@ -11,7 +11,7 @@ import type { BrowserPhone } from './browser-phone.ts'
 const photoBytes = 4_000_000
 const picture = new Resvg(svgPicture(120, 80)).render().asPng()
 
-export interface Photo {
+interface Photo {
   readonly name: string
   readonly path: string
   readonly hash: string
@@ -51,7 +51,7 @@ export function adviceOf(phone: BrowserPhone, text: string | RegExp): Locator {
 }
 
 /** The hashes of the files that the note embeds, in their order; null for one whose bytes the host lacks. */
-export async function photosOnHost(host: TestDevice, id: string): Promise<(string | null)[]> {
+async function photosOnHost(host: TestDevice, id: string): Promise<(string | null)[]> {
   const links = [...(await host.text(id)).matchAll(/!\[\]\((.*?)\)/g)].map(([, link]) => link)
   const { files } = host.api
   return Promise.all(
