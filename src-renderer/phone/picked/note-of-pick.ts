@@ -1,6 +1,6 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import type { StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
+import type { StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { isDeleted } from '../../session/session-ports.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { whenAllDurable } from '../../session/unconfirmed.ts'

@@ -1,10 +1,10 @@
 /** Takes the files of one pick into their note, so that the page may end at any point [V57]. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import type { StoredFile, StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
+import type { StoredFile, StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
 import { upload } from '../../editor/media/file-store.ts'

@@ -1,7 +1,7 @@
 /** All files that were picked on this phone, and are not linked in their note yet. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import type { StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { whenConnected } from '../../bridge/bridge.ts'
 import { randomHex } from '../../session/sessions.ts'
 import { escapeBidi } from '../../ui/bidi.ts'

@@ -4,7 +4,15 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect } from '@playwright/test'
 import { test } from './support/fixture.ts'
-import { drawing, holdNotes, inEditor, listed, noteAddress, pasteFiles, type } from './support/page.ts'
+import {
+  drawing,
+  holdNotes,
+  inEditor,
+  listed,
+  noteAddress,
+  pasteFiles,
+  type,
+} from './support/page.ts'
 import { Shell } from './support/shell.ts'
 
 test('notes come from the quick window and from a terminal, and Escape loses none', async ({
