@@ -1,7 +1,7 @@
 /** Automatic rewrites of links and tags, merged with what people wrote. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { withRewrites } from '../../../src-main/core/notes/writes/rewrites.ts'
+import { withRepairs, withRewrites } from '../../../src-main/core/notes/writes/rewrites.ts'
 import { remerge } from '../../../src-main/features/history/remerge.ts'
 import { linkEdits, planHeading } from '../../../src-main/features/links/renaming/heading-plan.ts'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
@@ -279,6 +279,22 @@ test('a target that a person changed is an edit, which beats a deletion', () => 
     earlier: [yard],
   })
   expect([text, conflicts]).toEqual([note, 0])
+})
+
+const repair: Step = (desk) => {
+  const edits = linksOf(desk.text).map(({ pathSpan }) => ({ ...pathSpan, insert: 'Home/Garden' }))
+  desk.document = value(withRepairs(desk.document, edits, desk.now))
+}
+const newLink = write((text) => `Water the [[Garden]].\n\n${text}`)
+const repairedBeside = 'Water the [[Garden]].\n\nKeep.\n\nSee [[Home/Garden]] today.'
+
+test.each([
+  ['a new link does not follow a repair', repair, newLink, repairedBeside],
+  ['nor does it if the repair comes later', newLink, repair, repairedBeside],
+  ['a deletion beats a repair', repair, deletion, 'Keep.'],
+  ['also if the repair comes later', deletion, repair, 'Keep.'],
+])('%s', (_what, first, second, expected) => {
+  expect(merged(note, [first], [second])).toMatchObject({ text: expected, conflicts: 0 })
 })
 
 test('an earlier rewrite leaves a name alone that is in use again', () => {

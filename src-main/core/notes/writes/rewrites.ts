@@ -7,7 +7,12 @@ import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { trashedAsField, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
-import { hasStep, recordRewrites, stepRecord } from '../../../logic/edits/rewrites/records.ts'
+import {
+  hasStep,
+  recordRewrites,
+  repairRecord,
+  stepRecord,
+} from '../../../logic/edits/rewrites/records.ts'
 import { keepDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
@@ -34,6 +39,24 @@ export function withRewrites(
   )
   const replaced = [...inProperty, ...inText].filter(([before, after]) => before !== after)
   const records = step === undefined ? replaced : [stepRecord(step), ...replaced]
+  return withRecordedEdits(document, edits, records, at)
+}
+
+/** The same for links that are respelled to keep their targets. Others of the same spelling may have other targets, so they do not follow. */
+export function withRepairs(document: Document, edits: readonly TextEdit[], at: string): Edited {
+  const records = edits.flatMap(({ from, to, insert }) => {
+    const before = document.text.slice(from, to)
+    return [[before, insert] as const, repairRecord(before, insert)]
+  })
+  return withRecordedEdits(document, edits, records, at)
+}
+
+function withRecordedEdits(
+  document: Document,
+  edits: readonly TextEdit[],
+  records: readonly (readonly [before: string, after: string])[],
+  at: string,
+): Edited {
   // The record goes first, so that no device gets the text without it.
   const recorded = withRecords(document, records, at)
   if (!recorded.ok) return recorded

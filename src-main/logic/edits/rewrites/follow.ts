@@ -104,7 +104,8 @@ function sideOf(base: Version, side: Version, graph: RewriteGraph): Side {
       continue
     if (site.source === now.source) unchanged.add(site.key)
     else if (!mayFollow || !graph.hasPath(site.source, now.source)) continue
-    else if (!byKey.has(site.key)) byKey.set(site.key, now.source)
+    else if (!byKey.has(site.key) && !graph.isRepair(site.source, now.source))
+      byKey.set(site.key, now.source)
     origins.set(now, site)
     bySite.set(site, now.source)
   }

@@ -56,6 +56,11 @@ export function stepRecord(step: string): readonly [before: string, after: strin
   return [`before ${step}`, `after ${step}`]
 }
 
+/** Goes with the record of a repair. That concerns one link, and not all that are spelled like it. */
+export function repairRecord(before: string, after: string): readonly [string, string] {
+  return [`repair of ${before}`, after]
+}
+
 export function hasStep(fields: FieldMap, device: DeviceId, step: string): boolean {
   const [first, second] = stepRecord(step).map(markOf)
   return decodeRewrites(fields[rewritesField(device)] ?? '').some(
@@ -109,6 +114,11 @@ export class RewriteGraph {
     return (
       before !== after && findReachable(this.#next, this.#markOf(before)).has(this.#markOf(after))
     )
+  }
+
+  /** Whether the way from `before` to `after` may begin with a repair. */
+  isRepair(before: string, after: string): boolean {
+    return this.hasPath(...repairRecord(before, after))
   }
 
   /** Whether rewrites may have changed one mark into the other, also on two devices at once. Only a person takes a rewrite back. */
