@@ -37,6 +37,9 @@ const hardSeeds = Object.entries({
   'a kill follows a clashing creation and a link to it': 2010,
   'a namesake arrives while a rename rewrites the link': 2079,
   'a phone keeps a link that a device other than its host would infer': 2017,
+  'a link in Trash is right again, and another device has inferred another target': 2047,
+  'a repair is committed before the rename that it followed, whose device is killed': 2054,
+  'a new link is committed while a repair of that spelling waits on a phone': 167,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

@@ -144,8 +144,9 @@ function pairAlike<Earlier extends Anchor, Later extends Anchor>(
   return pairs
 }
 
+/** Links, and the marks that turn them into code or a comment. */
 const linkLike =
-  /\[\[.*?\]\]|\]\((?:.*\)|.*)|\]:.*|(?:src|href|poster|data)\s*=\s*(?:"[^"\n]*|'[^'\n]*|\S*)/gi
+  /`+|~~~|%%|<!--|-->|\[\[.*?\]\]|\]\((?:.*\)|.*)|\]:.*|(?:src|href|poster|data)\s*=\s*(?:"[^"\n]*|'[^'\n]*|\S*)/gi
 
 /** False if the edit has neither added a link nor changed one. Much faster than a parse. */
 export function mayChangeLinks(before: string, after: string): boolean {

@@ -128,7 +128,7 @@ export class LinkKeeper implements NoteObserver {
     const batch = { step: this.#memory.nextStep(), files: this.#ports.attachments.names }
     this.#batches.add(batch)
     this.#links.openSteps.add(batch.step)
-    this.#changes.loneStep = batch.step
+    this.#changes.undisturbedStep = batch.step
     try {
       await this.#ports.index.waitForNames()
       return await work(batch.step)
@@ -164,7 +164,7 @@ export class LinkKeeper implements NoteObserver {
       unsaved.links
     if (this.#state === 'new' || !hasNews) return null
     if (entries !== undefined && !hasOthersCommand(entries, machine.state, selfId)) return null
-    this.#changes.loneStep = null
+    this.#changes.undisturbedStep = null
     this.#takeTyped()
     for (const [{ index }, progress] of changes) progress.hasMetOthers ||= index === null
     this.#rounds.forgetHarmless()
@@ -195,7 +195,9 @@ export class LinkKeeper implements NoteObserver {
 
   /** Names, or the connections to other devices, may have changed. */
   wake(): void {
-    if (!this.#memory.isEmpty || !this.#rounds.older.isEmpty) this.#timer.onChanged()
+    if (this.#memory.isEmpty && this.#rounds.older.isEmpty) return
+    this.#rounds.onNews()
+    this.#timer.onChanged()
   }
 
   /** The path of a reported link, as the first of these notes that still has it spells it now. */
@@ -226,7 +228,7 @@ export class LinkKeeper implements NoteObserver {
   /** Returns whether the write may redirect a link that this device has. */
   #add(change: NoteChange, author: Author, isTyped = false): boolean {
     const { before, after } = change
-    if (author.step !== this.#changes.loneStep) this.#changes.loneStep = null
+    if (author.step !== this.#changes.undisturbedStep) this.#changes.undisturbedStep = null
     const progress = this.#changes.addNote(change, author, isTyped)
     if (progress !== null) this.#links.onNamesChanged(author.step)
     const kind = isTyped || this.#ports.runner.running === null ? 'edit' : 'rename'

@@ -11,6 +11,10 @@ import { noteAt, type PastNote } from './past-notes.ts'
 import type { KeepingPorts, LinkReport } from './ports.ts'
 import { Timeline } from './timeline.ts'
 
+export function keepsLinks({ reads = 1 }: { readonly reads?: number | undefined }): boolean {
+  return reads >= bundleFormat
+}
+
 export class OlderReleases {
   readonly #ports: KeepingPorts
   readonly #links: KeptLinks
@@ -31,7 +35,7 @@ export class OlderReleases {
     const { machine, selfId, isGuest } = this.#ports
     const { client, noteId } = applied.command
     const member = isGuest || client === selfId ? undefined : machine.state.members.get(client)
-    const isOlder = member !== undefined && (member.reads ?? 1) < bundleFormat
+    const isOlder = member !== undefined && !keepsLinks(member)
     if (isOlder && !this.#changed.has(noteId)) this.#changed.set(noteId, index)
   }
 

@@ -6,6 +6,7 @@ import { ok } from '../../../src-shared/basics/outcome.ts'
 import { pairLinks, type Site } from './anchors.ts'
 import type { KeptLinks } from './kept-links.ts'
 import { anchorSchema } from './meanings-file.ts'
+import { keepsLinks } from './older-releases.ts'
 import type { KeepingPorts, LinkReport } from './ports.ts'
 
 export const keptLinksRequest = 'links/kept'
@@ -22,7 +23,7 @@ const questionSchema = z.object({
 const listedLink = anchorSchema.extend({ isKept: z.boolean() })
 const answerSchema = z.object({
   index: z.int().min(0),
-  /** It has changes of names that are not compared yet. */
+  /** It may yet respell a link. */
   isBusy: z.boolean(),
   notes: z.array(z.object({ id, links: z.array(listedLink) })),
 })
@@ -34,6 +35,9 @@ interface Keeping {
   record(): Promise<void>
   isBusy(): boolean
 }
+
+/** `busy`: a device may still ask or respell, or has applied more. `unheard`: none says so, but a member has not answered. */
+export type OthersProgress = 'busy' | 'unheard' | 'done'
 
 type Question = z.infer<typeof questionSchema>
 type Answer = z.infer<typeof answerSchema>
@@ -98,14 +102,21 @@ export class OtherKeepers {
       )
   }
 
-  /** Whether a connected device may still ask, or has applied more. Until then the kept links tell it what it would have to guess. */
-  async areBusy(applied: number): Promise<boolean> {
-    const answers = await Promise.all(
-      this.#ports.peers.online().map((peer) => this.#request(peer, { ids: [] })),
-    )
-    return answers.some(
-      (answer) => answer !== undefined && (answer.isBusy || answer.index > applied),
-    )
+  /** Until the others are done, the kept links tell them what they would have to guess. */
+  async progress(applied: number): Promise<OthersProgress> {
+    const { peers, machine, selfId, isGuest } = this.#ports
+    const online = peers.online()
+    const answers = await Promise.all(online.map((peer) => this.#request(peer, { ids: [] })))
+    if (answers.some((answer) => answer !== undefined && (answer.isBusy || answer.index > applied)))
+      return 'busy'
+    const hasAnswered = (peer: DeviceId) => answers[online.indexOf(peer)] !== undefined
+    // A guest hears of the other members only through its host.
+    const areAllHeard = isGuest
+      ? online.some(hasAnswered)
+      : [...machine.state.members].every(
+          ([id, member]) => id === selfId || !keepsLinks(member) || hasAnswered(id),
+        )
+    return areAllHeard ? 'done' : 'unheard'
   }
 
   /** A guest is connected only to its host, which therefore asks in both directions. */

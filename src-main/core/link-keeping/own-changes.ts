@@ -34,8 +34,8 @@ export class OwnChanges {
   readonly #held = new Map<NoteId, Promise<void>>()
   /** The last that a window has typed. */
   #typedAliases: { readonly id: NoteId; readonly aliases: readonly string[] } | null = null
-  /** The step of a batch that began with all names read, until anything else changes a note. */
-  loneStep: number | null = null
+  /** The step of a batch that began with all names read, until anything else changes a note. Its creations take a shorter way. */
+  undisturbedStep: number | null = null
 
   constructor(ports: KeepingPorts, memory: Memory) {
     this.#ports = ports
@@ -162,7 +162,7 @@ export class OwnChanges {
     // `followAll` is exact enough for these, and saves an import from reading each note's names twice.
     if (
       isOwn &&
-      last.step === this.loneStep &&
+      last.step === this.undisturbedStep &&
       last.before === null &&
       !memory.changes.get(last)?.mayAffect
     )
@@ -220,7 +220,12 @@ export class OwnChanges {
   #mayAffect({ before, step }: NoteNameChange, after: NamedNote | null): boolean {
     const { index, runner } = this.#ports
     // Namesakes within an import redirect no link, so its own notes need not be read yet.
-    if (step === this.loneStep && before === null && after && after.names.dataKind === undefined) {
+    if (
+      step === this.undisturbedStep &&
+      before === null &&
+      after &&
+      after.names.dataKind === undefined
+    ) {
       const isOfBatch = (id: NoteId): boolean => this.#memory.creationOf(id) === step
       return [index.names, index.trashedNames].some((it) =>
         it.hasNamesakeOf(after.names, isOfBatch),

@@ -6,7 +6,7 @@ import { Comparison, type RedirectedNote } from './comparison.ts'
 import type { Kept, NameChange } from './meanings-file.ts'
 import type { Memory } from './memory.ts'
 import { OlderReleases } from './older-releases.ts'
-import { OtherKeepers } from './other-keepers.ts'
+import { OtherKeepers, type OthersProgress } from './other-keepers.ts'
 import type { OwnChanges } from './own-changes.ts'
 import type { OwnLinks } from './own-links.ts'
 import type { KeepingPorts } from './ports.ts'
@@ -25,6 +25,8 @@ export class Rounds {
   readonly #repaired = new WeakSet<Document>()
   /** For each note with kept links: its text and the names with which those were last found right. */
   #checked = new Map<NoteId, readonly unknown[]>()
+  /** How often notes or names have changed, and how many of those changes a round has checked the kept links with. */
+  readonly #news = { arrived: 0, checked: 0 }
 
   constructor(ports: KeepingPorts, memory: Memory, changes: OwnChanges, links: OwnLinks) {
     this.#ports = ports
@@ -34,7 +36,7 @@ export class Rounds {
     this.#others = new OtherKeepers(ports, {
       links: memory.links,
       record: () => links.record(),
-      isBusy: () => [...memory.changes.keys()].some((change) => !this.#isTyping(change)),
+      isBusy: () => this.#isBusy(),
     })
     this.older = new OlderReleases(ports, memory.links)
     this.#repairPorts = {
@@ -47,6 +49,17 @@ export class Rounds {
 
   isRepair(document: Document): boolean {
     return this.#repaired.has(document)
+  }
+
+  onNews(): void {
+    this.#news.arrived++
+  }
+
+  #isBusy(): boolean {
+    const { changes, links } = this.#memory
+    if ([...changes.keys()].some((change) => !this.#isTyping(change))) return true
+    const isUnchecked = this.#news.checked < this.#news.arrived
+    return links.ids.some((id) => isUnchecked || this.#ports.documents.pending(id) !== null)
   }
 
   /** Forgets the committed changes that concern no link. */
@@ -76,7 +89,8 @@ export class Rounds {
 
   /** Resolves to true if another round has to follow, even if nothing changes here. */
   async run(): Promise<boolean> {
-    let areOthersBusy = false
+    let others: OthersProgress = 'unheard'
+    const news = this.#news.arrived
     const { index, machine, documents, isClosed, writeBlocker } = this.#ports
     const memory = this.#memory
     this.#changes.followAll()
@@ -94,17 +108,18 @@ export class Rounds {
         !areCompared ||
         memory.changes.size > committed.length ||
         [...documents.withPending()].some(({ pending }) => pending.carried !== undefined)
-      areOthersBusy = !isWaiting && settled.size > 0 && (await this.#others.areBusy(applied))
-      await this.#repair(
-        (id) => !isWaiting && !areOthersBusy && settled.has(id) && documents.pending(id) === null,
+      if (!isWaiting && settled.size > 0) others = await this.#others.progress(applied)
+      await this.#repair((id) =>
+        !isWaiting && settled.has(id) && documents.pending(id) === null ? others : 'busy',
       )
       for (const report of this.older.isEmpty ? [] : await this.older.take())
         await this.#others.report(report)
       for (const change of areCompared ? committed : [])
         if (change.index !== null) memory.remove(change)
     }
+    this.#news.checked = news
     await memory.save()
-    return areOthersBusy || (writeBlocker()?.kind === 'stopped' && !memory.isEmpty)
+    return others === 'busy' || (writeBlocker()?.kind === 'stopped' && !memory.isEmpty)
   }
 
   #isTyping(change: NameChange): boolean {
@@ -165,7 +180,7 @@ export class Rounds {
     return true
   }
 
-  async #repair(mayForget: (id: NoteId) => boolean): Promise<void> {
+  async #repair(progressOf: (id: NoteId) => OthersProgress): Promise<void> {
     const { index, notes, attachments, slices, isClosed } = this.#ports
     const { links, changes } = this.#memory
     const checked = new Map<NoteId, readonly unknown[]>()
@@ -182,7 +197,7 @@ export class Rounds {
         ...names,
         notes.note(id)?.stamp,
         links.of(id),
-        mayForget(id),
+        progressOf(id),
         this.#others.areConnected,
       ]
       const state = stateOf()
@@ -192,7 +207,7 @@ export class Rounds {
           links,
           new Timeline(this.#ports, [...changes.keys()]),
         )
-        await repairs.check(id, () => mayForget(id))
+        await repairs.check(id, () => progressOf(id))
       }
       checked.set(id, state)
       await slice()

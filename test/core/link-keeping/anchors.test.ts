@@ -108,6 +108,9 @@ test.for([
   ['a definition', '[it]\n\n[it]: Plan.md', '[it]\n\n[it]: Trip.md', true],
   ['a picture in HTML', '<img src="a.png">', '<img src="b.png">', true],
   ['a name with a space in HTML', '<img src="my a.png">', '<img src="my b.png">', true],
+  ['the backticks around a link', 'See `[[Plan]]`', 'See [[Plan]]', true],
+  ['a fence above a link', '```\n[[Plan]]', '\n[[Plan]]', true],
+  ['the marks of a comment', '%% [[Plan]] %%', '[[Plan]]', true],
   ['a property', '---\ncover: a.png\n---\n', '---\ncover: b.png\n---\n', true],
 ] as const)('an edit of %s is judged without a parse', ([, before, after, mayChange]) => {
   expect(mayChangeLinks(before, after)).toBe(mayChange)

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { sitesIn } from '../../../src-main/core/link-keeping/anchors.ts'
 import { meaningsFile } from '../../../src-main/core/link-keeping/meanings-file.ts'
 import { changesPerNoteMax } from '../../../src-main/core/link-keeping/own-changes.ts'
-import { contestsMax } from '../../../src-main/core/link-keeping/repairs.ts'
+import { contestsMax, inferredContestsMax } from '../../../src-main/core/link-keeping/repairs.ts'
 import { activityFile } from '../../../src-main/features/activity/activity-file.ts'
 import { noteId } from '../../features/activity/support.ts'
 import type { Computer } from '../../sim/clashes/computer.ts'
@@ -81,8 +81,8 @@ test.for([changesPerNoteMax, changesPerNoteMax + 1])(
     }),
 )
 
-/** The laptop keeps the link for Plan, and has won `contests` times. Then the desktop rewrites it for another note. */
-function withContest(contests: number, check: (laptop: Computer, agenda: string) => Promise<void>) {
+/** The laptop keeps the link for Plan, as `kept` says. Then the desktop rewrites it for another note. */
+function withContest(kept: object, check: (laptop: Computer, agenda: string) => Promise<void>) {
   return withGroup(2, async (cast, laptop, desktop) => {
     const target = await create(desktop, 'Plan')
     const trip = await create(desktop, 'Trip')
@@ -90,7 +90,7 @@ function withContest(contests: number, check: (laptop: Computer, agenda: string)
     await desktop.call('links/rename', { id: trip, name: 'Journey' })
     await rest(cast)
     const [{ mark, around }] = sitesIn('See [[Trip]].')
-    const links = [{ mark, around, kept: { target, step: 1, contests } }]
+    const links = [{ mark, around, kept: { target, ...kept } }]
     const items = [{ kind: 'links', id: agenda, links }]
     cast.world.apart.add(laptop.machine)
     await restartWith(laptop, JSON.stringify({ version: 1, items }))
@@ -99,15 +99,26 @@ function withContest(contests: number, check: (laptop: Computer, agenda: string)
   })
 }
 
-test('a link that another device has redirected is respelled and counted, up to the limit', () =>
-  withContest(contestsMax - 1, async (laptop, agenda) => {
-    expect(await laptop.textOf(agenda)).toBe('See [[Plan]].')
-    expect(itemsOn(laptop)).toMatchObject([{ links: [{ kept: { contests: contestsMax } }] }])
-    expect(await reportsOn(laptop)).toEqual([])
-  }))
+const keepers = [
+  ['known', 1, contestsMax],
+  ['inferred', 0, inferredContestsMax],
+] as const
 
-test('beyond the limit, it is reported and left as the other device wrote it', () =>
-  withContest(contestsMax, async (laptop, agenda) => {
-    expect(await laptop.textOf(agenda)).toBe('See [[Journey]].')
-    expect(await reportsOn(laptop)).toEqual([[agenda, 'Journey']])
-  }))
+test.for(keepers)(
+  'a link with a target that is %s, which another device has redirected, is respelled and counted, up to the limit',
+  ([, step, limit]) =>
+    withContest({ step, contests: limit - 1 }, async (laptop, agenda) => {
+      expect(await laptop.textOf(agenda)).toBe('See [[Plan]].')
+      expect(itemsOn(laptop)).toMatchObject([{ links: [{ kept: { contests: limit } }] }])
+      expect(await reportsOn(laptop)).toEqual([])
+    }),
+)
+
+test.for(keepers)(
+  'beyond the limit, a link with a target that is %s is reported and left as the other device wrote it',
+  ([, step, limit]) =>
+    withContest({ step, contests: limit }, async (laptop, agenda) => {
+      expect(await laptop.textOf(agenda)).toBe('See [[Journey]].')
+      expect(await reportsOn(laptop)).toEqual([[agenda, 'Journey']])
+    }),
+)
