@@ -40,6 +40,7 @@ const hardSeeds = Object.entries({
   'a link in Trash is right again, and another device has inferred another target': 2047,
   'a repair is committed before the rename that it followed, whose device is killed': 2054,
   'a new link is committed while a repair of that spelling waits on a phone': 167,
+  'a link is renamed with its notebook, which joins another, and a kill comes': 161,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

@@ -238,14 +238,12 @@ export class LinkKeeper implements NoteObserver {
     return progress?.mayAffect === true
   }
 
-  /** A link that is written after a change may be committed before it. After a kill, it would then pass for the older one. */
+  /** A link that is written or renamed after a change may be committed before it. After a kill, it would then pass for the older one. */
   #holdNewLinks({ before, after }: NoteChange): void {
-    const { runner, warn } = this.#ports
-    if (this.#memory.changes.size === 0 || this.#batches.size > 0 || runner.running !== null) return
-    if (before === null || this.#rounds.isRepair(after)) return
-    if (!mayChangeLinks(before.text, after.text) || !this.#changes.isAnyWaiting) return
+    if (this.#batches.size > 0 || before === null || this.#rounds.isRepair(after)) return
+    if (!this.#memory.isAnyWaiting || !mayChangeLinks(before.text, after.text)) return
     const storing = this.#links.record().then(() => this.#memory.save())
-    this.#changes.holdUntil(after.noteId, storing.catch(warn))
+    this.#changes.holdUntil(after.noteId, storing.catch(this.#ports.warn))
   }
 
   /** A rename's writes share a step, because no link was written for the names in between. */

@@ -28,6 +28,8 @@ export class Memory {
   readonly changes = new Map<NameChange, Progress>()
   readonly #list: StoredList<StoredItem>
   readonly #byNote = new Map<NoteId, NoteNameChange[]>()
+  /** Those of `changes` that may affect links. A large rename asks for them at each write. */
+  readonly #affecting = new Set<NameChange>()
   #step = 0
   /** The save that has not begun yet. */
   #nextSave: Promise<boolean> | null = null
@@ -61,6 +63,12 @@ export class Memory {
     return this.changes.size + this.links.size === 0 && !this.#isStale
   }
 
+  /** Whether a change that may redirect a link is not committed yet. */
+  get isAnyWaiting(): boolean {
+    for (const { index } of this.#affecting) if (index === null) return true
+    return false
+  }
+
   nextStep(): number {
     return ++this.#step
   }
@@ -69,13 +77,20 @@ export class Memory {
     const unknown = { mayAffect: false, hasMetOthers: false, isCompared: false, isUnderWay: false }
     const progress = { ...unknown, ...known }
     this.changes.set(change, progress)
+    if (progress.mayAffect) this.#affecting.add(change)
     if (change.kind === 'note') this.#byNote.set(change.id, [...this.changesOf(change.id), change])
     this.unsaved.changes = true
     return progress
   }
 
+  markAffecting(change: NameChange, progress: Progress): void {
+    progress.mayAffect = true
+    this.#affecting.add(change)
+  }
+
   remove(change: NameChange): void {
     this.changes.delete(change)
+    this.#affecting.delete(change)
     this.unsaved.changes = this.#storedChanges + this.changes.size > 0
     if (change.kind === 'file') return
     const left = this.changesOf(change.id).filter((each) => each !== change)

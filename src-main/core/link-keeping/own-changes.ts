@@ -46,13 +46,6 @@ export class OwnChanges {
     return this.#held.has(id)
   }
 
-  /** Whether a change that may redirect a link is not committed yet. */
-  get isAnyWaiting(): boolean {
-    return [...this.#memory.changes].some(
-      ([{ index }, { mayAffect }]) => mayAffect && index === null,
-    )
-  }
-
   /** Null: the write changes no name. `isTyped`: it may be half of a word. */
   addNote({ before, after }: NoteChange, author: Author, isTyped = false): Progress | null {
     const { noteId: id } = after
@@ -113,11 +106,8 @@ export class OwnChanges {
     const progress = memory.changes.get(change) ?? memory.add(change, {})
     const mayAffect = this.#mayAffect(change, after)
     const isUnderWay = isTyped === true
-    Object.assign(progress, {
-      mayAffect: progress.mayAffect || mayAffect,
-      isCompared: false,
-      isUnderWay,
-    })
+    Object.assign(progress, { isCompared: false, isUnderWay })
+    if (mayAffect) memory.markAffecting(change, progress)
     memory.unsaved.changes = true
     if (mayAffect) this.holdUntil(id, memory.save())
     return progress
