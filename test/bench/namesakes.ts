@@ -9,8 +9,6 @@ import { importVault, vaultFiles } from './speed/vault.ts'
 
 type Print = (line: object) => void
 
-/** On a busy machine, a request with all of them would time out. */
-const notesPerRequest = 10_000
 const notesPerFolder = 25
 /** Every folder has these. */
 const repeatedNames = ['Index', 'Meeting', 'Ideas']
@@ -69,10 +67,7 @@ async function benchCreate(print: Print): Promise<void> {
 }
 
 async function fill(device: HeadlessDevice, entries: ReturnType<typeof linkedNotes>) {
-  for (let at = 0; at < entries.length; at += notesPerRequest) {
-    const part = entries.slice(at, at + notesPerRequest)
-    await importVault(device, Buffer.from(rawZip(part)), part.length)
-  }
+  await importVault(device, Buffer.from(rawZip(entries)), entries.length)
   await device.end('SIGTERM')
 }
 
