@@ -140,6 +140,10 @@ test('a start restores tabs, panes and scroll position, but not a deleted note o
   await expect(text(page)).toBeFocused()
   await page.keyboard.press('ControlOrMeta+End')
   await expect(text(page).getByText('Line 299')).toBeInViewport()
+  // On a slow machine, the extra window would outlive the main one for long enough to take its place.
+  await context.addInitScript(() => {
+    void navigator.locks?.request('quire.tabs', { mode: 'shared' }, () => new Promise(() => {}))
+  })
   const opening = context.waitForEvent('page')
   await pick(page, 'ControlOrMeta+k', 'in a new window')
   const extra = await opening

@@ -70,7 +70,7 @@ const kept = z.object({
   awaited: z.string().optional(),
   /** Activity has said that it misses its target. */
   isReported: z.boolean().optional(),
-  /** Set once this device has respelled it: how often another device had rewritten it so that it missed. */
+  /** How often another device has rewritten it so that it missed. */
   contests: z.int().optional(),
 })
 

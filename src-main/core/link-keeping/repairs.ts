@@ -15,7 +15,7 @@ import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { readDocument } from '../link-index/note-reader.ts'
 import { keepDate, settingEdit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
-import { withRepairs } from '../notes/writes/rewrites.ts'
+import { withRewrites } from '../notes/writes/rewrites.ts'
 import { allowsNote } from '../requests/notebook-limit.ts'
 import { type Site, sitesIn } from './anchors.ts'
 import type { KeptLinks, KeptSite } from './kept-links.ts'
@@ -29,7 +29,6 @@ import {
   reaching,
 } from './meanings.ts'
 import type { Kept, NameChange, Target } from './meanings-file.ts'
-import type { OthersProgress } from './other-keepers.ts'
 import { withTarget } from './own-links.ts'
 import type { KeepingPorts, LinkReport } from './ports.ts'
 import { destinationOf, isMergedInto, opens, targetOf } from './targets.ts'
@@ -37,8 +36,6 @@ import { type PlacedLink, type Timeline, undoings } from './timeline.ts'
 
 /** A link that another device has redirected this often is reported, so that no two devices rewrite it back and forth. */
 export const contestsMax = 2
-/** A device that has only inferred the target gives up first, so that the link's author has the last word. */
-export const inferredContestsMax = contestsMax - 1
 
 type Verdict =
   /** It opens its target, or nothing while that is in Trash. */
@@ -75,8 +72,8 @@ export class Repairs {
     this.#timeline = timeline
   }
 
-  /** `progress` decides which of the note's right links are forgotten. `mayRespell` false: its text cannot take the repair. */
-  async check(id: NoteId, progress: () => OthersProgress, mayRespell = true): Promise<void> {
+  /** `mayForget`: whether the note's right links need not be kept any longer. `mayRespell` false: its text cannot take the repair. */
+  async check(id: NoteId, mayForget: () => boolean, mayRespell = true): Promise<void> {
     const links = this.#links
     const present = await links.sitesOf(id)
     const stamp = this.#ports.notes.note(id)?.stamp
@@ -90,14 +87,14 @@ export class Repairs {
       judged.push({ site, verdict: verdict?.kind === 'respelled' && !mayRespell ? lost : verdict })
     }
     if (!isUnchanged()) return
-    const others = progress()
+    const isOver = mayForget()
     const reports = new Map<string, boolean>()
     for (const each of judged) {
       const { site, verdict } = each
       if (verdict?.kind === 'reported' && !reports.has(site.mark))
         reports.set(site.mark, await this.#ports.report({ id, mark: site.mark }))
       if (verdict === null || reports.get(site.mark) === false) continue
-      each.site = { ...site, kept: this.#keptAfter(id, site, verdict, others) }
+      each.site = { ...site, kept: this.#keptAfter(id, site, verdict, isOver) }
     }
     if (!isUnchanged()) return
     const sites = judged.map(({ site }) => site)
@@ -109,21 +106,13 @@ export class Repairs {
       stamp,
       verdicts.filter((each) => each.kind === 'respelled'),
     )
-    if (!fits) return this.check(id, progress, false)
+    if (!fits) return this.check(id, mayForget, false)
     for (const each of verdicts) if (each.kind === 'named') await this.#name(each.id, each.name)
   }
 
-  #keptAfter(
-    id: NoteId,
-    site: KeptSite,
-    verdict: Verdict,
-    others: OthersProgress,
-  ): Kept | undefined {
+  #keptAfter(id: NoteId, site: KeptSite, verdict: Verdict, isOver: boolean): Kept | undefined {
     const { link, kept, isRewritten } = site
     if (kept === undefined) return undefined
-    // A repair may follow a change that was seen as a parcel, and yet be committed before it. That change's device would then infer wrongly.
-    const isOwnRepair = kept.step > 0 && kept.contests !== undefined
-    const isOver = others === 'done' || (others === 'unheard' && !isOwnRepair)
     const accepted = () => ({
       target: targetOf(this.#timeline.meaning({ id, link })),
       step: kept.step,
@@ -131,7 +120,7 @@ export class Repairs {
     switch (verdict.kind) {
       case 'right':
         // Another device may have seen it while it missed, and have taken what it opened then for its target.
-        if (kept.target !== null && this.#ports.notes.note(id)?.trashed) return kept
+        if (kept.step === 0 && this.#ports.notes.note(id)?.trashed) return kept
         return isOver && !this.#isUnnamed(kept.target) && kept.awaited === undefined
           ? undefined
           : { ...kept, isReported: undefined }
@@ -141,7 +130,7 @@ export class Repairs {
         if (verdict.keepsTarget) return { ...kept, isReported: true }
         return isOver ? undefined : accepted()
       case 'respelled':
-        return { ...kept, contests: (kept.contests ?? 0) + (isRewritten ? 1 : 0) }
+        return isRewritten ? { ...kept, contests: (kept.contests ?? 0) + 1 } : kept
       case 'waiting':
       case 'named':
         return kept
@@ -180,8 +169,7 @@ export class Repairs {
       if (isInTrash) return kept.isReported ? { kind: 'waiting' } : { ...lost, keepsTarget: true }
       return kept.isReported ? { kind: 'accepted' } : lost
     }
-    const limit = kept.step === 0 ? inferredContestsMax : contestsMax
-    if (isRewritten && (kept.contests ?? 0) >= limit) return lost
+    if (isRewritten && kept.contests === contestsMax) return lost
     return this.#repairOf(placed, to, now, cause) ?? lost
   }
 
@@ -279,7 +267,7 @@ export class Repairs {
       const note = ports.notes.note(id)
       if (note?.stamp !== stamp || note?.trashed !== false) return ok(document)
       const inSource = sourceEdits(dataKindOfDocument(document), document.text, edits)
-      const rewritten = withRepairs(document, inSource, at)
+      const rewritten = withRewrites(document, inSource, at)
       now = rewritten.ok ? sitesIn(markdownOfDocument(rewritten.value)) : []
       if (!rewritten.ok || now.length !== sites.length) return ok(document)
       const after = ports.withFormerName(document, rewritten.value, at)
