@@ -5,7 +5,7 @@
 
 import type { NoteId } from '../basics/ids.ts'
 import { fileNameOf } from '../basics/paths.ts'
-import type { Edit } from '../markdown/edits.ts'
+import { applyEdits, type Edit } from '../markdown/edits.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../markdown/links.ts'
 import { exactPath, resolveInFolder } from '../markdown/paths.ts'
@@ -53,7 +53,7 @@ export interface RepairContext extends RepairRules {
 }
 
 export interface RepairRules {
-  /** Rewrites that go before the rules: those that undo an earlier repair. */
+  /** Rewrites that go before the rules: those that undo an earlier repair. One that would lose its link's target is left out. */
   readonly preferred?: readonly LinkRewrite[]
 }
 
@@ -79,7 +79,7 @@ export function planRepair(
   context: RepairContext,
 ): { readonly plan: readonly LinkRewrite[]; readonly edits: readonly Edit[] } {
   const sites = sitesOf(text)
-  const preferred = matchRewrites(sites, context.preferred ?? [])
+  const preferred = preferredRewrites(text, sites, context)
   const all = sites.map((site): LinkRewrite => {
     const { written, around } = site
     const change = preferred.get(site) ?? rewrite(site, context)
@@ -93,6 +93,24 @@ export function planRepair(
   const keys = new Set(all.filter(isChange).flatMap((each) => [each.before, each.after].map(keyOf)))
   const plan = all.filter(({ before }) => keys.has(keyOf(before)))
   return { plan, edits: editsOf(sites, plan) }
+}
+
+/** Names may have changed since the earlier repair, so that a link's former spelling now opens another note. */
+function preferredRewrites(
+  text: string,
+  sites: readonly LinkSite[],
+  { before, after, isFile, preferred = [] }: RepairContext,
+): ReadonlyMap<Site, LinkRewrite> {
+  const pairs = matchRewrites(sites, preferred)
+  if (pairs.size === 0) return pairs
+  const restored = sitesOf(applyEdits(text, editsOf(sites, preferred)))
+  for (const [at, site] of sites.entries()) {
+    const found = isFile(site.link) ? null : before.names.resolve(before.from, site.name)
+    const name = restored[at]?.name
+    const then = name === undefined ? null : after.names.resolve(after.from, name)
+    if (found !== null && then?.note.id !== found.note.id) pairs.delete(site)
+  }
+  return pairs
 }
 
 /** The edits that carry out a plan; none if the text shows that it was carried out already. */
