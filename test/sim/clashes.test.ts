@@ -41,6 +41,8 @@ const hardSeeds = Object.entries({
   'a repair is committed before the rename that it followed, whose device is killed': 2054,
   'a new link is committed while a repair of that spelling waits on a phone': 167,
   'a link is renamed with its notebook, which joins another, and a kill comes': 161,
+  'a link is committed between two changes of a device that its author has not met yet': 70135,
+  'a move is taken back after a link’s former spelling has passed to another note': 70106,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

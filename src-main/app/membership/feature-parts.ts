@@ -2,6 +2,7 @@ import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
+import { entriesAfter } from '../../consensus/replica/stored-log.ts'
 import { Attachments } from '../../core/attachments/attachments.ts'
 import type { AttachmentsPorts } from '../../core/attachments/attachments-ports.ts'
 import { announcedFormat } from '../../core/cluster/format-notice.ts'
@@ -131,6 +132,7 @@ export function createFeatureParts(parts: NoteParts) {
     history: (id) => historyView.whole(id),
     frames: (id) => history.frames(id),
     report: async (report) => void (await events.linkChanged?.(report)),
+    unapplied: () => entriesAfter(parts.files.storage, machine.index),
     released: (id) => parts.proposer.proposeHeld(id),
     attachments,
     derived,

@@ -1,19 +1,17 @@
 /** [E39] Sees to it that a link opens what it opened. It takes in this device's writes, and works through them in rounds; see README.md. */
-import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import type { Entry } from '../../consensus/raft/entry.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
-import { decodeEntry } from '../../logic/replicated/command-codec.ts'
-import { isSoleMember } from '../../logic/replicated/format.ts'
-import type { NotesState } from '../../logic/replicated/state.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
 import { mayChangeLinks } from './anchors.ts'
 import { type Handover, handOver, type Renamed, takeOver } from './handover.ts'
+import { hasOthersCommand } from './log-commands.ts'
 import { Memory } from './memory.ts'
 import { type Author, OwnChanges } from './own-changes.ts'
 import { type DeclaredLink, OwnLinks } from './own-links.ts'
@@ -283,15 +281,4 @@ export class LinkKeeper implements NoteObserver {
     if (isWaiting && this.#state === 'started')
       this.#cancelRetry = this.#ports.clock.after(ms, () => void this.#runRound())
   }
-}
-
-/** What a guest writes reaches a single device as parcels first. */
-function hasOthersCommand(entries: readonly Entry[], state: NotesState, selfId: DeviceId): boolean {
-  if (isSoleMember(state) && state.members.has(selfId)) return false
-  return entries.some(({ data }) => {
-    const decoded = data === null || data.length === 0 ? null : decodeEntry(data)
-    if (decoded?.ok !== true || decoded.value.kind === 'data-notes') return false
-    const { client } = 'part' in decoded.value ? decoded.value.part : decoded.value.command
-    return client !== selfId
-  })
 }

@@ -15,7 +15,7 @@ import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
 import { readDocument } from '../link-index/note-reader.ts'
 import { keepDate, settingEdit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
-import { withRewrites } from '../notes/writes/rewrites.ts'
+import { withRepairs } from '../notes/writes/rewrites.ts'
 import { allowsNote } from '../requests/notebook-limit.ts'
 import { type Site, sitesIn } from './anchors.ts'
 import type { KeptLinks, KeptSite } from './kept-links.ts'
@@ -36,6 +36,8 @@ import { type PlacedLink, type Timeline, undoings } from './timeline.ts'
 
 /** A link that another device has redirected this often is reported, so that no two devices rewrite it back and forth. */
 export const contestsMax = 2
+/** A device that has only inferred the target gives up first, so that the link's author has the last word. */
+export const inferredContestsMax = contestsMax - 1
 
 type Verdict =
   /** It opens its target, or nothing while that is in Trash. */
@@ -120,7 +122,7 @@ export class Repairs {
     switch (verdict.kind) {
       case 'right':
         // Another device may have seen it while it missed, and have taken what it opened then for its target.
-        if (kept.step === 0 && this.#ports.notes.note(id)?.trashed) return kept
+        if (kept.target !== null && this.#ports.notes.note(id)?.trashed) return kept
         return isOver && !this.#isUnnamed(kept.target) && kept.awaited === undefined
           ? undefined
           : { ...kept, isReported: undefined }
@@ -169,7 +171,8 @@ export class Repairs {
       if (isInTrash) return kept.isReported ? { kind: 'waiting' } : { ...lost, keepsTarget: true }
       return kept.isReported ? { kind: 'accepted' } : lost
     }
-    if (isRewritten && kept.contests === contestsMax) return lost
+    const limit = kept.step === 0 ? inferredContestsMax : contestsMax
+    if (isRewritten && (kept.contests ?? 0) >= limit) return lost
     return this.#repairOf(placed, to, now, cause) ?? lost
   }
 
@@ -267,7 +270,7 @@ export class Repairs {
       const note = ports.notes.note(id)
       if (note?.stamp !== stamp || note?.trashed !== false) return ok(document)
       const inSource = sourceEdits(dataKindOfDocument(document), document.text, edits)
-      const rewritten = withRewrites(document, inSource, at)
+      const rewritten = withRepairs(document, inSource, at)
       now = rewritten.ok ? sitesIn(markdownOfDocument(rewritten.value)) : []
       if (!rewritten.ok || now.length !== sites.length) return ok(document)
       const after = ports.withFormerName(document, rewritten.value, at)

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { Site } from './anchors.ts'
 import { Comparison, type RedirectedNote } from './comparison.ts'
+import { maybeTrashedBy } from './log-commands.ts'
 import type { Kept, NameChange } from './meanings-file.ts'
 import type { Memory } from './memory.ts'
 import { OlderReleases } from './older-releases.ts'
@@ -13,6 +14,9 @@ import type { KeepingPorts } from './ports.ts'
 import { type RepairPorts, Repairs } from './repairs.ts'
 import { targetOf } from './targets.ts'
 import { Timeline } from './timeline.ts'
+
+/** The most notes whose links are kept only for a member that does not answer. The newest count. */
+export const lateNotesMax = 200
 
 export class Rounds {
   readonly older: OlderReleases
@@ -25,6 +29,11 @@ export class Rounds {
   readonly #repaired = new WeakSet<Document>()
   /** For each note with kept links: its text and the names with which those were last found right. */
   #checked = new Map<NoteId, readonly unknown[]>()
+  /**
+   * The notes whose kept links were not committed at once, or are from before the start. Their place in the log need not show the
+   * names that they were written for, so another device may infer wrongly.
+   */
+  #late: ReadonlySet<NoteId> | null = null
   /** How often notes or names have changed, and how many of those changes a round has checked the kept links with. */
   readonly #news = { arrived: 0, checked: 0 }
 
@@ -100,6 +109,7 @@ export class Rounds {
     const applied = machine.index
     const committed = this.#committedChanges()
     const settled = new Set(memory.links.ids.filter((id) => documents.pending(id) === null))
+    this.#markLate()
     if (writeBlocker() === null && !(memory.isEmpty && this.older.isEmpty)) {
       await index.waitForNames()
       const areCompared = await this.#compare(committed)
@@ -109,9 +119,13 @@ export class Rounds {
         memory.changes.size > committed.length ||
         [...documents.withPending()].some(({ pending }) => pending.carried !== undefined)
       if (!isWaiting && settled.size > 0) others = await this.#others.progress(applied)
-      await this.#repair((id) =>
-        !isWaiting && settled.has(id) && documents.pending(id) === null ? others : 'busy',
+      const areOthersDone = (id: NoteId): boolean =>
+        others === 'done' || (others === 'unheard' && !this.#late?.has(id))
+      await this.#repair(
+        (id) =>
+          !isWaiting && areOthersDone(id) && settled.has(id) && documents.pending(id) === null,
       )
+      this.#markLate()
       for (const report of this.older.isEmpty ? [] : await this.older.take())
         await this.#others.report(report)
       for (const change of areCompared ? committed : [])
@@ -120,6 +134,12 @@ export class Rounds {
     this.#news.checked = news
     await memory.save()
     return others === 'busy' || (writeBlocker()?.kind === 'stopped' && !memory.isEmpty)
+  }
+
+  #markLate(): void {
+    const isLate = (id: NoteId): boolean =>
+      this.#late === null || this.#late.has(id) || this.#ports.documents.pending(id) !== null
+    this.#late = new Set(this.#memory.links.ids.filter(isLate).slice(-lateNotesMax))
   }
 
   #isTyping(change: NameChange): boolean {
@@ -180,14 +200,16 @@ export class Rounds {
     return true
   }
 
-  async #repair(progressOf: (id: NoteId) => OthersProgress): Promise<void> {
+  async #repair(mayForget: (id: NoteId) => boolean): Promise<void> {
     const { index, notes, attachments, slices, isClosed } = this.#ports
     const { links, changes } = this.#memory
     const checked = new Map<NoteId, readonly unknown[]>()
     const slice = slices()
     let repairs: Repairs | undefined
     let madeFor: readonly unknown[] = []
-    for (const id of links.ids) {
+    // A start may know less of the log to be committed than the run before it did.
+    const trashed = maybeTrashedBy(this.#ports.unapplied(), this.#ports.selfId)
+    for (const id of links.ids.filter((each) => !trashed.has(each))) {
       await index.waitForNames()
       if (isClosed()) return
       const names = [index.namesVersion, attachments.names, changes.size]
@@ -197,7 +219,7 @@ export class Rounds {
         ...names,
         notes.note(id)?.stamp,
         links.of(id),
-        progressOf(id),
+        mayForget(id),
         this.#others.areConnected,
       ]
       const state = stateOf()
@@ -207,7 +229,7 @@ export class Rounds {
           links,
           new Timeline(this.#ports, [...changes.keys()]),
         )
-        await repairs.check(id, () => progressOf(id))
+        await repairs.check(id, () => mayForget(id))
       }
       checked.set(id, state)
       await slice()

@@ -62,7 +62,8 @@ export interface Links
 
 export interface LinksPorts
   extends Pick<RenamesPorts, 'progressed'>,
-    Pick<KeepingPorts, 'disk' | 'peers' | 'guests' | 'history' | 'frames' | 'report' | 'released'> {
+    Pick<KeepingPorts, 'disk' | 'peers' | 'guests' | 'history' | 'frames' | 'report' | 'released'>,
+    Pick<KeepingPorts, 'unapplied'> {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly random: Random

@@ -5,11 +5,21 @@ import { sitesIn } from '../../../src-main/core/link-keeping/anchors.ts'
 import { meaningsFile } from '../../../src-main/core/link-keeping/meanings-file.ts'
 import { changesPerNoteMax } from '../../../src-main/core/link-keeping/own-changes.ts'
 import { contestsMax, inferredContestsMax } from '../../../src-main/core/link-keeping/repairs.ts'
+import { lateNotesMax } from '../../../src-main/core/link-keeping/rounds.ts'
 import { activityFile } from '../../../src-main/features/activity/activity-file.ts'
 import { noteId } from '../../features/activity/support.ts'
 import type { Computer } from '../../sim/clashes/computer.ts'
 import { blank, now } from '../../sim/guests/home.ts'
-import { create, openedBy, reportsOn, rest, roundMs, storedMeanings, withGroup } from './support.ts'
+import {
+  create,
+  importFolder,
+  openedBy,
+  reportsOn,
+  rest,
+  roundMs,
+  storedMeanings,
+  withGroup,
+} from './support.ts'
 
 const itemsOn = (computer: Computer) => JSON.parse(storedMeanings(computer)).items
 
@@ -122,3 +132,44 @@ test.for(keepers)(
       expect(await reportsOn(laptop)).toEqual([[agenda, 'Journey']])
     }),
 )
+
+test.for([lateNotesMax, lateNotesMax + 1])(
+  'of %i notes with links that were written apart, up to the limit are kept until every member has answered',
+  (count) =>
+    withGroup(3, async (cast, laptop, _desktop, absent) => {
+      await create(laptop, 'Plan')
+      await rest(cast)
+      cast.world.apart.add(absent.machine).add(laptop.machine)
+      const notes = Array.from({ length: count }, (_, n) => [`Day ${n}.md`, 'See [[Plan]].'])
+      await importFolder(laptop, 'Days', Object.fromEntries(notes))
+      await cast.world.run(5 * roundMs)
+      cast.world.meet()
+      cast.world.apart.add(absent.machine)
+      await cast.world.run(60 * roundMs)
+      expect(itemsOn(laptop)).toHaveLength(lateNotesMax)
+
+      await rest(cast, 60 * roundMs)
+      expect(itemsOn(laptop)).toEqual([])
+    }),
+)
+
+test('a start that has forgotten the commit of a move to Trash does not write that note', () =>
+  withGroup(2, async (cast, desktop, laptop) => {
+    const target = await create(desktop, 'Plan')
+    await create(desktop, 'Trip')
+    const id = await create(desktop, 'Agenda', 'See [[Trip]].')
+    await rest(cast)
+    await desktop.call('notes/trash', { ids: [id] })
+    await cast.world.run(roundMs / 10)
+    cast.world.apart.add(laptop.machine)
+    const [{ mark, around }] = sitesIn('See [[Trip]].')
+    const items = [{ kind: 'links', id, links: [{ mark, around, kept: { target, step: 1 } }] }]
+    await restartWith(laptop, JSON.stringify({ version: 1, items }))
+    await cast.world.run(5 * roundMs)
+    expect(await laptop.call('notes/list', {})).toContainEqual(
+      expect.objectContaining({ id, trashed: false }),
+    )
+
+    await rest(cast)
+    expect(await desktop.textOf(id)).toBe('See [[Trip]].')
+  }))
