@@ -27,6 +27,8 @@ interface FrameProps extends DialogProps {
   readonly title: string
   /** Position and width: `top` for pickers, `side` for reading beside the note, `wide` for comparisons, `full` in place of the window. */
   readonly placement?: 'middle' | 'top' | 'side' | 'wide' | 'full'
+  /** On a phone it has the whole screen. */
+  readonly fillsPhone?: boolean
   readonly children: ReactNode
   /** Keeps the title for screen readers only. */
   readonly bare?: boolean
@@ -38,6 +40,7 @@ interface FrameProps extends DialogProps {
 export function Dialog({
   title,
   placement = 'middle',
+  fillsPhone,
   onClose,
   onEscape,
   children,
@@ -62,7 +65,7 @@ export function Dialog({
   return (
     <dialog
       ref={box}
-      className={classes('dialog', placement)}
+      className={classes('dialog', placement, fillsPhone && 'fills-phone')}
       aria-labelledby={heading}
       onCancel={(event) => {
         // React passes it on from a dialog or a file picker inside this one.

@@ -114,7 +114,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   }
   return (
     <>
-      <Dialog title={t('Version history')} placement="wide" onClose={onClose}>
+      <Dialog title={t('Version history')} placement="wide" fillsPhone onClose={onClose}>
         <Slot name="aboveVersions" />
         <div className="history">
           <div className="history-list">

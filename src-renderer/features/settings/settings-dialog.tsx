@@ -82,7 +82,7 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
   if (ofDesktop) pages.push(['desktop', t('Desktop app'), AppWindow, ofDesktop, 'desktop'])
   const [, , , , section = null] = pages.find(([id]) => id === page) ?? []
   return (
-    <Dialog title={t('Settings')} placement="wide" onClose={onClose}>
+    <Dialog title={t('Settings')} placement="wide" fillsPhone onClose={onClose}>
       <Tabs.Root
         className="settings"
         value={page}
