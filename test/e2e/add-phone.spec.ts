@@ -226,3 +226,23 @@ test('behind a proxy, a change of port keeps the proxy and asks for no new app',
     invitation: null,
   })
 })
+
+test('a change of port leaves phone access off', async ({ page, device }) => {
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
+  const dialog = page.getByRole('dialog')
+  await device.add({ body: 'hello' })
+  await pairOnly(device.api)
+  await page.goto(device.open)
+  await press('Manage devices')
+  await press('Turn off phone access')
+  await press('Change port…')
+  await expect(dialog.getByRole('listitem').first()).toHaveText('Turn on phone access.')
+  const port = await unassignedPort()
+  await dialog.getByLabel('New port').fill(String(port))
+  await press('Change port')
+  await expect(dialog).toContainText(`The port is now ${port}. Phone access stays off`)
+  await press('Done')
+  expect((await device.api.phones.state()).listener).toBeNull()
+  await press('Turn on phone access')
+  await expect.poll(async () => (await device.api.phones.state()).listener?.port).toBe(port)
+})

@@ -2,10 +2,11 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { guestsMax } from '../../../src-main/features/guests/guest-host.ts'
 import { phonesFile } from '../../../src-main/features/guests/phones/phones-file.ts'
 import { usualPortsMax } from '../../../src-main/features/guests/phones/port-choice.ts'
 import { encodeJsonFile } from '../../../src-main/storage/disk/json-file.ts'
-import { value } from '../../app/support/devices.ts'
+import { errorOf, value } from '../../app/support/devices.ts'
 import { Rig } from './rig.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-ports-'))
@@ -68,4 +69,28 @@ test('a port that is named or stored stays, although another collection has it',
     others: [7847, 7848],
     suggested: 7849,
   })
+})
+
+test('a change of port leaves phone access off, and holds when it is turned on', async () => {
+  const rig = await beside()
+  expect(errorOf(await rig.phones.setPort(7900)).message).toBe('Add a phone first.')
+  await rig.pair()
+  value(await rig.phones.turnOff())
+  expect(value(await rig.phones.setPort(7900)).listener).toBeNull()
+  await rig.crash()
+  expect(rig.request).toBeNull()
+  expect(await chosenBy(rig)).toBe(7900)
+})
+
+test('the port is changed with the most phones too, shows no code, and stays if the new one is busy', async () => {
+  const rig = await beside()
+  for (let count = 0; count < guestsMax; count++) await rig.link(await rig.pair())
+  expect(value(await rig.phones.setPort(7900))).toMatchObject({
+    listener: { port: 7900 },
+    invitation: null,
+  })
+  rig.busyPorts.add(7901)
+  expect(errorOf(await rig.phones.setPort(7901)).message).toBe('The port is busy.')
+  await rig.crash()
+  expect((await rig.phones.state()).listener.port).toBe(7900)
 })

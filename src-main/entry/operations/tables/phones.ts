@@ -28,6 +28,8 @@ const listenerOptions = z.strictObject({
     .optional(),
 })
 
+const onePort = z.strictObject({ port: int.min(1).max(65_535) })
+
 const state = { output: phonesState }
 
 export const phoneOperations = [
@@ -37,6 +39,7 @@ export const phoneOperations = [
     state,
   ),
   call('phones/port', nothing, (_, { phones }) => phones.port()),
+  fallible('phones/set-port', onePort, ({ port }, { phones }) => phones.setPort(port)),
   fallible('phones/off', nothing, (_, { phones }) => phones.turnOff()).route(
     'DELETE /v1/phones',
     'Stop listening for phones',

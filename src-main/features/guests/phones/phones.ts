@@ -23,6 +23,7 @@ import {
   describeSaveFailure,
   fileProblem,
   full,
+  neverOn,
   noCertificate,
   notReplaced,
 } from './problems.ts'
@@ -83,6 +84,19 @@ export class Phones {
     const others = await storedPorts(this.#ports.otherCollections())
     const [suggested = port] = usualPorts([port, ...others])
     return { port, hasProxy: proxy !== null, others, suggested }
+  }
+
+  /** Phone access stays on or off. */
+  setPort(port: number): Result<PhonesState> {
+    return this.#inTurn(async () => {
+      const { listener } = this.#ports.stored
+      if (listener === null) return failWith('not-now', neverOn)
+      const refusal = await (listener.isOn
+        ? this.#turnOn({ port })
+        : this.#save({ ...listener, port }))
+      this.#ports.changed()
+      return refusal === null ? ok(this.#state()) : failWith('not-now', refusal)
+    })
   }
 
   /** Of all phones that were ever added, revoked ones too. */

@@ -38,6 +38,8 @@ export function fileProblem({ error }: StoredPhones): Text | null {
       )
 }
 
+export const neverOn = message('phones.never-on', 'Add a phone first.')
+
 export const noCertificate = message(
   'phones.no-certificate',
   'No certificate is in use: phone access is off, or goes through your own proxy.',

@@ -2,12 +2,12 @@
 import { type SubmitEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PhonePort } from '../../../../src-shared/ipc/phones.ts'
-import { useBridge } from '../../../bridge/bridge.ts'
+import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
-import { turnPhonesOn, usePhonePort, usePhones } from './use-phones.ts'
+import { usePhonePort, usePhones } from './use-phones.ts'
 
 /** Lower ones need an administrator's rights on some systems. */
 const portMin = 1_024
@@ -15,16 +15,17 @@ const portMax = 65_535
 
 export function PortDialog({ onClose }: DialogProps) {
   const stored = usePhonePort()
-  const [isChanged, setIsChanged] = useState(false)
+  const [newPort, setNewPort] = useState<number | null>(null)
+  const isChanged = newPort !== null
   return (
     <Dialog
       title={isChanged ? t('The port was changed') : t('Change the port for phones')}
       onClose={onClose}
     >
       {stored === null ? null : isChanged ? (
-        <NextSteps onClose={onClose} />
+        <NextSteps stored={{ ...stored, port: newPort }} onClose={onClose} />
       ) : (
-        <PortForm stored={stored} onDone={() => setIsChanged(true)} onClose={onClose} />
+        <PortForm stored={stored} onDone={setNewPort} onClose={onClose} />
       )}
     </Dialog>
   )
@@ -32,17 +33,20 @@ export function PortDialog({ onClose }: DialogProps) {
 
 interface PortFormProps extends DialogProps {
   readonly stored: PhonePort
-  readonly onDone: () => void
+  readonly onDone: (port: number) => void
 }
 
 function PortForm({ stored, onDone, onClose }: PortFormProps) {
   const bridge = useBridge()
   const [typed, setTyped] = useState(String(stored.suggested))
-  const { failure, run } = useStepAction(onDone)
+  const port = /^\d+$/.test(typed.trim()) ? Number(typed) : 0
+  const { failure, run } = useStepAction(() => onDone(port))
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
-    const port = /^\d+$/.test(typed.trim()) ? Number(typed) : 0
-    void run(async () => refusalOf(port, stored) ?? turnPhonesOn(bridge, { port }))
+    void run(
+      async () =>
+        refusalOf(port, stored) ?? errorMessageOf(bridge.call('phones/set-port', { port })),
+    )
   }
   return (
     <form className="add-phone-form" onSubmit={submit}>
@@ -76,10 +80,12 @@ function PortForm({ stored, onDone, onClose }: PortFormProps) {
 }
 
 function Steps({ stored: { port, others } }: { readonly stored: PhonePort }) {
+  const state = usePhones()
+  const isOff = state?.listener === null && state.problem === null
   return (
     <>
       <p className="add-phone-caution">
-        {t('The app’s address changes with the port, so each phone needs the app anew.')}
+        {t('The app’s address changes with the port, so each phone must install the app again.')}
       </p>
       <ol className="phone-port-steps">
         {others.includes(port) ? (
@@ -89,6 +95,7 @@ function Steps({ stored: { port, others } }: { readonly stored: PhonePort }) {
             })}
           </li>
         ) : null}
+        {isOff ? <li>{t('Turn on phone access.')}</li> : null}
         <li>
           {t(
             'Open this collection’s app on each phone. Wait until it is connected and says “No unsent notes”.',
@@ -101,29 +108,36 @@ function Steps({ stored: { port, others } }: { readonly stored: PhonePort }) {
   )
 }
 
-function NextSteps({ onClose }: DialogProps) {
+function NextSteps({ stored, onClose }: Omit<PortFormProps, 'onDone'>) {
   const listener = usePhones()?.listener
-  if (!listener) return null
-  const port = String(listener.port)
-  const address = new URL(listener.appUrl).host
+  const port = String(stored.port)
   return (
     <>
       <StepBody>
-        {listener.proxy === null ? (
+        {stored.hasProxy ? (
+          <p>{t('Have your proxy forward to port {port}.', { port })}</p>
+        ) : (
           <>
-            <p>{t('Phones now connect on port {port}. Add each phone again.', { port })}</p>
+            <p>
+              {listener
+                ? t('Phones now connect on port {port}. Add each phone again.', { port })
+                : t(
+                    'The port is now {port}. Phone access stays off until you add a phone or turn it on.',
+                    { port },
+                  )}
+            </p>
             <p className="add-phone-caution">
               {t('Remove the old app only once its notes show on a computer.')}
             </p>
-            <p>
-              {t(
-                'If it still has unsent notes, tap the line below its list, and enter {address} there.',
-                { address },
-              )}
-            </p>
+            {listener ? (
+              <p>
+                {t(
+                  'If it still has unsent notes, tap the line below its list, and enter {address} there.',
+                  { address: new URL(listener.appUrl).host },
+                )}
+              </p>
+            ) : null}
           </>
-        ) : (
-          <p>{t('Have your proxy forward to port {port}.', { port })}</p>
         )}
       </StepBody>
       <DialogActions>
