@@ -16,7 +16,7 @@ export function PickNotices({ picks }: { readonly picks: Picks }) {
   return (
     <>
       {left === 0 ? null : (
-        <div className="phone-advice">
+        <div className="phone-advice phone-picked">
           <p role="status">{label}</p>
           <progress aria-label={label} value={total - left} max={total} />
         </div>
@@ -49,13 +49,13 @@ function LeftOver({ pick, retry }: { readonly pick: FilePick; readonly retry: ()
   return (
     <>
       {lost.length === 0 ? null : (
-        <div className="phone-advice">
+        <div className="phone-advice phone-picked">
           <p role="alert">{pick.wasFull ? `${fullText} ${lostText(lost)}` : lostText(lost)}</p>
           <Button onClick={() => void pick.forget(lost)}>{t('OK')}</Button>
         </div>
       )}
       {waiting.length === 0 ? null : (
-        <div className="phone-advice">
+        <div className="phone-advice phone-picked">
           <p role="alert">
             {t('Kept on this phone, but not added yet: {names}.', { names: namesOf(waiting) })}{' '}
             {problem}
