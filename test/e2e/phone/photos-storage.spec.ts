@@ -1,13 +1,17 @@
 /** The database of picked files: its first version, an export, and a full storage. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
 import { expect } from '@playwright/test'
 import { strFromU8, unzipSync } from 'fflate'
 import { restore } from '../../entry/phone/support/dump.ts'
+import type { BrowserPhone } from './support/browser-phone.ts'
 import { test } from './support/phone-fixture.ts'
 import { adviceOf, expectArrivedOrNamed, pick, takePhotos } from './support/photos.ts'
 
 const fixture = join(import.meta.dirname, 'fixtures/picked-1.json')
+/** Chromium asks for the quota again only after so long. */
+const quotaCachedMs = 30_000
 
 test('version 1 of the picked files is exported and finished, and a file without bytes is named until that is confirmed [V57]', async ({
   host,
@@ -50,13 +54,7 @@ test('a full phone says so and links nothing, and takes the photos when there is
   const photos = takePhotos(2)
   await phone.pair()
   await phone.openNote('Trip')
-  const session = await phone.context.newCDPSession(await phone.context.newPage())
-  const { origin } = new URL(phone.appUrl)
-  await phone.page.bringToFront()
-  const { usage } = await session.send('Storage.getUsageAndQuota', { origin })
-  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: usage + 2_000_000 })
-  // Chromium asks for the quota again only after half a minute.
-  await expect.poll(() => phone.page.evaluate(refusesPhoto), { timeout: 90_000 }).toBe(true)
+  const freeUp = await leaveSpace(phone, 2_000_000)
   await pick(phone, photos)
   await phone.showList()
   const advice = adviceOf(phone, 'Not saved: “IMG-1.png”, “IMG-2.png”. Pick them again.')
@@ -64,19 +62,62 @@ test('a full phone says so and links nothing, and takes the photos when there is
   expect(await expectArrivedOrNamed(phone, host, id, photos)).toEqual(photos)
 
   await advice.getByRole('button', { name: 'OK' }).tap()
-  await session.send('Storage.overrideQuotaForOrigin', { origin })
+  await freeUp()
   await phone.openNote('Trip')
   await pick(phone, photos)
   expect(await expectArrivedOrNamed(phone, host, id, photos)).toEqual([])
 })
 
-const refusesPhoto = `new Promise((resolve) => {
-  const request = indexedDB.open('probe')
-  request.onupgradeneeded = () => request.result.createObjectStore('bytes')
-  request.onsuccess = () => {
-    const transaction = request.result.transaction('bytes', 'readwrite')
-    transaction.objectStore('bytes').put(new Uint8Array(4_000_000), 0)
-    transaction.objectStore('bytes').delete(0)
-    transaction.onabort = transaction.oncomplete = ({ type }) => resolve(type === 'abort')
-  }
-})`
+test('a photo that fits only once is kept, also over a restart, and added when there is space [V57]', async ({
+  host,
+  phone,
+}) => {
+  test.slow()
+  const id = await host.add({ body: 'Trip\n\n' })
+  const photos = takePhotos(1)
+  await phone.pair()
+  await phone.openNote('Trip')
+  const freeUp = await leaveSpace(phone, 6_000_000)
+  await pick(phone, photos)
+  const kept = () => adviceOf(phone, 'Kept on this phone, but not added yet: “IMG-1.png”.')
+  await phone.showList()
+  await expect(kept()).toContainText('no space')
+  await phone.reopen()
+  await phone.showList()
+  await expect(kept()).toContainText('no space')
+  await expect(phone.row('Trip')).toContainText('Not saved yet')
+  expect(await host.text(id)).toBe('Trip\n\n')
+
+  await freeUp()
+  await kept().getByRole('button', { name: 'Try again' }).tap()
+  expect(await expectArrivedOrNamed(phone, host, id, photos)).toEqual([])
+})
+
+/** Lowers the browser's quota. Returns a function that lifts it. */
+async function leaveSpace(phone: BrowserPhone, bytes: number): Promise<() => Promise<unknown>> {
+  const session = await phone.context.newCDPSession(await phone.context.newPage())
+  const { origin } = new URL(phone.appUrl)
+  await phone.page.bringToFront()
+  const { usage } = await session.send('Storage.getUsageAndQuota', { origin })
+  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: usage + bytes })
+  // Polling would not do: a probe that is accepted uses up the space for a while.
+  await wait(quotaCachedMs + 1_000)
+  expect(await phone.page.evaluate(refusesNoise, 2 * bytes)).toBe(true)
+  return () => session.send('Storage.overrideQuotaForOrigin', { origin })
+}
+
+/** Runs in the page. Chromium compresses what it stores, so zeros would always fit. */
+function refusesNoise(size: number): Promise<boolean> {
+  const noise = new Uint8Array(size)
+  for (let at = 0; at < size; at += 65_536) crypto.getRandomValues(noise.subarray(at, at + 65_536))
+  return new Promise((resolve) => {
+    const request = indexedDB.open('probe')
+    request.onupgradeneeded = () => request.result.createObjectStore('bytes')
+    request.onsuccess = () => {
+      const transaction = request.result.transaction('bytes', 'readwrite')
+      transaction.objectStore('bytes').put(noise, 0)
+      transaction.oncomplete = () => resolve(false)
+      transaction.onabort = () => resolve(transaction.error?.name === 'QuotaExceededError')
+    }
+  })
+}
