@@ -27,8 +27,10 @@ import { firstScreenDrawn } from './first-screen.ts'
 export function createServices(bridge: WindowBridge): Services {
   const status = createStatus(bridge)
   const notices = createNotices()
-  const sessions = createSessions(bridge)
   const additions = createAdditions()
+  const sessions = createSessions(bridge, (session) =>
+    additions.get().some(({ note }) => note === session),
+  )
   const store: NotesStore = createNotesStore(bridge, sessions.purged, () =>
     firstScreenDrawn(workspace),
   )

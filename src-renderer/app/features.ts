@@ -81,8 +81,8 @@ export function createFeatures(services: Services): readonly Feature[] {
     ],
     renderPorts: links.renderPorts,
     addFile: (from, file) => attachments.store.add(from, file),
-    whileAdding: (adding) =>
-      services.additions.track(services.workspace.editors.session.get() ?? { id: null }, adding),
+    addEach: (files, add) =>
+      services.additions.trackEach(services.workspace.editors.session.get(), files, add),
   }
   /** The kinds of attachment that open in a tab and embed in a note. */
   const viewers: readonly FileViewer[] = [

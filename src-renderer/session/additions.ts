@@ -16,18 +16,29 @@ type FileAdder = (
   at: number,
 ) => Promise<string | null>
 
+/** Records the names of files for the next start. Returns a function to call for each file that has arrived, or has failed. */
+type NameRecorder = (session: NoteSession, files: readonly NamedBytes[]) => (index: number) => void
+
 export interface Additions extends Readable<readonly Addition[]> {
   /** Counts the addition until it settles. */
   track<T>(note: Addition['note'], adding: Promise<T>): Promise<T>
+  /** Adds files to a canvas or a drawing, one after the other. `session` is null if that is an attachment. */
+  trackEach(
+    session: NoteSession | null,
+    files: readonly NamedBytes[],
+    add: (file: NamedBytes) => Promise<void>,
+  ): Promise<void>
   /** Tells the listeners that a tentative note has got its id. */
   renew(): void
   /** Replaces the usual way to add files. A phone sets it, since it is closed without being asked. */
   adder: FileAdder | null
+  /** Likewise for `trackEach`. */
+  recorder: NameRecorder | null
 }
 
 export function createAdditions(): Additions {
   const all = createStore<readonly Addition[]>([])
-  return {
+  const additions: Additions = {
     get: all.get,
     subscribe: all.subscribe,
     track: (note, done) => {
@@ -35,7 +46,19 @@ export function createAdditions(): Additions {
       all.set([...all.get(), addition])
       return done.finally(() => all.set(all.get().filter((each) => each !== addition)))
     },
+    trackEach: (session, files, add) => {
+      const settle = session && additions.recorder?.(session, files)
+      const addAll = async (): Promise<void> => {
+        for (const [index, file] of files.entries()) {
+          await add(file)
+          settle?.(index)
+        }
+      }
+      return additions.track(session ?? { id: null }, addAll())
+    },
     renew: () => all.set([...all.get()]),
     adder: null,
+    recorder: null,
   }
+  return additions
 }

@@ -43,7 +43,11 @@ export interface Sessions {
   purged(ids: readonly NoteId[]): void
 }
 
-export function createSessions(bridge: WindowBridge): Sessions {
+/** `isAwaited`: a file is on its way into this session, which must stay open for its link. */
+export function createSessions(
+  bridge: WindowBridge,
+  isAwaited: (session: NoteSession) => boolean = () => false,
+): Sessions {
   let extensions: Extension = []
   /** In the order of their last use, the newest last. A tentative note joins when it is created. */
   const cached = new Map<NoteId, NoteSession>()
@@ -79,7 +83,7 @@ export function createSessions(bridge: WindowBridge): Sessions {
     })
   }
   const isInUse = (session: NoteSession): boolean =>
-    hasUnsent(session) || retained.includes(session) || held.includes(session)
+    hasUnsent(session) || retained.includes(session) || held.includes(session) || isAwaited(session)
   const cache = (id: NoteId, session: NoteSession): void => {
     const before = cached.get(id)
     if (before !== undefined && before !== session && isInUse(before)) uncached.add(before)

@@ -1,6 +1,7 @@
 import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
+import type { NamedBytes } from '../../bridge/upload.ts'
 import type { FilesView } from '../../editor/media/file-store.ts'
 import type { EmbeddedTaskPort, RenderPorts } from '../../markdown/rendering.ts'
 
@@ -17,5 +18,5 @@ export interface CardPorts {
   ): RenderPorts & { destroy(): void }
   readonly addFile: FilesView['add']
   /** Counts the open note as not saved until the files have their cards. */
-  whileAdding(adding: Promise<void>): Promise<void>
+  addEach(files: readonly NamedBytes[], add: (file: NamedBytes) => Promise<void>): Promise<void>
 }

@@ -86,21 +86,16 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
         notify(errorMessage(error))
       }
     }
-    const addCards = async (files: readonly NamedBytes[], at: Point): Promise<void> => {
-      for (const file of files) {
+    const attach = async (files: readonly NamedBytes[], at = center()): Promise<void> => {
+      await ports.addEach(files, async (file) => {
         const added = await ports.addFile(from, file)
-        if (!added.ok) {
-          notify(added.error)
-          continue
-        }
+        if (!added.ok) return notify(added.error)
         const isPicture = mediaKindOf(added.value.type) === 'picture'
         board.addFiles(at, [added.value.path], isPicture ? await pictureCardSize(file) : undefined)
         reveal(at)
-      }
+      })
       focusUnlessTyping()
     }
-    const attach = (files: readonly NamedBytes[], at = center()): Promise<void> =>
-      ports.whileAdding(addCards(files, at))
     /** Edits a text or a label, and opens what another card shows. */
     const enter = (
       part: Part,

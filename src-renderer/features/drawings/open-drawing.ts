@@ -9,6 +9,7 @@ import type { Drawing } from '../../../src-shared/drawings/read.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import { attempt, errorMessage } from '../../bridge/bridge.ts'
+import type { NamedBytes } from '../../bridge/upload.ts'
 import { pastedPictureName, upload } from '../../editor/media/file-store.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { replacingText } from '../../session/text-change.ts'
@@ -122,10 +123,10 @@ export function followDrawing(
     changedAt = performance.now()
     unsaved.set(save, true)
   }
-  const attach = async (file: BinaryFileData, isRetry = false): Promise<void> => {
-    const added = await upload(bridge, session.id ?? '', asFile(file))
+  const attach = async (id: string, picture: NamedBytes, isRetry = false): Promise<void> => {
+    const added = await upload(bridge, session.id ?? '', picture)
     if (added.ok) {
-      sync.embeds.set(file.id, { kind: 'link', link: decodePercents(added.value.link) })
+      sync.embeds.set(id, { kind: 'link', link: decodePercents(added.value.link) })
       return save()
     }
     if (!isRetry)
@@ -136,8 +137,12 @@ export function followDrawing(
       )
     if (!isOpen) return
     await new Promise((resolve) => setTimeout(resolve, retryMs))
-    return attach(file, true)
+    return attach(id, picture, true)
   }
+  const addPicture = async (file: BinaryFileData): Promise<void> =>
+    additions.trackEach(session, [asFile(file)], (picture) =>
+      uploadLock.run(() => attach(file.id, picture)),
+    )
 
   const stops = [
     api.onChange((elements, { viewBackgroundColor }, files) => {
@@ -145,10 +150,7 @@ export function followDrawing(
       for (const file of Object.values(files)) {
         if (stored.has(file.id) || sync.embeds.has(file.id)) continue
         stored.add(file.id)
-        const adding = uploadLock
-          .run(() => attach(file))
-          .catch((error) => notices.notify(errorMessage(error)))
-        void additions.track(session, adding)
+        void addPicture(file).catch((error) => notices.notify(errorMessage(error)))
       }
       noticeChange()
       if (changedAt !== null || isBehind) advanceIn(0)

@@ -81,19 +81,10 @@ export class FilePick {
   begin(session: NoteSession, picked: readonly NamedBytes[]): Promise<string | null> {
     return this.#run(async () => {
       const storing = this.#store(picked)
-      const holding = session.ensureNote().then((id) => this.#ports.sessions.hold(id))
       try {
-        const [problem] = await Promise.all([
-          this.#link(session, this.#stored.place.at, storing),
-          holding.catch(() => null), // linking reports it
-        ])
-        return problem
+        return await this.#link(session, this.#stored.place.at, storing)
       } finally {
         await storing
-        void holding.then(
-          ({ release }) => release(),
-          () => undefined,
-        )
       }
     })
   }

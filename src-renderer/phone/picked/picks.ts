@@ -3,12 +3,15 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { whenConnected } from '../../bridge/bridge.ts'
+import type { NamedBytes } from '../../bridge/upload.ts'
+import type { NoteSession } from '../../session/session.ts'
 import { randomHex } from '../../session/sessions.ts'
+import { whenAllDurable } from '../../session/unconfirmed.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { createStore, type Readable } from '../../ui/store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { FilePick, type PickPorts } from './pick.ts'
-import { readPicks } from './pick-store.ts'
+import { beginPick, readPicks } from './pick-store.ts'
 import { placeIn } from './place.ts'
 
 export interface Picks extends Readable<readonly FilePick[]> {
@@ -26,19 +29,19 @@ export function createPicks(ports: PickPorts & Pick<Services, 'notices'>): Picks
   const retry = (pick: FilePick): void => void pick.resume().then(notices.report)
   additions.subscribe(changed)
   additions.adder = (session, files, at) => {
-    const stored: StoredPick = {
-      id: randomHex(16),
-      note: session.futureId,
-      isNew: session.id === null,
-      pickedAt: Date.now(),
-      place: placeIn(session.state.doc.toString(), Math.min(at, session.state.doc.length)),
-      total: files.length,
-      files: files.map(({ name, size }) => ({ id: randomHex(16), name, size })),
-    }
-    const pick = new FilePick(ports, stored, changed)
+    const pick = new FilePick(ports, newPick(session, files, at), changed)
     const adding = pick.begin(session, files)
     all.set([...all.get(), pick])
     return adding
+  }
+  // Their bytes are not stored, so the next page finds them lost. An empty file would count as stored.
+  additions.recorder = (session, files) => {
+    const picked = newPick(session, files, 0)
+    const named = { ...picked, files: picked.files.filter(({ size }) => size > 0) }
+    const pick = new FilePick(ports, named, changed)
+    beginPick(named).catch(() => undefined) // the engine reports a full storage
+    return (index) =>
+      void whenAllDurable(session).then(() => pick.forget(picked.files.slice(index, index + 1)))
   }
   return {
     get: all.get,
@@ -57,6 +60,19 @@ export function createPicks(ports: PickPorts & Pick<Services, 'notices'>): Picks
       whenConnected(bridge, () => all.get().forEach(retry))
     },
     retry,
+  }
+}
+
+function newPick(session: NoteSession, files: readonly NamedBytes[], at: number): StoredPick {
+  const { doc } = session.state
+  return {
+    id: randomHex(16),
+    note: session.futureId,
+    isNew: session.id === null,
+    pickedAt: Date.now(),
+    place: placeIn(doc.toString(), Math.min(at, doc.length)),
+    total: files.length,
+    files: files.map(({ name, size }) => ({ id: randomHex(16), name, size })),
   }
 }
 

@@ -1,6 +1,14 @@
 import { expect } from '@playwright/test'
 import { test } from './support/phone-fixture.ts'
-import { adviceOf, expectArrivedOrNamed, pick, takePhotos, whenLeft } from './support/photos.ts'
+import {
+  adviceOf,
+  expectArrivedOrNamed,
+  holdBack,
+  pick,
+  takePhotos,
+  whenHeld,
+  whenLeft,
+} from './support/photos.ts'
 
 test('photos are called unsaved while they are added, and arrive once though the app is closed meanwhile [V57]', async ({
   host,
@@ -13,19 +21,11 @@ test('photos are called unsaved while they are added, and arrive once though the
   await phone.openNote('Trip')
   await phone.page.locator('.cm-line', { hasText: 'The lake' }).tap()
   await phone.page.keyboard.press('End')
-  // The engine gets the first photo, and only the first piece of the second.
-  await phone.page.evaluate(() => {
-    const post = Worker.prototype.postMessage
-    Worker.prototype.postMessage = function (frame: string) {
-      const isLater = frame.includes('"name":"IMG-2.png"') && !frame.includes('"from":0,')
-      if (!isLater) post.call(this, frame)
-      else document.body.dataset.isHeld = 'true'
-    }
-  })
+  await holdBack(phone, 'IMG-2.png')
   await pick(phone, photos)
   await expect(phone.badge).toContainText('Not saved yet')
   await whenLeft(phone, 2)
-  await expect(phone.page.locator('body')).toHaveAttribute('data-is-held')
+  await whenHeld(phone)
   await expect(phone.text).toContainText('Adding 2 files…')
   await phone.text.press('ControlOrMeta+End')
   await phone.type(' of it')

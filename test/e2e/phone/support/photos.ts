@@ -29,8 +29,35 @@ export function takePhotos(count: number, series = 'IMG'): Photo[] {
   })
 }
 
-export function pick(phone: BrowserPhone, photos: readonly Photo[]): Promise<void> {
-  return phone.page.getByLabel('Files to attach').setInputFiles(photos.map(({ path }) => path))
+export function pick(
+  phone: BrowserPhone,
+  photos: readonly Photo[],
+  input = 'Files to attach',
+): Promise<void> {
+  return phone.page.getByLabel(input).setInputFiles(photos.map(({ path }) => path))
+}
+
+/** The engine gets only the first piece of a file whose name starts so, until the page ends or the returned function is called. */
+export async function holdBack({ page }: BrowserPhone, name: string): Promise<() => Promise<void>> {
+  const held = await page.evaluateHandle((start) => {
+    const post = Worker.prototype.postMessage
+    const waiting: (() => void)[] = []
+    Worker.prototype.postMessage = function (frame: string) {
+      if (!frame.includes(`"name":"${start}`) || frame.includes('"from":0,'))
+        return post.call(this, frame)
+      document.body.dataset.isHeld = 'true'
+      waiting.push(() => post.call(this, frame))
+    }
+    return () => {
+      Worker.prototype.postMessage = post
+      for (const send of waiting) send()
+    }
+  }, name)
+  return () => held.evaluate((release) => release())
+}
+
+export function whenHeld({ page }: BrowserPhone): Promise<void> {
+  return expect(page.locator('body')).toHaveAttribute('data-is-held')
 }
 
 /** Resolves when the open note waits for at most this many files. */
