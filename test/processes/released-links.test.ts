@@ -1,5 +1,8 @@
 /** [E39] Clashing names beside a release that repairs only some of them, and in its own way. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, type TestContext, test } from 'vitest'
+import { meaningsFile } from '../../src-main/core/link-keeping/meanings-file.ts'
 import { create, get, send } from '../features/upgrade/observe.ts'
 import { onlyWithin, separable } from '../support/circles.ts'
 import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
@@ -78,6 +81,9 @@ test('this build repairs its own clash, and only reports one that 39c0134 makes'
   const agenda = await make(old, 'Agenda', 'See [[Plan]].')
   const diary = await make(current, 'Diary', 'See [[Trip]].')
   await takeTurns(group)
+  // While this build keeps a new link's target, it repairs that link too.
+  const meanings = join(current.dataDir, meaningsFile.path)
+  await until('the target to be forgotten', () => !readFileSync(meanings, 'utf8').includes(diary))
   const { rev } = await get(current, `/v1/notes/${diary}`)
 
   await make(current, 'Plan')

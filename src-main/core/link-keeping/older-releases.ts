@@ -39,11 +39,13 @@ export class OlderReleases {
     if (isOlder && !this.#changed.has(noteId)) this.#changed.set(noteId, index)
   }
 
-  /** The links to report. The names must be current. */
+  /** The links to report. */
   async take(): Promise<readonly LinkReport[]> {
     const { index, slices } = this.#ports
     const changed = [...this.#changed]
     this.#changed.clear()
+    // Some of these may have arrived during the round.
+    await index.waitForNames()
     const versions = new Map<NoteId, PastNote>()
     const changes: NoteNameChange[] = []
     const slice = slices()
