@@ -221,12 +221,13 @@ export class OwnChanges {
         it.hasNamesakeOf(after.names, isOfBatch),
       )
     }
-    const isLinked = () => index.mayBeLinked([before, after].flatMap((note) => note?.names ?? []))
+    // Asked first, because it is the cheapest, and false for most names.
+    const isLinked = index.mayBeLinked([before, after].flatMap((note) => note?.names ?? []))
     const isMoved = isMove(before, after ?? undefined)
     if (isMoved && after?.trashed === true) return true
     // A rename's job records the former names, and repairs the note's own links.
-    if (runner.running === null && losesName(before, after) && (isMoved || isLinked())) return true
-    return sharesName(index, before, after) && (after?.names.dataKind !== undefined || isLinked())
+    if (runner.running === null && (isMoved || isLinked) && losesName(before, after)) return true
+    return (isLinked || after?.names.dataKind !== undefined) && sharesName(index, before, after)
   }
 
   /** While an edit is pending, a start finds it in the outbox. Afterwards only the file tells of it. */
