@@ -43,6 +43,7 @@ const hardSeeds = Object.entries({
   'a link is renamed with its notebook, which joins another, and a kill comes': 161,
   'a link is committed between two changes of a device that its author has not met yet': 70135,
   'a move is taken back after a link’s former spelling has passed to another note': 70106,
+  'the mirror places a namesake between a save and its scan': 1901827255,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

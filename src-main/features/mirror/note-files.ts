@@ -171,7 +171,7 @@ export async function mergeSaved(
   // After a crash, the note that this file has just become is found again without a record.
   const isAgain = isMerged && !hadFile(noteId) && notes.wasMadeHere(noteId, path, text)
   const texts = { inFile: saved.text, inNote: text, base: isAgain ? '' : (seen?.text ?? '') }
-  await session.savedLinks.declare(noteId, path, dataKindOfPath(path), texts)
+  await session.savedLinks.declare(noteId, path, dataKindOfPath(path), { ...texts, modifiedAt })
   return {
     hash,
     stamp,

@@ -47,6 +47,8 @@ export class Records {
   >()
   /** The title that the text of each note's file gives. */
   readonly titles = new Map<string, string>()
+  /** When this run has put a new file at each of these paths, in ms since 1970. */
+  readonly placedAt = new Map<string, number>()
   /** The files in which a link is written otherwise than in their note. */
   readonly #relinked = new Set<string>()
 
@@ -124,6 +126,8 @@ export class Records {
     const at = this.#nextAt()
     const left = now === null ? [] : [{ ...now, until: at, isRemoved: how.isRemoved }]
     const staged = how.isStaged ? (now === null ? 'new' : 'replacement') : undefined
+    if (staged === 'new') this.placedAt.set(path, at)
+    else if (next === null) this.placedAt.delete(path)
     const previous = now ?? past.at(-1)
     const address =
       next?.noteId && next.noteId === previous?.noteId ? previous.address : next?.address

@@ -25,7 +25,11 @@ interface SavedTexts {
   readonly inFile: string
   readonly inNote: string
   readonly base: string
+  readonly modifiedAt: string
 }
+
+/** A file that the mirror has placed up to this long after a save was unknown to its author. An older date may be that of a copy's original. */
+export const unseenMsMax = 60_000
 
 export class SavedLinks {
   readonly #session: Session
@@ -57,7 +61,8 @@ export class SavedLinks {
     if (inFile.length !== inNote.length) return
     const known = pairLinks(linksIn(texts.base), inNote)
     const links = inNote.flatMap((site, at): DeclaredLink | [] => {
-      const found = known.has(site) ? null : this.#find((inFile[at] ?? site).link, path)
+      const { link } = inFile[at] ?? site
+      const found = known.has(site) ? null : this.#findSeen(link, path, texts.modifiedAt)
       if (found === null) return []
       const meaning = this.#moved.get(found) ?? meaningAt(this.#session, found)
       if (meaning !== undefined) return { ...site, meaning }
@@ -74,14 +79,35 @@ export class SavedLinks {
 
   /** The file that another editor finds. */
   #find(link: Written, from: string): string | null {
-    if (this.#files === null) {
-      this.#files = new PathIndex()
-      for (const path of new Set([...this.#session.records.contents.keys(), ...this.#newPaths]))
-        this.#files.add({ source: '', path }, path)
-    }
-    const order = link.kind === 'wiki' ? 'root-first' : 'folder-first'
-    return this.#files.find(spellingsOf(link), { source: '', folder: folderOf(from) }, order)
+    this.#files ??= indexOf(this.#paths())
+    return findIn(this.#files, link, from)
   }
+
+  /** The file that it found at the time of the save, or else now. */
+  #findSeen(link: Written, from: string, modifiedAt: string): string | null {
+    const isUnseen = (path: string): boolean => {
+      const laterMs = (this.#session.records.placedAt.get(path) ?? 0) - Date.parse(modifiedAt)
+      return laterMs > 0 && laterMs <= unseenMsMax
+    }
+    const found = this.#find(link, from)
+    if (found === null || !isUnseen(found)) return found
+    return findIn(indexOf(this.#paths().filter((path) => !isUnseen(path))), link, from) ?? found
+  }
+
+  #paths(): readonly string[] {
+    return [...new Set([...this.#session.records.contents.keys(), ...this.#newPaths])]
+  }
+}
+
+function indexOf(paths: readonly string[]): PathIndex<string> {
+  const files = new PathIndex<string>()
+  for (const path of paths) files.add({ source: '', path }, path)
+  return files
+}
+
+function findIn(files: PathIndex<string>, link: Written, from: string): string | null {
+  const order = link.kind === 'wiki' ? 'root-first' : 'folder-first'
+  return files.find(spellingsOf(link), { source: '', folder: folderOf(from) }, order)
 }
 
 function spellingsOf({ path }: Written): readonly string[] {
