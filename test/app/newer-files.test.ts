@@ -13,6 +13,7 @@ import { dirname, join, relative } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { type Device, openDevice } from '../../src-main/app/device/open-device.ts'
 import { checkUp } from '../../src-main/app/doctor/inspect.ts'
+import { memberScrubbedFile } from '../../src-main/app/membership/member-eraser.ts'
 import type { Entry } from '../../src-main/consensus/raft/entry.ts'
 import { encodeConfChangeV2 } from '../../src-main/consensus/raft/wire/conf-change.ts'
 import { changeCollections } from '../../src-main/entry/collections/changes.ts'
@@ -497,6 +498,7 @@ const caches: Record<string, Planter> = {
   'identity/hours.json': plant,
   'identity/reports.json': plant,
   'identity/log-samples.json': plant,
+  'identity/scrubbed.json': plant,
   'history/mark.json': plant,
   'notes/state.db': plantWith(newerState),
   'notes/derived/*.seg': plantWith((version) => `quire-derived ${version} later\n`),
@@ -539,6 +541,14 @@ describe('a device whose caches are all newer', () => {
     (a, b) => writtenAtStop.indexOf(a.name) - writtenAtStop.indexOf(b.name),
   )
 
+  async function eraseNote(): Promise<void> {
+    const { id } = value(await device.notes.create({ body: 'A slip' }, { ms: 0 }))
+    for (const purge of [false, true]) await run(device, 'DELETE /v1/notes/{id}', { id, purge })
+    const { eraser, machine } = await device.member()
+    await until('the deletion', () => machine.state.purged.has(id))
+    await until('the erasure', async () => (await eraser.eraseNow()).ok)
+  }
+
   test.each(inOrder)('rebuilds $name', async ({ name, next }) => {
     const versionOf = (file: string) =>
       /(?:"version":|quire-[a-z-]+ )(\d+)/.exec(bytesOf(join(dir, file)).toString('latin1'))?.[1]
@@ -546,6 +556,7 @@ describe('a device whose caches are all newer', () => {
       filesIn(dir)
         .filter((file) => patternOf(name).test(file))
         .map(versionOf)
+    if (name === memberScrubbedFile.path) await eraseNote()
     if (writtenAtStop.includes(name)) await shared.stop(device)
     await until(
       name,

@@ -3,6 +3,7 @@ import { alone } from './alone.ts'
 import { carrying } from './carrying.ts'
 import { clashes } from './clashes.ts'
 import { editing } from './editing.ts'
+import { erasing } from './erasing.ts'
 import { fullDisks } from './full-disks.ts'
 import { group } from './group.ts'
 import { histories } from './histories.ts'
@@ -19,6 +20,7 @@ const simulations: Readonly<
   clashes,
   copied: (options) => group(options, 'copied'),
   editing,
+  erasing,
   'full-disks': fullDisks,
   group: (options) => group(options),
   guests: (options) => group(options, 'guests'),

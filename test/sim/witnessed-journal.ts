@@ -44,6 +44,8 @@ export function witnessed(journal: Journal, witness: JournalWitness): Journal {
       withWitness({ kind: 'install', metadata: staged.metadata }, () =>
         journal.installSnapshot(staged),
       ),
+    reachesBackTo: (index) => journal.reachesBackTo(index),
+    scrub: (scrub) => journal.scrub(scrub),
     close: () => journal.close(),
   }
 }

@@ -389,6 +389,7 @@ const gate = [
   'sim/clashes.test.ts',
   'sim/copied.test.ts',
   'sim/editing.test.ts',
+  'sim/erasing.test.ts',
   'sim/full-disks.test.ts',
   'sim/full-join.test.ts',
   'sim/group.test.ts',
@@ -465,6 +466,7 @@ const sweep = [
   'sim/',
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
+  'core/erasing/eraser.test.ts',
   'core/link-keeping/assistants.test.ts',
   'core/link-keeping/devices.test.ts',
   'core/link-keeping/kills.test.ts',

@@ -3,13 +3,13 @@ import type { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
 import { toHaltFailure } from '../../core/cluster/failure.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'
 import { closeFiles, replayMs, startNotes } from '../membership/stored-notes.ts'
+import type { GuestEraser } from './guest-eraser.ts'
 import { GuestTicker } from './guest-ticker.ts'
-import type { LogScrubber } from './log-scrubber.ts'
 
 type Parts = FeatureParts & {
   readonly hostId: DeviceId
   readonly logFetcher: LogFetcher
-  readonly logScrubber: LogScrubber
+  readonly eraser: GuestEraser
 }
 
 /** Starts, ticks and stops the parts of a guest's membership. */
@@ -67,7 +67,7 @@ export class GuestLifecycle {
     attachments.tick()
     debounced.tick()
     confirmed.tick()
-    this.#parts.logScrubber.tick()
+    this.#parts.eraser.tick()
   }
 
   /** The stored state can leave out the texts of a new snapshot. A member sees to that when it closes, which a phone never does. */
@@ -147,7 +147,7 @@ export class GuestLifecycle {
     parts.confirmed.save()
     parts.attachments.close()
     await parts.links.settled()
-    await parts.logScrubber.settled()
+    await parts.eraser.settled()
     await closeFiles(parts)
   }
 

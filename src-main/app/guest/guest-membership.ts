@@ -22,8 +22,8 @@ import { machineEvents } from '../membership/machine-events.ts'
 import type { MemberOptions } from '../membership/membership-options.ts'
 import { createNoteParts } from '../membership/note-parts.ts'
 import { createReplicationParts } from '../membership/replication-parts.ts'
+import { GuestEraser } from './guest-eraser.ts'
 import { GuestLifecycle } from './guest-lifecycle.ts'
-import { LogScrubber } from './log-scrubber.ts'
 
 export interface GuestMembership extends FeatureParts {
   readonly hostId: DeviceId
@@ -100,19 +100,19 @@ function assemble(
     },
     broken: halt,
   })
-  const logScrubber = new LogScrubber(features, halt)
+  const eraser = new GuestEraser(features, halt)
   const lifecycle: GuestLifecycle = new GuestLifecycle({
     ...features,
     hostId,
     logFetcher,
-    logScrubber,
+    eraser,
   })
   beginViews(features)
   return {
     ...features,
     hostId,
     lifecycle,
-    machineEvents: logScrubber.following(
+    machineEvents: eraser.following(
       machineEvents(features, { membersChanged: () => options.events.status() }, views),
     ),
   }

@@ -5,12 +5,13 @@ import { fenceFailures, logTruncated, toHaltFailure } from '../../core/cluster/f
 import { type FenceReason, readFenced, saveFenced } from '../../core/cluster/fenced-file.ts'
 import { forkedMs } from '../../core/cluster/forks/forked-log.ts'
 import { outdatedRequest } from '../../core/cluster/outdated-members.ts'
+import type { Eraser } from '../../core/erasing/eraser.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Leadership } from './leadership.ts'
 import { closeFiles, startNotes } from './stored-notes.ts'
 
-type Parts = FeatureParts & GroupParts
+type Parts = FeatureParts & GroupParts & { readonly eraser: Eraser }
 
 /** Starts a membership's parts, and stops them: when it closes, fails, is removed or is rejected by its group. */
 export class Lifecycle {
@@ -39,6 +40,7 @@ export class Lifecycle {
     if (self.isSilent && self.isRemovedAndReadOnly) return
     const fenced = await readFenced(options.disk)
     if (fenced !== null) return this.fence(fenced)
+    parts.eraser.start()
     if (self.isSilent) return parts.ticker.start()
     if (!self.isRemoved) parts.confirmed.start()
     parts.network.start()
@@ -85,6 +87,7 @@ export class Lifecycle {
     parts.fetcher.close()
     parts.attachments.close()
     await this.#savingFenced
+    await parts.eraser.settled()
     await parts.links.settled()
     await parts.logSamples.close()
     await parts.overwritten.settled()
@@ -210,6 +213,7 @@ export class Lifecycle {
   #goOffline(): void {
     const { self, options, ticker, recount, texts, proposer, conditions } = this.#parts
     ticker.stop()
+    this.#parts.eraser.stop()
     recount.close()
     texts.stop()
     proposer.stop()

@@ -1,5 +1,6 @@
 import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
+import type { Eraser } from '../../core/erasing/eraser.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'
 import { snapshotScanMs } from '../../features/history/history-fetcher.ts'
@@ -10,8 +11,8 @@ import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Lifecycle } from './lifecycle.ts'
 
-/** A guest's state is neither repaired nor compared. */
-type Parts = FeatureParts & Partial<Pick<GroupParts, 'repair' | 'logSamples'>>
+/** A guest's state is neither repaired nor compared, and it has an eraser of its own. */
+type Parts = FeatureParts & Partial<Pick<GroupParts, 'repair' | 'logSamples'> & { eraser: Eraser }>
 
 /** Passes applied entries on to documents, history, store and the derived views. Every handler must be quick. */
 export function machineEvents(
@@ -42,6 +43,7 @@ export function machineEvents(
       const notes = loadedNotes(machine)
       events.snapshot?.()
       member.saver.erase()
+      member.eraser?.onRestored()
       views.reset()
       member.history.onReplaced(notes)
       member.fetcher.scheduleScan(snapshotScanMs)
@@ -77,6 +79,7 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   if (applied.kind === 'rename') member.renames.lateTexts.check()
   documents.log.onApplied(applied)
   member.links.keeper.onApplied(applied, at.index)
+  member.eraser?.onApplied(applied)
   if (applied.kind === 'device' || applied.kind === 'rename') events.status()
   if (applied.kind === 'files') attachments.onFilesApplied(applied.result)
   if (applied.kind !== 'note' || applied.result.kind !== 'applied') return

@@ -2,6 +2,7 @@
 
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { Eraser } from '../../core/erasing/eraser.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'
 import type { NetworkEvents } from '../../network/transport/network.ts'
@@ -14,6 +15,7 @@ import { createGroupParts, type GroupParts } from './group-parts.ts'
 import { Leadership } from './leadership.ts'
 import { Lifecycle } from './lifecycle.ts'
 import { machineEvents } from './machine-events.ts'
+import { createEraser } from './member-eraser.ts'
 import type { MemberOptions } from './membership-options.ts'
 import { networkEvents } from './network-events.ts'
 import { createNoteParts, type NoteParts } from './note-parts.ts'
@@ -32,6 +34,7 @@ export interface Membership
     Pick<FeatureParts, 'past' | 'majority' | 'ticker'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals' | 'logFetcher'>,
     Pick<GroupParts, 'logSamples' | 'overwritten'> {
+  readonly eraser: Eraser
   readonly lifecycle: Lifecycle
   readonly reports: Reports
 }
@@ -79,7 +82,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     fetchHistory: (id) => features.historyView.whole(id),
   })
   const features: FeatureParts = createFeatureParts(noteParts)
-  const parts = { ...features, ...group }
+  const parts = { ...features, ...group, eraser: createEraser(features) }
   const views: NoteObserver = derivedViews(features)
   const leadership: Leadership = new Leadership(parts)
   const lifecycle: Lifecycle = new Lifecycle(parts, leadership)

@@ -180,11 +180,11 @@ export class Applier {
     this.#moveApplied(metadata.index)
   }
 
-  async snapshot(): Promise<void> {
+  async snapshot(prepare?: () => Promise<void>): Promise<void> {
     // During an apply, the state may be ahead of the applied index.
     while (this.#applying !== null) await this.#applying
     if (this.#host.isStopped()) return
-    await this.#takeSnapshot()
+    await this.#takeSnapshot(prepare)
   }
 
   /** At a stop: takes a due snapshot, or the next start would replay all these entries. */
@@ -195,7 +195,8 @@ export class Applier {
     )
   }
 
-  #takeSnapshot(): Promise<void> {
-    return this.#host.snapshots.take(this.#applied, this.#confState, this.#ports.machine.freeze())
+  #takeSnapshot(prepare?: () => Promise<void>): Promise<void> {
+    const state = this.#ports.machine.freeze()
+    return this.#host.snapshots.take(this.#applied, this.#confState, state, prepare)
   }
 }

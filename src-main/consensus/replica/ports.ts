@@ -26,6 +26,13 @@ export interface FrozenState {
   records(since: number): Iterable<StateRecord | Promise<StateRecord>>
 }
 
+export interface Scrub {
+  /** The newest snapshot must cover this index. */
+  readonly upTo: number
+  /** A second file of the snapshot takes the place of the spare. */
+  readonly hasTwin: boolean
+}
+
 /** The log on disk. A write is durable when its promise resolves. A rejection is fatal unless the disk is full or read-only. */
 export interface Journal {
   /** Appends, overwriting any suffix from the first entry's index on. Calls made during a write share the next fsync. */
@@ -41,10 +48,12 @@ export interface Journal {
   openSnapshot(): Promise<SnapshotReader | null>
   /** Like `openSnapshot`, but without increments, so that it holds no replaced or deleted record. It may need the space of a copy. */
   openFlatSnapshot(): Promise<SnapshotReader | null>
-  /** Reports that the data up to this index holds permanently deleted text. Snapshots are written in full until `scrub` succeeds. */
-  erase(index: number): void
-  /** Removes the spare snapshot, and the log that the newest one covers. False: the deleted text stays until a newer snapshot. */
-  scrub(): Promise<boolean>
+  /** Whether a file may hold the entry at this index, an earlier one, or a state before it. */
+  reachesBackTo(index: number): boolean
+  /** Leaves only the newest snapshot, in one part, and the entries after it. False: something older is left, so try again later. */
+  scrub(scrub: Scrub): Promise<boolean>
+  /** The same without a twin, and only if the snapshot has one part already. So nothing large is written. */
+  dropCoveredLog(): Promise<void>
   /** Starts receiving another member's snapshot. The current snapshot and log are not affected. */
   receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver>
   /** Durably makes a snapshot that raft accepted the current one. The log then starts after it. */

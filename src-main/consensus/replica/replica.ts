@@ -315,9 +315,9 @@ export class Replica {
     await this.#snapshots.settled()
   }
 
-  /** Takes a snapshot now if anything was applied since the last one. Resolves when it is durable. */
-  snapshot(): Promise<void> {
-    return this.#applier.snapshot()
+  /** Takes a snapshot now if anything was applied since the last one. Resolves when it is durable. `prepare` runs between freezing and writing the state. */
+  snapshot(prepare?: () => Promise<void>): Promise<void> {
+    return this.#applier.snapshot(prepare)
   }
 
   /** Accepts no more work, and waits for running writes and applies. */

@@ -100,8 +100,13 @@ export class Snapshots {
     this.#options.log.warn('replica: not enough disk space for a snapshot')
   }
 
-  /** Resolves when the snapshot is durable and the log is compacted. */
-  async take(applied: number, confState: ConfState, state: FrozenState): Promise<void> {
+  /** Resolves when the snapshot is durable and the log is compacted. It is written only once `prepare` has succeeded. */
+  async take(
+    applied: number,
+    confState: ConfState,
+    state: FrozenState,
+    prepare?: () => Promise<void>,
+  ): Promise<void> {
     // Checked again after each wait: another caller may have been waiting too.
     while (this.#taking !== null) await this.settled()
     if (applied <= this.#lastIndex) return
@@ -111,7 +116,8 @@ export class Snapshots {
     const metadata: SnapshotMetadata = { index: applied, term: term.value, confState }
     this.#entriesSince = 0
     this.#bytesSince = 0
-    this.#taking = this.#write(metadata, state)
+    const write = () => this.#write(metadata, state)
+    this.#taking = prepare === undefined ? write() : prepare().then(write)
     try {
       await this.#taking
       log.info(`replica: snapshot at index ${applied}`)

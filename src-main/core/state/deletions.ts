@@ -16,6 +16,15 @@ export function deletesText(applied: Applied): boolean {
   return ['note.purge', 'note.forget'].includes(applied.command.kind)
 }
 
+/** A device that has not heard of a deletion, or of a commit, may still propose the deleted text. It changes nothing, but is in the log. */
+export function repeatsDeleted(applied: Applied, { notes, purged }: NotesState): boolean {
+  if (applied.kind !== 'note' || applied.result.kind === 'applied') return false
+  const { noteId } = applied.command
+  if (applied.result.kind === 'duplicate' && notes.get(noteId)?.historyStart !== undefined)
+    return true
+  return purged.has(noteId) && applied.command.kind !== 'note.purge'
+}
+
 export function deletionsIn({ notes, purged }: NotesState): Deletions {
   let versions = 0
   let upTo = 0

@@ -34,8 +34,9 @@ export const closedJournal: Journal = {
   receiveSnapshot: reject,
   installSnapshot: reject,
   openFlatSnapshot: reject,
-  erase: () => undefined,
+  reachesBackTo: () => true,
   scrub: reject,
+  dropCoveredLog: reject,
   close: async () => undefined,
 }
 

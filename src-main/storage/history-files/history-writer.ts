@@ -9,6 +9,7 @@ import {
   offloadFor,
   turnLengthMax,
 } from '../../logic/scheduling/offload.ts'
+import { DiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import { without } from './forgotten.ts'
 import { encodeFrames } from './frames.ts'
@@ -43,6 +44,11 @@ export interface HistoryOptions {
   readonly authorOf?: AuthorOf
   /** Called on a fatal error. Nothing more is written in this run. */
   failed(error: unknown): void
+}
+
+/** Commands were not written, and only a start can replay them. */
+export class HistoryIncomplete extends Error {
+  override readonly name = 'HistoryIncomplete'
 }
 
 interface ReportedStep extends WaitingStep {
@@ -143,6 +149,18 @@ export class HistoryWriter {
     this.#timer = null
     this.#burst = null
     if (!this.#isStopped) await this.inTurn(() => this.#writeAll())
+  }
+
+  /** Writes and syncs all queued commands, so that the log may go. Rejects if some are only in the log. */
+  async sync(): Promise<void> {
+    this.#syncedAt = Number.NEGATIVE_INFINITY
+    await this.flush()
+    await this.inTurn(async () => {
+      if (this.#isDiskUnwritable)
+        throw new DiskFailed('full', this.#options.dir, 'it is not written')
+      if (this.#isStopped || this.#hasFailed) throw new HistoryIncomplete()
+      if (this.#files.hasDirty) await this.#files.sync()
+    })
   }
 
   /** Stops writing after `withinMs`. Unwritten commands are recovered from the log or from another device. */

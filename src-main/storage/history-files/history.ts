@@ -196,6 +196,10 @@ export class History {
     return this.#writer.flush()
   }
 
+  sync(): Promise<void> {
+    return this.#writer.sync()
+  }
+
   postpone(): () => void {
     return this.#writer.postpone()
   }

@@ -4,7 +4,7 @@ import type { StateRecord } from '../../consensus/replica/ports.ts'
 import type { Disk } from '../disk/disk.ts'
 import { FrameReader, SnapshotDamaged, type SnapshotFileFrame } from './frame-reader.ts'
 import { decodeFootParent, frameTypes } from './snapshot-format.ts'
-import { type Pointer, snapshotName } from './snapshot-set.ts'
+import { type Pointer, snapshotName, twinOf } from './snapshot-set.ts'
 
 /** One verified part of a snapshot file. */
 export interface SnapshotPart {
@@ -30,6 +30,13 @@ export interface SnapshotFile {
 
 /** All the files that one snapshot needs, newest first; the last has no parent. */
 export type Chain = readonly SnapshotFile[]
+
+/** The file is whole, but the log names another checksum. */
+export class OtherSnapshot extends SnapshotDamaged {
+  constructor(file: string) {
+    super({ file, offset: 0 }, 'it is not the one that the log names')
+  }
+}
 
 /** Older parts also hold the records that newer ones replace or delete. */
 export function isFlat(chain: Chain): boolean {
@@ -64,6 +71,12 @@ export async function readSnapshotFile(
   return { name, size, parts, pointer, metadata, parent: last.parent }
 }
 
+/** Reads `file`, or a copy of it under this name, from the disk again. Throws SnapshotDamaged, or what the disk throws. */
+export async function verifyFile(disk: Disk, file: SnapshotFile, name = file.name): Promise<void> {
+  const { pointer } = await readSnapshotFile(disk, { name, size: file.size })
+  if (!isSame(pointer, file.pointer)) throw new OtherSnapshot(name)
+}
+
 async function readPart(
   reader: FrameReader,
   file: string,
@@ -87,7 +100,7 @@ async function readPart(
 }
 
 /**
- * Reads a snapshot and all its ancestors. `sizes` lists the files in snap/. Files in `files` are read again only if `onRecord` is
+ * Reads a snapshot and all its ancestors. `sizes` lists the files in snap/ that may be used. Files in `files` are read again only if `onRecord` is
  * given, which receives every live record once.
  */
 export async function readChain(
@@ -99,16 +112,16 @@ export async function readChain(
   const chain: SnapshotFile[] = []
   const onLiveRecord = onRecord === null ? undefined : onlyLive(onRecord)
   for (let next: Pointer | null = pointer; next !== null; ) {
-    const name = snapshotName(next)
+    const first = snapshotName(next)
+    const name: string =
+      !known.sizes.has(first) && known.sizes.has(twinOf(first)) ? twinOf(first) : first
     const size = known.sizes.get(name)
     if (size === undefined) throw new SnapshotDamaged({ file: name, offset: 0 }, 'it is missing')
     const before = onRecord === null ? known.files.get(name) : undefined
     const file: SnapshotFile =
       before ?? (await readSnapshotFile(disk, { name, size }, onLiveRecord))
+    if (!isSame(file.pointer, next)) throw new OtherSnapshot(name)
     known.files.set(name, file)
-    if (!isSame(file.pointer, next)) {
-      throw new SnapshotDamaged({ file: name, offset: 0 }, 'it is not the one that the log names')
-    }
     chain.push(file)
     next = file.parent
   }

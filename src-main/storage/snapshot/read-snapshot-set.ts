@@ -1,9 +1,21 @@
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { failDamaged, type JournalError, newerFormat } from '../framing/errors.ts'
-import { type Chain, type RecordSink, readChain, type SnapshotFile } from './chain.ts'
+import {
+  type Chain,
+  OtherSnapshot,
+  type RecordSink,
+  readChain,
+  type SnapshotFile,
+} from './chain.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
-import { parseSnapshotName, type SnapshotPointers, snapshotName } from './snapshot-set.ts'
+import {
+  type Pointer,
+  parseSnapshotName,
+  type SnapshotPointers,
+  snapshotName,
+  twinOf,
+} from './snapshot-set.ts'
 
 /** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. Null: only verify. */
 export type Restore = () => RecordSink | null
@@ -14,7 +26,9 @@ export interface SnapshotsRead {
   readonly damagedSnapshots: readonly SnapshotDamaged[]
   /** Snapshot files that the log does not name: a step that was interrupted. */
   readonly orphans: readonly string[]
-  /** The snapshot behind the newest was left for later, and so were the orphans: see `checkSpare`. */
+  /** The second files of these snapshots. They are read only when the first fails. */
+  readonly twins: readonly string[]
+  /** The snapshot behind the newest was left for later, and so were most orphans: see `checkSpare`. */
   readonly isSpareUnread: boolean
 }
 
@@ -30,7 +44,7 @@ export interface SnapshotSetToRead {
   readonly known?: readonly SnapshotFile[]
 }
 
-/** Finds the newest snapshot that is whole. An older one serves as long as the log reaches back to it. */
+/** Finds the newest snapshot that is whole. A twin serves for its file, and an older snapshot as long as the log reaches back to it. */
 export async function readSnapshotSet(
   disk: Disk,
   { snapshotSet, base, snap, restore, known = [] }: SnapshotSetToRead,
@@ -39,19 +53,41 @@ export async function readSnapshotSet(
   const files = new Map(known.map((file) => [file.name, file]))
   const chains: Chain[] = []
   const damagedSnapshots: SnapshotDamaged[] = []
+  /** Each was replaced by its twin, which has the same state in one part. */
+  const replaced: string[] = []
+  const twins = () => [...files.keys()].map(twinOf).filter((name) => sizes.has(name))
+
+  const read = async (pointer: Pointer): Promise<Outcome<Chain | null, JournalError>> => {
+    const onRecord = chains.length === 0 && restore !== null ? restore() : null
+    try {
+      return ok(await readChain(disk, pointer, { sizes, files }, onRecord))
+    } catch (cause) {
+      if (!(cause instanceof SnapshotDamaged)) throw cause
+      if (cause.kind === 'newer-format') return fail(newerFormat(cause))
+      const hasTwin = sizes.has(cause.file) && sizes.has(twinOf(cause.file))
+      if (hasTwin && cause instanceof OtherSnapshot) replaced.push(cause.file)
+      else if (!damagedSnapshots.some(({ file }) => file === cause.file))
+        damagedSnapshots.push(cause)
+      if (!hasTwin) return ok(null)
+      sizes.delete(cause.file)
+      return read(pointer)
+    }
+  }
+
   for (const pointer of snapshotSet) {
     const isSpare = chains.length > 0 && !files.has(snapshotName(pointer))
     // Until the spare is read, its parent files cannot be distinguished from orphans.
     if (isSpare && restore !== null)
-      return ok({ chains, damagedSnapshots, orphans: [], isSpareUnread: true })
-    const onRecord = chains.length === 0 && restore !== null ? restore() : null
-    try {
-      chains.push(await readChain(disk, pointer, { sizes, files }, onRecord))
-    } catch (cause) {
-      if (!(cause instanceof SnapshotDamaged)) throw cause
-      if (cause.kind === 'newer-format') return fail(newerFormat(cause))
-      if (!damagedSnapshots.some(({ file }) => file === cause.file)) damagedSnapshots.push(cause)
-    }
+      return ok({
+        chains,
+        damagedSnapshots,
+        orphans: replaced,
+        twins: twins(),
+        isSpareUnread: true,
+      })
+    const chain = await read(pointer)
+    if (!chain.ok) return chain
+    if (chain.value !== null) chains.push(chain.value)
   }
   const begin = chains[0]?.[0]?.pointer.index ?? 0
   const [first] = damagedSnapshots
@@ -59,9 +95,10 @@ export async function readSnapshotSet(
     const message = `The snapshot is damaged: ${first.message}. The log alone does not reach back far enough to do without it.`
     return failDamaged(first, message)
   }
-  const needed = new Set([...files.keys(), ...damagedSnapshots.map((one) => one.file)])
-  const orphans = [...sizes.keys()].filter(
+  const needed = new Set([...files.keys(), ...twins(), ...damagedSnapshots.map((one) => one.file)])
+  const unnamed = [...sizes.keys()].filter(
     (name) => parseSnapshotName(name.slice('snap/'.length)) !== null && !needed.has(name),
   )
-  return ok({ chains, damagedSnapshots, orphans, isSpareUnread: false })
+  const orphans = [...replaced, ...unnamed]
+  return ok({ chains, damagedSnapshots, orphans, twins: twins(), isSpareUnread: false })
 }

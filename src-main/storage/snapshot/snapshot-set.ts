@@ -44,7 +44,14 @@ export function snapshotName({ index, term }: { index: number; term: number }): 
   return `snap/${String(index).padStart(16, '0')}-${String(term).padStart(16, '0')}`
 }
 
-const namePattern = /^([0-9]{16})-([0-9]{16})$/
+const twinSuffix = '.twin'
+
+/** The other of the two names that a snapshot's file can have. Either file serves, if it is whole and the log names its checksum. */
+export function twinOf(file: string): string {
+  return file.endsWith(twinSuffix) ? file.slice(0, -twinSuffix.length) : file + twinSuffix
+}
+
+const namePattern = /^([0-9]{16})-([0-9]{16})(?:\.twin)?$/
 
 /** Null when a file in snap/ is no snapshot. */
 export function parseSnapshotName(name: string): { index: number; term: number } | null {

@@ -9,10 +9,11 @@ import {
   temporarySuffix,
   unlessTransient,
 } from '../disk/durable.ts'
-import type { Chain, SnapshotFile } from './chain.ts'
+import { type Chain, type SnapshotFile, verifyFile } from './chain.ts'
+import { SnapshotDamaged } from './frame-reader.ts'
 import { ChainReader } from './snapshot-reader.ts'
-import { type SnapshotPointers, snapshotName, snapshotSetMax } from './snapshot-set.ts'
-import { type SnapshotContent, writeSnapshot } from './snapshot-writer.ts'
+import { type SnapshotPointers, snapshotName, snapshotSetMax, twinOf } from './snapshot-set.ts'
+import { copySnapshot, writeSnapshot } from './snapshot-writer.ts'
 
 /** Tracks which snapshot files are current, which are being read, and which can be deleted. */
 export class SnapshotStore {
@@ -24,12 +25,14 @@ export class SnapshotStore {
   readonly #readers = new Map<ChainReader, Chain>()
   /** Files that have their final name but no record in the log yet. */
   readonly #awaited = new Set<string>()
+  /** The second files of current snapshots. */
+  readonly #twins = new Set<string>()
   #copies = 0
 
-  constructor(disk: Disk, chains: readonly Chain[]) {
+  constructor(disk: Disk, chains: readonly Chain[], twins: readonly string[] = []) {
     this.#disk = disk
     this.#chains = chains
-    for (const file of chains.flat()) this.#files.add(file.name)
+    this.adopt(chains, twins)
   }
 
   /** Empty when there is none. */
@@ -46,17 +49,27 @@ export class SnapshotStore {
     return this.#chains[1]?.[0]?.pointer.index ?? 0
   }
 
+  /** The index of the oldest part on disk; infinite without one. */
+  get oldestIndex(): number {
+    const parts = [...this.#chains, ...this.#readers.values()].flat().flatMap((file) => file.parts)
+    return Math.min(...parts.map(({ pointer }) => pointer.index))
+  }
+
+  /** No file is left but those of the current snapshots. */
+  get isSwept(): boolean {
+    const current = this.#currentFiles()
+    return [...this.#files].every((name) => current.has(name))
+  }
+
   /** Durably writes a snapshot on top of `base`. The log does not reference it yet. */
-  async write(
-    metadata: SnapshotMetadata,
-    state: FrozenState,
-    base: Chain,
-    isFlat = false,
-  ): Promise<Chain> {
+  async write(metadata: SnapshotMetadata, state: FrozenState, base: Chain): Promise<Chain> {
     const name = snapshotName(metadata)
     const records = state.records(base[0]?.pointer.index ?? 0)
     const temporary = `${name}${temporarySuffix}`
-    const file = await this.#writeFile(temporary, { metadata, records, chain: base, isFlat })
+    const file = await this.#writing(
+      temporary,
+      writeSnapshot(this.#disk, temporary, { metadata, records, chain: base }),
+    )
     await this.name(temporary, name)
     const parent = base.findIndex((older) => older.pointer.index === file.parent?.index)
     return [file, ...(parent === -1 ? [] : base.slice(parent))]
@@ -65,17 +78,47 @@ export class SnapshotStore {
   /** Copies a snapshot into one part. The copy is removed when its reader closes, or by the next start. */
   async readFlat(chain: Chain, metadata: SnapshotMetadata): Promise<ChainReader> {
     const name = `${snapshotName(metadata)}-flat-${++this.#copies}${temporarySuffix}`
-    const file = await this.#writeFile(name, { metadata, records: [], chain, isFlat: true })
-    const copy = { ...file, name, parts: file.parts.map((part) => ({ ...part, file: name })) }
+    const copy = await this.#writeFlat(name, chain, metadata)
     return new ChainReader(this.#disk, [copy], metadata, () => removeIfThere(this.#disk, name))
   }
 
-  async #writeFile(temporary: string, content: SnapshotContent): Promise<SnapshotFile> {
+  /**
+   * Durably writes the newest snapshot in one part, under its other name, and verifies that. Returns the snapshots with it in that
+   * place. The log does not reference it yet.
+   */
+  async flatten(head: SnapshotFile): Promise<readonly [Chain, ...Chain[]]> {
+    const name = twinOf(head.name)
+    const temporary = `${name}${temporarySuffix}`
+    const file = await this.#writeFlat(temporary, this.newest, head.metadata)
+    await this.#writing(temporary, verifyFile(this.#disk, file))
+    await this.name(temporary, name)
+    return [[renamed(file, name)], ...this.#chains.slice(1)]
+  }
+
+  /** Durably copies a current file to its other name, and verifies the copy. False: a reader still needs another file of that name. */
+  async writeTwin(file: SnapshotFile): Promise<boolean> {
+    const name = twinOf(file.name)
+    if ([...this.#readers.values()].flat().some((each) => each.name === name)) return false
+    const temporary = `${name}${temporarySuffix}`
+    await this.#writing(temporary, copySnapshot(this.#disk, file, temporary))
+    await this.#writing(temporary, verifyFile(this.#disk, file, temporary))
+    await this.name(temporary, name)
+    this.adopt(this.#chains, [name])
+    return true
+  }
+
+  async #writeFlat(name: string, chain: Chain, metadata: SnapshotMetadata): Promise<SnapshotFile> {
+    const content = { metadata, records: [], chain, isFlat: true }
+    return renamed(await this.#writing(name, writeSnapshot(this.#disk, name, content)), name)
+  }
+
+  async #writing<T>(temporary: string, work: Promise<T>): Promise<T> {
     try {
-      return await writeSnapshot(this.#disk, temporary, content)
+      return await work
     } catch (cause) {
       // Half a snapshot would keep the last free space from the edits.
-      if (isTransient(cause)) await unlessTransient(removeForGood(this.#disk, temporary))
+      if (isTransient(cause) || cause instanceof SnapshotDamaged)
+        await unlessTransient(removeForGood(this.#disk, temporary))
       throw cause
     }
   }
@@ -92,13 +135,19 @@ export class SnapshotStore {
     return (isAlone ? [chain] : [chain, ...this.#chains]).slice(0, snapshotSetMax)
   }
 
-  /** Call once the log references these snapshots. */
-  adopt(chains: readonly Chain[]): void {
+  /** Call once the log references these snapshots. `twins`: second files of them that were not known. */
+  adopt(chains: readonly Chain[], twins: readonly string[] = []): void {
     this.#chains = chains
-    for (const { name } of chains.flat()) {
+    for (const name of twins) this.#twins.add(name)
+    for (const name of this.#currentFiles()) {
       this.#files.add(name)
       this.#awaited.delete(name)
     }
+  }
+
+  #currentFiles(): ReadonlySet<string> {
+    const names = this.#chains.flat().map(({ name }) => name)
+    return new Set([...names, ...names.map(twinOf).filter((name) => this.#twins.has(name))])
   }
 
   /** Call when the log will never reference this snapshot, so that `sweep` may delete it. */
@@ -120,20 +169,24 @@ export class SnapshotStore {
 
   /** Removes unused files. After a full or read-only disk, the next sweep retries. */
   async sweep(): Promise<void> {
-    const needed = new Set(
-      [...this.#chains, ...this.#readers.values()].flat().map(({ name }) => name),
-    )
+    const read = [...this.#readers.values()].flat().map(({ name }) => name)
+    const needed = new Set([...this.#currentFiles(), ...read])
     const idle = [...this.#files].filter((name) => !needed.has(name) && !this.#awaited.has(name))
     try {
       for (const name of idle) {
         await removeIfThere(this.#disk, name)
         this.#files.delete(name)
+        this.#twins.delete(name)
       }
       if (idle.length > 0) await syncDirOrFail(this.#disk, 'snap')
     } catch (cause) {
       if (!isTransient(cause)) throw cause
     }
   }
+}
+
+function renamed(file: SnapshotFile, name: string): SnapshotFile {
+  return { ...file, name, parts: file.parts.map((part) => ({ ...part, file: name })) }
 }
 
 export function snapshotSetOf(chains: readonly Chain[]): SnapshotPointers {

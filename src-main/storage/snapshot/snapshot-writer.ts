@@ -16,7 +16,7 @@ const foldFactor = 2
 
 type FrozenRecords = ReturnType<FrozenState['records']>
 
-export interface SnapshotContent {
+interface SnapshotContent {
   readonly metadata: SnapshotMetadata
   readonly records: FrozenRecords
   readonly chain: Chain
@@ -113,6 +113,16 @@ export async function writeSnapshot(
   const pointer = { index: metadata.index, term: metadata.term, checksum: writer.checksum }
   const part = { file: name, from: 0, to: writer.size, metadata, pointer, parent }
   return { name, size: writer.size, parts: [part], pointer, metadata, parent }
+}
+
+/** The copy is durable when this resolves. It is not verified. */
+export async function copySnapshot(disk: Disk, file: SnapshotFile, to: string): Promise<void> {
+  await removeIfThere(disk, to)
+  for (let at = 0; at < file.size; at += snapshotWriteBytes) {
+    const bytes = await disk.read(file.name, at, Math.min(file.size, at + snapshotWriteBytes))
+    await writeAll(disk, to, at, bytes)
+  }
+  await syncOrFail(disk, to)
 }
 
 /** Merges older files into the new one. Returns the newest unmerged file, which becomes the parent. */

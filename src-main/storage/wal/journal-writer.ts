@@ -17,6 +17,7 @@ import { recordTypes } from './record.ts'
 import { encodeSeal, encodeSnapshotRecord, encodeState } from './replay.ts'
 import { putSegmentHeader, segmentHeaderBytes, segmentName } from './segment.ts'
 import { termAt, withEntry } from './term-runs.ts'
+import type { UncoveredEntries } from './uncovered-entries.ts'
 
 export type LogAppend =
   | {
@@ -29,7 +30,7 @@ export type LogAppend =
       readonly snapshotSet: SnapshotPointers
       readonly isInstalled: boolean
     }
-  /** Ends the segment before it is full. */
+  /** Ends the segment before it is full. The next one repeats the entries after the snapshot, so that it needs no earlier one [J11]. */
   | { readonly kind: 'seal' }
 
 interface Waiting {
@@ -42,6 +43,7 @@ export interface JournalWriterOptions {
   readonly disk: Disk
   readonly journal: Buffer
   readonly end: LogEnd
+  readonly uncovered: UncoveredEntries
   readonly segmentBytesMax: number
   /** A repair to run before the first write, or null. It must be safe to retry. */
   readonly repair: (() => Promise<void>) | null
@@ -61,6 +63,8 @@ export class JournalWriter {
   #repair: (() => Promise<void>) | null
   #draining: Promise<void> | null = null
   #failed: Error | null = null
+  /** The last segment was sealed on request. */
+  #mustRepeat = false
 
   constructor(options: JournalWriterOptions) {
     this.#options = options
@@ -158,7 +162,15 @@ export class JournalWriter {
     await syncOrFail(disk, segment.name)
     this.#repair = null
     this.#end = next
+    for (const { append } of appends) this.#onDurable(append)
     this.#options.onDurable()
+  }
+
+  #onDurable(append: LogAppend): void {
+    const { uncovered } = this.#options
+    if (append.kind === 'seal') this.#mustRepeat = true
+    else if (append.kind === 'save') uncovered.onSaved(append.entries)
+    else uncovered.onSnapshot(append.snapshotSet[0]?.index ?? 0, append.isInstalled)
   }
 
   /**
@@ -222,13 +234,21 @@ export class JournalWriter {
     return { ...before, snapshotSet, lastIndex: newest.index, lastTerm: newest.term, runs: [] }
   }
 
-  /** The new file appears whole, with its first record, or not at all. */
+  /** The new file appears whole, with its first records, or not at all. */
   async #beginSegment(): Promise<void> {
-    const { disk, journal } = this.#options
-    const number = this.#end.segment.number + 1
-    const segment = await createSegment(disk, this.#batch, { journal, number, end: this.#end })
-    this.#end = { ...this.#end, ...segment, isSealed: false }
-    this.#options.onSegment({ name: segment.segment.name, firstIndex: this.#end.lastIndex + 1 })
+    const { disk, journal, uncovered } = this.#options
+    const end = this.#end
+    const number = end.segment.number + 1
+    const repeated = this.#mustRepeat ? uncovered.entries : []
+    const firstIndex = end.lastIndex + 1 - repeated.length
+    assert(
+      !this.#mustRepeat || firstIndex === uncovered.after + 1,
+      '[J11] a segment repeats all entries after the snapshot',
+    )
+    const segment = await createSegment(disk, this.#batch, { journal, number, end, repeated })
+    this.#mustRepeat = false
+    this.#end = { ...end, ...segment, isSealed: false }
+    this.#options.onSegment({ name: segment.segment.name, firstIndex })
   }
 
   #settle(appends: readonly Waiting[]): void {
@@ -252,17 +272,26 @@ export class JournalWriter {
   }
 }
 
+interface NewSegment {
+  readonly journal: Buffer
+  readonly number: number
+  readonly end: LogEnd
+  /** The last entries of the log. */
+  readonly repeated?: readonly Entry[]
+}
+
 /** Creates a segment with its header and the state record; returns where its first batch goes. */
 export async function createSegment(
   disk: Disk,
   batch: Batch,
-  { journal, number, end }: { journal: Buffer; number: number; end: LogEnd },
+  { journal, number, end, repeated = [] }: NewSegment,
 ): Promise<Pick<LogEnd, 'segment' | 'offset' | 'link'>> {
-  const firstIndex = end.lastIndex + 1
+  const firstIndex = end.lastIndex + 1 - repeated.length
   batch.begin(end.link)
   const header = batch.skip(segmentHeaderBytes)
   putSegmentHeader(header, { journal, number, firstIndex, link: end.link })
   batch.add(recordTypes.state, encodeState(end.hardState, end.snapshotSet))
+  for (const entry of repeated) batch.add(recordTypes.entry, encodeEntry(entry))
   const name = segmentName({ number, firstIndex })
   await replaceFile(disk, name, batch.bytes)
   return { segment: { name, number }, offset: batch.length, link: batch.link }

@@ -5,6 +5,7 @@ import type { Entry, HardState, SnapshotMetadata } from '../../consensus/raft/en
 import type {
   FrozenState,
   Journal,
+  Scrub,
   SnapshotReader,
   SnapshotReceiver,
   StagedSnapshot,
@@ -19,7 +20,7 @@ import {
 } from '../disk/durable.ts'
 import type { JournalNotice } from '../framing/errors.ts'
 import { spareCheckMs, spareSegmentsMax } from '../framing/limits.ts'
-import { type Chain, isFlat } from '../snapshot/chain.ts'
+import { type Chain, isFlat, type SnapshotFile, verifyFile } from '../snapshot/chain.ts'
 import { SnapshotDamaged } from '../snapshot/frame-reader.ts'
 import { FileReceiver, StagedFile } from '../snapshot/snapshot-receiver.ts'
 import { snapshotName } from '../snapshot/snapshot-set.ts'
@@ -49,8 +50,8 @@ export class DiskJournal implements Journal {
   /** Snapshots are written and installed one at a time. */
   readonly #lock = new Lock()
   #received = 0
-  /** See `erase`; 0: nothing waits for a scrub. */
-  #erasedUpTo = 0
+  /** A scrub could not read it, so the next snapshot must not build on it. */
+  #isNewestDamaged = false
   /** Snapshots that the log may or may not reference, because the disk was full during the append. */
   readonly #doubtful: Chain[] = []
   #checkSpare: (() => Promise<void>) | null
@@ -87,22 +88,11 @@ export class DiskJournal implements Journal {
   ): Promise<void> {
     this.#checkOpen()
     await this.#inTurn(async () => {
-      const { snapshotStore, log } = this.#parts
+      const { snapshotStore } = this.#parts
       if (metadata.index <= snapshotStore.newestIndex) return // a newer one was installed first
       const { chain, isAlone } = await this.#write(metadata, state)
-      const chains = snapshotStore.with(chain, isAlone)
-      try {
-        await log.append({
-          kind: 'snapshots',
-          snapshotSet: snapshotSetOf(chains),
-          isInstalled: false,
-        })
-      } catch (cause) {
-        this.#doubtful.push(chain)
-        if (isTransient(cause)) await unlessTransient(this.#dropDoubtful())
-        throw cause
-      }
-      snapshotStore.adopt(chains)
+      await this.#record(snapshotStore.with(chain, isAlone))
+      this.#isNewestDamaged = false
       await this.#release(Math.min(releaseUpTo, snapshotStore.releasableUpTo))
       await snapshotStore.sweep()
     })
@@ -122,27 +112,74 @@ export class DiskJournal implements Journal {
     return snapshotStore.readFlat(chain, reader.metadata).finally(() => reader.close())
   }
 
-  erase(index: number): void {
-    this.#erasedUpTo = Math.max(this.#erasedUpTo, index)
+  reachesBackTo(index: number): boolean {
+    const { segments, snapshotStore } = this.#parts
+    return snapshotStore.oldestIndex < index || segments.some((it) => it.firstIndex <= index)
   }
 
-  async scrub(): Promise<boolean> {
+  async scrub({ upTo, hasTwin }: Scrub): Promise<boolean> {
     this.#checkOpen()
     return this.#inTurn(async () => {
-      const { snapshotStore, log, segments } = this.#parts
-      const { newest, newestIndex } = snapshotStore
-      if (newestIndex < Math.max(1, this.#erasedUpTo) || !isFlat(newest)) return false
-      // Only whole segments can be removed.
-      await log.append({ kind: 'seal' })
-      const snapshotSet = snapshotSetOf([newest])
-      await log.append({ kind: 'snapshots', snapshotSet, isInstalled: false })
-      snapshotStore.adopt([newest])
-      await this.#release(newestIndex)
-      await snapshotStore.sweep()
-      const isClean = segments.every(({ firstIndex }) => firstIndex > this.#erasedUpTo)
-      if (isClean) this.#erasedUpTo = 0
-      return isClean
+      const { snapshotStore, notify } = this.#parts
+      if (snapshotStore.newestIndex < Math.max(1, upTo)) return false
+      try {
+        if (!(await this.#makeSufficient(hasTwin))) return false
+      } catch (cause) {
+        if (!(cause instanceof SnapshotDamaged)) throw cause
+        const message = `It is damaged (${cause.message}), so the log is kept.`
+        notify({ kind: 'snapshot-set-aside', file: cause.file, message })
+        this.#isNewestDamaged = true
+        return false
+      }
+      await this.#dropCovered()
+      return snapshotStore.isSwept && !this.reachesBackTo(snapshotStore.newestIndex)
     })
+  }
+
+  async dropCoveredLog(): Promise<void> {
+    this.#checkOpen()
+    await this.#inTurn(async () => {
+      const { newest } = this.#parts.snapshotStore
+      if (newest.length > 0 && isFlat(newest)) await this.#dropCovered()
+    })
+  }
+
+  /** [J12] Makes the newest snapshot one verified part. False: it cannot have its twin yet. */
+  async #makeSufficient(hasTwin: boolean): Promise<boolean> {
+    const { disk, snapshotStore } = this.#parts
+    const head = (): SnapshotFile => snapshotStore.newest[0] as SnapshotFile
+    if (!isFlat(snapshotStore.newest)) {
+      await this.#record(await snapshotStore.flatten(head()))
+      await snapshotStore.sweep()
+    } else if (!hasTwin) await verifyFile(disk, head())
+    return !hasTwin || snapshotStore.writeTwin(head())
+  }
+
+  /** Removes the older snapshot, and the log that the newest one covers. */
+  async #dropCovered(): Promise<void> {
+    const { snapshotStore, log } = this.#parts
+    const { newest, newestIndex } = snapshotStore
+    // Only whole segments can be removed.
+    await log.append({ kind: 'seal' })
+    const snapshotSet = snapshotSetOf([newest])
+    await log.append({ kind: 'snapshots', snapshotSet, isInstalled: false })
+    snapshotStore.adopt([newest])
+    await this.#release(newestIndex)
+    await snapshotStore.sweep()
+  }
+
+  /** Makes these the current snapshots. The first is new. */
+  async #record(chains: readonly Chain[]): Promise<void> {
+    const { snapshotStore, log } = this.#parts
+    const snapshotSet = snapshotSetOf(chains)
+    try {
+      await log.append({ kind: 'snapshots', snapshotSet, isInstalled: false })
+    } catch (cause) {
+      this.#doubtful.push(...chains.slice(0, 1))
+      if (isTransient(cause)) await unlessTransient(this.#dropDoubtful())
+      throw cause
+    }
+    snapshotStore.adopt(chains)
   }
 
   async receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver> {
@@ -227,13 +264,9 @@ export class DiskJournal implements Journal {
   ): Promise<{ chain: Chain; isAlone: boolean }> {
     const { snapshotStore, notify } = this.#parts
     try {
-      const chain = await snapshotStore.write(
-        metadata,
-        state,
-        snapshotStore.newest,
-        this.#erasedUpTo > 0,
-      )
-      return { chain, isAlone: false }
+      const isAlone = this.#isNewestDamaged
+      const chain = await snapshotStore.write(metadata, state, isAlone ? [] : snapshotStore.newest)
+      return { chain, isAlone }
     } catch (cause) {
       if (!(cause instanceof SnapshotDamaged)) throw cause
       const message = `It is damaged (${cause.message}); a new whole snapshot replaces it.`
@@ -246,8 +279,9 @@ export class DiskJournal implements Journal {
   async #release(upTo: number): Promise<void> {
     const { disk, segments } = this.#parts
     try {
-      for (let next = segments[1]; next !== undefined; next = segments[1]) {
-        if (next.firstIndex - 1 > upTo) return
+      // A segment that repeats entries may begin before the one that it follows.
+      const count = segments.findLastIndex(({ firstIndex }) => firstIndex - 1 <= upTo)
+      for (let removed = 0; removed < count; removed++) {
         await removeIfThere(disk, segments[0]?.name ?? '')
         await syncDirOrFail(disk, 'wal')
         segments.shift()

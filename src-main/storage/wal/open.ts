@@ -26,6 +26,7 @@ import {
 import type { Replay } from './replay.ts'
 import { type JournalScan, scanDirectory } from './scan.ts'
 import { journalIdBytes } from './segment.ts'
+import { UncoveredEntries } from './uncovered-entries.ts'
 
 export interface JournalOptions {
   readonly clock: Clock
@@ -88,6 +89,7 @@ async function create(
   const { journal } = assemble(disk, options, {
     id,
     end: { ...emptyLog, ...first },
+    recovered: nothingRecovered,
     segments: [{ name: first.segment.name, firstIndex: 1 }],
     snapshotStore: new SnapshotStore(disk, []),
     unread: null,
@@ -113,12 +115,14 @@ async function reopen(
   )
   if (!scan.isReserveWhole) await repairReserve(disk)
   const end = endOf(scan)
+  const recovered = toRecovered(scan)
   const { snapshotSet, base } = scan.log.replay
   const { journal, writer } = assemble(disk, options, {
     id: scan.log.journal,
     end,
+    recovered,
     segments: [...scan.segments],
-    snapshotStore: new SnapshotStore(disk, scan.chains),
+    snapshotStore: new SnapshotStore(disk, scan.chains, scan.twins),
     unread: scan.isSpareUnread ? { snapshotSet, base } : null,
     repair: isRepaired ? null : repair,
   })
@@ -126,7 +130,7 @@ async function reopen(
   if (isRepaired && scan.chains.length > 0 && scan.damagedSnapshots.length > 0) {
     await dropDamagedSnapshot(writer, scan)
   }
-  return { id: scan.log.journal.toString('hex'), journal, recovered: toRecovered(scan), notices }
+  return { id: scan.log.journal.toString('hex'), journal, recovered, notices }
 }
 
 /**
@@ -144,6 +148,7 @@ async function dropDamagedSnapshot(writer: JournalWriter, scan: JournalScan): Pr
 interface Assembly extends Pick<JournalParts, 'segments' | 'snapshotStore'> {
   readonly id: Buffer
   readonly end: LogEnd
+  readonly recovered: Recovered
   /** The snapshot set and base index from the log, if the spare snapshot is not verified yet. */
   readonly unread: SpareCheck['unread'] | null
   readonly repair: (() => Promise<void>) | null
@@ -152,13 +157,14 @@ interface Assembly extends Pick<JournalParts, 'segments' | 'snapshotStore'> {
 function assemble(
   disk: Disk,
   options: JournalOptions,
-  { id, end, segments, snapshotStore, unread, repair }: Assembly,
+  { id, end, recovered, segments, snapshotStore, unread, repair }: Assembly,
 ): { journal: DiskJournal; writer: JournalWriter } {
   const { clock, onNotice: notify = () => undefined } = options
   const writer = new JournalWriter({
     disk,
     journal: id,
     end,
+    uncovered: new UncoveredEntries(recovered.snapshot?.index ?? 0, recovered.entries),
     segmentBytesMax: options.segmentBytesMax ?? segmentBytesMax,
     repair,
     onDurable: () => mark.onDurable(),
@@ -194,8 +200,8 @@ async function checkSpare(disk: Disk, check: SpareCheck): Promise<void> {
   const known = snapshotStore.newest
   const read = await readSnapshotSet(disk, { ...unread, snap, restore: null, known })
   if (!read.ok) throw new DiskFailed('broken', read.error.file, read.error.message)
-  const { chains, damagedSnapshots, orphans } = read.value
-  snapshotStore.adopt(chains)
+  const { chains, damagedSnapshots, orphans, twins } = read.value
+  snapshotStore.adopt(chains, twins)
   for (const notice of snapshotNotices(read.value, unread.snapshotSet)) notify(notice)
   try {
     await clean(disk, orphans)

@@ -1,9 +1,9 @@
 import type { Entry } from '../../consensus/raft/entry.ts'
 import type { StateRecord } from '../../consensus/replica/ports.ts'
-import type { Disk } from '../disk/disk.ts'
+import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { type Chain, chainRecords, readChain, readSnapshotFile } from '../snapshot/chain.ts'
 import { SnapshotDamaged } from '../snapshot/frame-reader.ts'
-import { parseSnapshotName } from '../snapshot/snapshot-set.ts'
+import { parseSnapshotName, twinOf } from '../snapshot/snapshot-set.ts'
 import { readLog } from './read-log.ts'
 import { segmentsIn } from './scan.ts'
 
@@ -34,12 +34,25 @@ async function newestWhole(disk: Disk): Promise<Chain> {
   const snap = (await disk.list('snap')).filter(({ name }) => parseSnapshotName(name) !== null)
   const sizes = new Map(snap.map(({ name, size }) => [`snap/${name}`, size]))
   for (const [name, size] of [...sizes].reverse()) {
-    try {
-      const file = await readSnapshotFile(disk, { name, size })
-      return await readChain(disk, file.pointer, { sizes, files: new Map([[name, file]]) })
-    } catch (cause) {
-      if (!(cause instanceof SnapshotDamaged)) throw cause // else try an older snapshot
-    }
+    const chain = await chainFrom(disk, { name, size }, new Map(sizes))
+    if (chain !== null) return chain
   }
   return []
+}
+
+/** Null: neither a file that it needs nor that one's twin is whole. */
+async function chainFrom(
+  disk: Disk,
+  newest: DiskEntry,
+  sizes: Map<string, number>,
+): Promise<Chain | null> {
+  try {
+    const file = await readSnapshotFile(disk, newest)
+    return await readChain(disk, file.pointer, { sizes, files: new Map([[newest.name, file]]) })
+  } catch (cause) {
+    if (!(cause instanceof SnapshotDamaged)) throw cause
+    const hasTwin =
+      cause.file !== newest.name && sizes.delete(cause.file) && sizes.has(twinOf(cause.file))
+    return hasTwin ? chainFrom(disk, newest, sizes) : null
+  }
 }

@@ -1,9 +1,9 @@
 /** The log that a phone's snapshot covers, which each start would read. */
 import { expect, test, vi } from 'vitest'
 import { Guest } from '../../../src-main/app/guest/guest.ts'
+import { coveredLogBytesMax } from '../../../src-main/app/guest/guest-eraser.ts'
 import { guestSegmentBytes } from '../../../src-main/app/guest/guest-storage.ts'
 import { salvageHeld } from '../../../src-main/app/guest/held-notes.ts'
-import { coveredLogBytesMax } from '../../../src-main/app/guest/log-scrubber.ts'
 import { blank, Home, id, now } from './home.ts'
 import { limits } from './phone.ts'
 

@@ -1,7 +1,7 @@
 /** Permanently deleted text, in the bytes that a phone receives and stores. */
 
 import { expect, test } from 'vitest'
-import { logScrubEveryMs, logScrubRetryMs } from '../../../src-main/app/guest/log-scrubber.ts'
+import { logScrubEveryMs, logScrubRetryMs } from '../../../src-main/app/guest/guest-eraser.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { scaledList, stride } from '../../support/volume.ts'
 import { blank, Home, id, now } from './home.ts'

@@ -42,8 +42,8 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'the log goes before it names the snapshot that replaces it',
     file: 'src-main/storage/wal/journal.ts',
-    from: '      const chains = snapshotStore.with(chain, isAlone)\n      try {',
-    to: '      const chains = snapshotStore.with(chain, isAlone)\n      await this.#release(releaseUpTo)\n      try {',
+    from: '      await this.#record(snapshotStore.with(chain, isAlone))',
+    to: '      await this.#release(releaseUpTo)\n      await this.#record(snapshotStore.with(chain, isAlone))',
     tests: ['test/torture/crash-images.test.ts'],
   },
   {
@@ -159,8 +159,8 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'the log goes one entry further than it may',
     file: log,
-    from: 'firstIndex: this.#end.lastIndex + 1 })',
-    to: 'firstIndex: this.#end.lastIndex })',
+    from: 'name: segment.segment.name, firstIndex })',
+    to: 'name: segment.segment.name, firstIndex: firstIndex - 1 })',
     tests: ['test/storage/wal/segments.test.ts'],
   },
   {
@@ -176,5 +176,19 @@ export const journalMutants: readonly Mutant[] = [
     from: '    if (this.#working !== null) return null\n',
     to: '',
     tests: ['test/storage/wal/mark.test.ts'],
+  },
+  {
+    name: 'erasing drops the log before the history is synced',
+    file: 'src-main/storage/history-files/history.ts',
+    from: '    return this.#writer.sync()',
+    to: '    return this.#writer.flush()',
+    tests: ['test/sim/erasing.test.ts'],
+  },
+  {
+    name: 'a scrub drops the entries that are not committed',
+    file: log,
+    from: 'createSegment(disk, this.#batch, { journal, number, end, repeated })',
+    to: 'createSegment(disk, this.#batch, { journal, number, end })',
+    tests: ['test/storage/wal/scrub.test.ts'],
   },
 ]

@@ -1,8 +1,7 @@
-import { z } from 'zod'
-import { type Deletions, deletesText, deletionsIn } from '../../core/state/deletions.ts'
+import { LogScrubber, scrubbedFile } from '../../core/erasing/log-scrubber.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'
 import { isTransient, unlessTransient } from '../../storage/disk/durable.ts'
-import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
+import { HistoryIncomplete } from '../../storage/history-files/history-writer.ts'
 import { segmentsIn } from '../../storage/wal/scan.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'
 
@@ -13,24 +12,16 @@ export const logScrubRetryMs = 60_000
 /** Each start reads the log that a snapshot covers too. Up to this size it is kept as a spare. */
 export const coveredLogBytesMax = 2 * 1024 * 1024
 
-/** The deletions of which nothing is left. Without the file, a start scrubs once more. */
-const scrubbedFile: JsonFile<Omit<Deletions, 'upTo'>> = {
-  path: 'scrubbed.json',
-  version: 1,
-  isCache: true,
-  schema: z.object({ notes: z.int().min(0), versions: z.int().min(0) }),
-}
-
 /**
- * Erases permanently deleted text from a guest's log and snapshots [V25]. Outbox, caches and attachments see to it as on a member.
- * Also drops a long log that the snapshot covers.
+ * Erases permanently deleted text from a guest's log and snapshots [V25], at once, since a phone's app runs only briefly. Outbox, caches
+ * and attachments see to it as on a member. Also drops a long log that the snapshot covers.
  */
-export class LogScrubber {
+export class GuestEraser {
   readonly #parts: FeatureParts
   readonly #failed: (error: unknown) => void
+  readonly #scrubber: LogScrubber
   /** The run before this one may have ended too soon. */
   #isDue = true
-  #isSecondTry = false
   #snapshotIndex = 0
   #notBefore = Number.NEGATIVE_INFINITY
   #scrubbing: Promise<unknown> | null = null
@@ -38,6 +29,13 @@ export class LogScrubber {
   constructor(parts: FeatureParts, failed: (error: unknown) => void) {
     this.#parts = parts
     this.#failed = failed
+    this.#scrubber = new LogScrubber({
+      ...parts,
+      disk: parts.options.disk,
+      file: scrubbedFile('scrubbed.json'),
+      journal: parts.files.journal,
+      hasTwin: false,
+    })
   }
 
   /** The same events, of which it takes note. */
@@ -46,10 +44,7 @@ export class LogScrubber {
       ...events,
       applied: (applied, at) => {
         events.applied(applied, at)
-        if (!deletesText(applied)) return
-        // At once: a snapshot may follow this entry, and there cannot be a second one at the same index.
-        this.#parts.files.journal.erase(at.index)
-        this.#isDue = true
+        if (this.#scrubber.onApplied(applied)) this.#isDue = true
       },
       restored: (metadata) => {
         events.restored(metadata)
@@ -68,7 +63,7 @@ export class LogScrubber {
     this.#scrubbing = this.#scrub()
       .then(() => unlessTransient(this.#dropCoveredLog()))
       .catch((error: unknown) => {
-        if (!isTransient(error)) return this.#failed(error)
+        if (!isTransient(error) && !(error instanceof HistoryIncomplete)) return this.#failed(error)
         this.#isDue = true
         this.#notBefore = clock.now() + logScrubRetryMs
       })
@@ -92,23 +87,12 @@ export class LogScrubber {
       const lastIndex = next === undefined ? storage.lastIndex() : next.firstIndex - 1
       if (lastIndex <= this.#snapshotIndex) coveredBytes += size
     }
-    if (coveredBytes > coveredLogBytesMax) await journal.scrub()
+    if (coveredBytes > coveredLogBytesMax) await journal.dropCoveredLog()
   }
 
   async #scrub(): Promise<void> {
-    const { machine, replica, history, files, clock, options } = this.#parts
-    const { notes, versions, upTo } = deletionsIn(machine.state)
-    if (upTo === 0) return
-    await history.sweep(machine.state.purged)
-    const scrubbed = await readJsonFileOrNull(options.disk, scrubbedFile)
-    if (scrubbed?.notes === notes && scrubbed.versions === versions) return
-    files.journal.erase(upTo)
-    await replica.snapshot()
-    const isClean = await files.journal.scrub()
-    if (isClean) await writeJsonFile(options.disk, scrubbedFile, { notes, versions })
-    else this.#isDue = true
-    // Entries that arrived meanwhile keep their segment. It is sealed now, so one more snapshot frees it.
-    this.#isSecondTry = !isClean && !this.#isSecondTry
-    if (!this.#isSecondTry) this.#notBefore = clock.now() + logScrubEveryMs
+    if (!(await this.#scrubber.isDue())) return
+    if (!(await this.#scrubber.scrub())) this.#isDue = true
+    this.#notBefore = this.#parts.clock.now() + logScrubEveryMs
   }
 }
