@@ -26,7 +26,7 @@ const slowdown = 4
 const noteLength = 2_000
 const patienceMs = 180_000
 
-interface Installed {
+export interface Installed {
   readonly profile: string
   readonly origin: string
   readonly notes: number
@@ -70,7 +70,7 @@ export async function benchPhone(print: (line: object) => void): Promise<void> {
   }
 }
 
-function launch(profile: string): Promise<BrowserContext> {
+export function launch(profile: string): Promise<BrowserContext> {
   const { defaultBrowserType: _, ...pixel } = devices['Pixel 7']
   return chromium.launchPersistentContext(profile, {
     ...pixel,
@@ -80,7 +80,7 @@ function launch(profile: string): Promise<BrowserContext> {
   })
 }
 
-async function processesOf(context: BrowserContext) {
+export async function processesOf(context: BrowserContext) {
   const session = await context.browser()?.newBrowserCDPSession()
   const { processInfo } = await session.send('SystemInfo.getProcessInfo')
   const renderers = processInfo.filter(({ type }) => type === 'renderer')
@@ -88,7 +88,7 @@ async function processesOf(context: BrowserContext) {
 }
 
 /** Pairs as a user does, and waits until the app is cached and its background work is done. */
-async function install(dir: string, notes: number, project: string): Promise<Installed> {
+export async function install(dir: string, notes: number, project: string): Promise<Installed> {
   const host = new HeadlessDevice('Laptop', await mkdtemp(join(dir, 'data-')))
   const profile = await mkdtemp(join(dir, 'profile-'))
   const context = await launch(profile)
