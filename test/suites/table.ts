@@ -120,6 +120,7 @@ const gate = [
   'core/derived/cache.test.ts',
   'core/derived/device.test.ts',
   'core/derived/files.test.ts',
+  'core/erasing/eraser.test.ts',
   'core/notes/carrying/data-notes.test.ts',
   'core/notes/carrying/edits-in-trash.test.ts',
   'core/notes/carrying/exchange.test.ts',
@@ -466,7 +467,6 @@ const sweep = [
   'sim/',
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
-  'core/erasing/eraser.test.ts',
   'core/link-keeping/assistants.test.ts',
   'core/link-keeping/devices.test.ts',
   'core/link-keeping/kills.test.ts',
