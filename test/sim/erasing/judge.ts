@@ -1,7 +1,7 @@
 /** What people have written and deleted, and whether the devices and their files agree with that. It knows nothing of how erasing works. */
 import type { Computer } from '../clashes/computer.ts'
 
-export interface Word {
+interface Word {
   readonly text: string
   readonly writer: Computer
 }
