@@ -5,6 +5,10 @@ export interface MoveRequest {
   readonly ids: readonly NoteId[]
   /** True: the originals stay. */
   readonly isCopy: boolean
+  /** Where all notes arrive; null: in no notebook. Absent: each keeps its own. */
+  readonly notebook?: string | null | undefined
+  /** The `digest` of the preview that the user saw. Nothing is sent if a preview would now name something else. */
+  readonly previewed?: string | undefined
 }
 
 /** A link between a note that goes and one that stays, by their titles. */
@@ -13,9 +17,29 @@ export interface CutLink {
   readonly to: string
 }
 
-export interface MovePreview {
+/** What the reading view leaves out. `labels`: of footnotes, blocks and callouts. `source`: of HTML, diagrams, formulas, views, drawings and canvases. */
+export type HiddenPart = 'properties' | 'comments' | 'link-details' | 'labels' | 'source'
+
+/** All that goes along. */
+export interface MoveContents {
+  readonly titles: readonly string[]
+  /** The names of the files that notes were imported from, where they differ from the titles. */
+  readonly formerNames: readonly string[]
+  /** The names of the attachments. */
+  readonly files: readonly string[]
+  readonly notebooks: readonly string[]
+  /** Also those in texts and properties. */
+  readonly tags: readonly string[]
+  readonly hidden: readonly { readonly title: string; readonly parts: readonly HiddenPart[] }[]
+}
+
+export interface MovePreview extends MoveContents {
   readonly attachments: number
   readonly cutLinks: readonly CutLink[]
+  /** The names of the deleted attachments that the notes still show. They stay behind. */
+  readonly deletedFiles: readonly string[]
+  /** Of the contents, whichever notebook is chosen. */
+  readonly digest: string
 }
 
 export interface Moved {

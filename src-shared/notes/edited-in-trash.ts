@@ -26,8 +26,12 @@ export function trashRecordOf({
 /** Goes before a restore: an earlier release, which records nothing, may move the note to Trash next. */
 export const noTrashRecord: FieldSetting = { field: trashedAsField, value: null }
 
+/** True: the note is in Trash because it was moved to another collection. */
+export const movedAwayField = 'movedAway'
+
+/** Whether the command only describes a move to Trash, and so is no edit of its own. */
 export function isTrashRecord(command: NoteCommand): boolean {
-  return command.kind === 'note.set' && command.field === trashedAsField
+  return command.kind === 'note.set' && [trashedAsField, movedAwayField].includes(command.field)
 }
 
 export function isEditedInTrash(note: Note): boolean {

@@ -1,12 +1,15 @@
 /** Today's note and the task list through the local API of real devices. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { moveNotes } from '../../src-main/features/moving/move.ts'
 import { periodicNoteId } from '../../src-main/logic/periodic/periodic-notes.ts'
+import { systemRandom } from '../../src-main/storage/host/system-random.ts'
 import { tasksLimitMax } from '../../src-shared/ipc/daily.ts'
 import { textOf, value, wait } from '../app/support/devices.ts'
 import { run } from '../app/support/operations.ts'
 import { household } from '../features/import/vault.ts'
+import { Collections } from '../features/moving/collections.ts'
 import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 let group: Group
 let laptop: HeadlessDevice
@@ -219,4 +222,29 @@ test('a device of 0.5.0 and one with its own format open the same notes', async 
     await until('the note to arrive', async () => (await read(second, id)).title === title)
     expect((await day(second, { date })).body).toEqual({ id, date, state: 'found' })
   }
+})
+
+test('after the day’s note was moved away, the previous release opens the new one too', async (context) => {
+  const mixed = await startGroup(['Old', 'New'], undefined, {
+    Old: await releaseOrSkip(context, previousRelease),
+  })
+  context.onTestFinished(mixed.close)
+  const [old, current] = mixed.devices
+  const date = '2026-05-01'
+  const { id } = (await day(old, { date })).body
+  await until('the note to arrive', async () => (await read(current, id)).title === date)
+  await current.end('SIGTERM')
+  const all = new Collections()
+  context.onTestFinished(() => all.close())
+  const { target } = await all.open()
+  const opened = await all.house.start('New', current.dataDir)
+  value(await moveNotes(await opened.member(), target, { ids: [id], isCopy: false }, systemRandom))
+  await all.house.stop(opened)
+  await current.start()
+  await until('the note to be in Trash', async () => (await read(old, id)).trashed)
+  const next = dailyNoteId(date, 1)
+  expect((await day(current, { date })).body).toMatchObject({ id: next, date })
+  await until('the new note to arrive', async () => (await read(old, next)).title === date)
+  expect((await day(old, { date })).body).toEqual({ id: next, date, state: 'found' })
+  expect((await read(old, id)).trashed).toBe(true)
 })

@@ -6,6 +6,7 @@ import { isLiveMarkdown, isTemplate, isUsualTemplate } from '../../../src-shared
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
 import { namesOf, pathOf } from '../../../src-shared/links/note-names.ts'
+import { movedAwayField } from '../../../src-shared/notes/edited-in-trash.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
@@ -33,11 +34,14 @@ export function periodicNotesOf(ports: DailyPorts, period: Period): PeriodicNote
   return new PeriodicNotes(period, allRecords(ports))
 }
 
-/** The id that the note with this key has, or would get. */
+/** The id that the note with this key has, or would get. It skips notes that were purged, or moved to another collection. */
 export function ownId({ view, documents }: DailyPorts, period: Period, key: string): NoteId {
   for (let attempt = 0; ; attempt++) {
     const id = periodicNoteId(period, key, attempt)
-    if (!documents.isIdTaken(id) || view.summary(id) !== null) return id
+    if (!documents.isIdTaken(id)) return id
+    const note = view.summary(id)
+    const isMovedAway = note?.trashed && view.metadata(id)?.fields[movedAwayField] === true
+    if (note !== null && !isMovedAway) return id
   }
 }
 

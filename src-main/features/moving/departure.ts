@@ -6,7 +6,8 @@ import { utf8Length } from '../../../src-shared/basics/utf8.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { listOf, quoteName, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { CutLink, MovePreview, MoveRequest } from '../../../src-shared/ipc/moves.ts'
+import type { CutLink, MoveRequest } from '../../../src-shared/ipc/moves.ts'
+import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { linkingNotes, linkLocationOf } from '../../core/link-index/link-queries.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
 import type { Meaning } from '../../core/link-keeping/meanings.ts'
@@ -26,15 +27,12 @@ export interface LeavingNote {
   readonly links: ReadonlyMap<string, Meaning>
 }
 
-interface Departure {
+export interface Departure {
   readonly notes: readonly LeavingNote[]
   readonly files: ReadonlySet<FileRecord>
   readonly cutLinks: readonly CutLink[]
-}
-
-export async function previewMove(parts: MovingParts, request: MoveRequest): Result<MovePreview> {
-  const read = await readDeparture(parts, request)
-  return read.ok ? ok({ attachments: read.value.files.size, cutLinks: read.value.cutLinks }) : read
+  /** The notes still show them, but they stay. */
+  readonly deletedFiles: ReadonlySet<FileRecord>
 }
 
 export async function readDeparture(parts: MovingParts, request: MoveRequest): Result<Departure> {
@@ -42,6 +40,7 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
   const ids = new Set(request.ids)
   const leaving: LeavingNote[] = []
   const cutLinks: CutLink[] = []
+  const deletedFiles = new Set<FileRecord>()
   const slice = slices()
   let bytes = 0
   await index.read()
@@ -63,8 +62,9 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
       home: homeOfNote(note.origin),
     }
     for (const [link, to] of meaningsIn(dataKindOf(note.fields), text, place)) {
+      if (typeof to !== 'string' && to.state !== 'active') deletedFiles.add(to)
       // A canvas or a view spec that is still an attachment stays, like one that is a note.
-      if (typeof to === 'string' ? ids.has(to) : dataKindOfPath(to.path) === null)
+      else if (typeof to === 'string' ? ids.has(to) : dataKindOfPath(to.path) === null)
         links.set(link, to)
       else staying.add(typeof to === 'string' ? (notes.note(to)?.title ?? '') : fileNameOf(to.path))
     }
@@ -77,11 +77,18 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
   }
   const files = new Set(leaving.flatMap(filesOf))
   const missing = await missingAmong(parts, files)
-  return missing === null ? ok({ notes: leaving, files, cutLinks }) : failWith('not-now', missing)
+  if (missing !== null) return failWith('not-now', missing)
+  return ok({ notes: leaving, files, cutLinks, deletedFiles })
 }
 
 export function filesOf({ links }: LeavingNote): readonly FileRecord[] {
   return [...links.values()].filter((to) => typeof to !== 'string')
+}
+
+/** The name of the file that the note was imported from, if links know it by that and not by its title. */
+export function formerNameOf(note: ReadNote): string | null {
+  const { name } = namesOf(note)
+  return name === note.title ? null : name
 }
 
 const tooMuch = message('move.too-much', 'That is too much text at once. Choose fewer notes.')

@@ -8,17 +8,23 @@ import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Moved, MoveRequest } from '../../../src-shared/ipc/moves.ts'
-import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { movedAwayField } from '../../../src-shared/notes/edited-in-trash.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
+import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { type ReadNote, readDocument } from '../../core/link-index/note-reader.ts'
-import { withMetadataEdits, withTrashRecord } from '../../core/notes/writes/metadata-edit.ts'
+import {
+  settingEdit,
+  withMetadataEdits,
+  withTrashRecord,
+} from '../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { type ApiError, failWith, notNow, type Result } from '../../core/requests/errors.ts'
 import type { Arrived, ArrivingNote } from './arriving-note.ts'
-import { filesOf, type LeavingNote, readDeparture } from './departure.ts'
+import { filesOf, formerNameOf, type LeavingNote, readDeparture } from './departure.ts'
 import type { MovingParts } from './parts.ts'
+import { previewOf } from './preview.ts'
 
 /** The other collection. A write resolves when it is durable there, and every failure rejects. */
 export interface MoveTarget {
@@ -29,6 +35,10 @@ export interface MoveTarget {
 }
 
 const changedMeanwhile: ApiError = notNow('The note changed while it was being moved.')
+const notAsPreviewed = message(
+  'move.not-as-previewed',
+  'The notes have changed since the preview, so nothing was sent. Try again.',
+)
 
 export async function moveNotes(
   parts: MovingParts,
@@ -39,6 +49,9 @@ export async function moveNotes(
   const departure = await readDeparture(parts, request)
   if (!departure.ok) return departure
   const { notes, files } = departure.value
+  const { previewed, notebook } = request
+  if (previewed !== undefined && previewed !== (await previewOf(parts, departure.value)).digest)
+    return failWith('not-now', notAsPreviewed)
   try {
     const { stream } = parts.attachments.forExport
     const paths = new Map<FileRecord, string>()
@@ -46,7 +59,8 @@ export async function moveNotes(
       paths.set(file, (await target.addFile(fileNameOf(file.path), stream(file))).path)
     // A move that is repeated finds its copies, and a copy never does.
     const salt = request.isCopy ? newEpoch(random) : parts.selfId
-    await compare(target, notes, await target.addNotes(arrivingNotes(notes, paths, salt)))
+    const filed = notebook === undefined ? notes : notes.map((each) => inNotebook(each, notebook))
+    await compare(target, notes, await target.addNotes(arrivingNotes(filed, paths, salt)))
   } catch (error) {
     return failWith(
       'not-now',
@@ -58,6 +72,11 @@ export async function moveNotes(
   return request.isCopy ? ok({ changed: [] }) : trashOriginals(parts, notes)
 }
 
+function inNotebook(leaving: LeavingNote, notebook: string | null): LeavingNote {
+  const fields = withField(leaving.note.fields, { field: 'notebook', value: notebook })
+  return { ...leaving, note: { ...leaving.note, fields } }
+}
+
 function arrivingNotes(
   notes: readonly LeavingNote[],
   paths: ReadonlyMap<FileRecord, string>,
@@ -67,12 +86,12 @@ function arrivingNotes(
   for (const { note, text } of notes)
     keys.set(note.id, textHash(salt + note.id + contentOf(note, text)).slice(0, 32))
   return notes.map(({ note, text, links }) => {
-    const { name } = namesOf(note)
+    const formerName = formerNameOf(note)
     return {
       key: keys.get(note.id) ?? '',
       title: note.title,
       titleDerived: note.explicitTitle === null,
-      ...(name !== note.title && { formerName: name }),
+      ...(formerName !== null && { formerName }),
       body: text,
       ...dataKindIn(note.fields),
       tags: note.tags,
@@ -132,6 +151,9 @@ function trashIfUnchanged({ attachments }: MovingParts, leaving: LeavingNote): E
       contentOf(now, document.text) === contentOf(leaving.note, leaving.text) &&
       filesOf(leaving).every((file) => attachments.at(addressOf(file))?.hash === file.hash)
     if (!isSame) return fail(changedMeanwhile)
-    return withMetadataEdits(document, withTrashRecord(document, { kind: 'trash' }, false), at)
+    // The mark goes first, so that no device takes a daily note for one that was merely deleted.
+    const mark = settingEdit({ field: movedAwayField, value: true })
+    const trashing = withTrashRecord(document, { kind: 'trash' }, false)
+    return withMetadataEdits(document, trashing.toSpliced(-1, 0, mark), at)
   }
 }

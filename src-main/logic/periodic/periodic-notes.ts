@@ -8,7 +8,7 @@ import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { sundayWeeks } from '../../../src-shared/time/weeks.ts'
 import { latestNamings, type SettingRecord } from './setting-records.ts'
 
-/** Every device derives the same id, so this must never change. `attempt` counts the ids of that key that were purged. */
+/** Every device derives the same id, so this must never change. `attempt` counts the ids of that key that were purged or moved away. */
 export function periodicNoteId(period: Period, key: string, attempt: number): NoteId {
   return sha256Hex(`quire ${period === 'day' ? 'daily' : 'weekly'} note ${key} ${attempt}`).slice(
     0,

@@ -1,24 +1,29 @@
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CollectionInfo } from '../../../src-shared/ipc/collections.ts'
-import type { CutLink, MovePreview, MoveRequest } from '../../../src-shared/ipc/moves.ts'
+import type { MovePreview, MoveRequest } from '../../../src-shared/ipc/moves.ts'
+import { notebookProblem } from '../../notes/name-problems.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
-import { displayTitle } from '../../workspace/open-button.tsx'
+import { GoingAlong, StayingBehind } from './move-contents.tsx'
+import '../../notes/name-dialog.css'
 import './move-dialog.css'
 
-/** Further cut links are only counted. */
-const listedLinksMax = 200
-
-interface MoveProps extends DialogProps, MoveRequest, MovePreview {
+interface MoveProps extends DialogProps, MoveRequest {
+  readonly preview: MovePreview
   readonly targets: readonly CollectionInfo[]
-  onConfirm(target: CollectionInfo): void
+  onConfirm(target: CollectionInfo, notebook: MoveRequest['notebook']): void
 }
 
 export function MoveDialog(props: MoveProps) {
-  const { ids, isCopy, attachments, cutLinks, targets, onConfirm, onClose } = props
+  const { ids, isCopy, preview, targets, onConfirm, onClose } = props
   // Among several, none is preselected: a note that has reached the wrong devices cannot be called back.
   const [target, setTarget] = useState(targets.length === 1 ? targets[0] : undefined)
+  const [isRefiled, setRefiled] = useState(false)
+  const [typed, setTyped] = useState('')
+  const notebook = isRefiled ? typed.trim() || null : undefined
+  const problem = notebookProblem(notebook ?? null)
+  const chosen = notebook ? [notebook] : []
   const count = ids.length
   return (
     <Confirm
@@ -28,59 +33,48 @@ export function MoveDialog(props: MoveProps) {
           : t('Move {count, plural, one {# note} other {# notes}} to another collection', { count })
       }
       confirmLabel={isCopy ? t('Copy') : t('Move')}
-      blocked={target === undefined ? t('Choose a collection.') : null}
-      onConfirm={() => target && onConfirm(target)}
+      blocked={target === undefined ? t('Choose a collection.') : problem}
+      onConfirm={() => target && onConfirm(target, notebook)}
       onClose={onClose}
     >
-      <fieldset className="move-targets" aria-label={t('Collections')}>
-        {targets.map((each) => (
-          <label key={each.dataDir}>
+      <div className="move-dialog">
+        <fieldset className="move-targets" aria-label={t('Collections')}>
+          {targets.map((each) => (
+            <label key={each.dataDir}>
+              <input
+                type="radio"
+                name="target"
+                checked={each === target}
+                onChange={() => setTarget(each)}
+              />
+              <bdi>{each.name}</bdi>
+            </label>
+          ))}
+        </fieldset>
+        <label className="move-refile">
+          <input
+            type="checkbox"
+            checked={isRefiled}
+            onChange={(event) => setRefiled(event.target.checked)}
+          />
+          {t('Choose another notebook there')}
+        </label>
+        {isRefiled && (
+          <div className="name-field">
             <input
-              type="radio"
-              name="target"
-              checked={each === target}
-              onChange={() => setTarget(each)}
+              aria-label={t('Notebook')}
+              aria-invalid={problem !== null}
+              placeholder={t('No notebook')}
+              value={typed}
+              spellCheck={false}
+              onChange={(event) => setTyped(event.target.value)}
             />
-            <bdi>{each.name}</bdi>
-          </label>
-        ))}
-      </fieldset>
-      {attachments > 0 && (
-        <p>
-          {t('{count, plural, one {# attachment goes} other {# attachments go}} along.', {
-            count: attachments,
-          })}
-        </p>
-      )}
-      <p>
-        {isCopy
-          ? t('The version history isn’t copied.')
-          : t(
-              'The version history stays behind. The originals go to Trash here, and their attachments stay until you delete them.',
-            )}
-      </p>
-      {cutLinks.length > 0 && <CutLinks links={cutLinks} />}
+            {problem !== null && <p role="alert">{problem}</p>}
+          </div>
+        )}
+        <GoingAlong preview={isRefiled ? { ...preview, notebooks: chosen } : preview} />
+        <StayingBehind preview={preview} isCopy={isCopy} />
+      </div>
     </Confirm>
-  )
-}
-
-function CutLinks({ links }: { readonly links: readonly CutLink[] }) {
-  const count = links.length
-  const lines = links
-    .slice(0, listedLinksMax)
-    .map(({ from, to }) =>
-      t('From “{from}” to “{to}”', { from: displayTitle(from), to: displayTitle(to) }),
-    )
-  if (count > listedLinksMax)
-    lines.push(t('{count, number} more', { count: count - listedLinksMax }))
-  return (
-    <>
-      <p>{t('{count, plural, one {This link} other {These # links}} will be cut:', { count })}</p>
-      <ul className="cut-links">
-        {[...lines.entries()].map(([place, line]) => (
-          <li key={place}>{line}</li>
-        ))}
-      </ul>
-    </>
   )
 }

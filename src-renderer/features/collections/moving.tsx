@@ -17,9 +17,16 @@ export async function askToMove(services: Services, request: MoveRequest): Promi
   if (!preview.ok) return notices.report(errorText(preview.error))
   const { all, current } = await bridge.collections.get()
   const targets = all.filter(({ dataDir }) => dataDir !== current.dataDir)
-  const confirm = (target: CollectionInfo): void => void move(services, request, target)
+  const confirm = (target: CollectionInfo, notebook: MoveRequest['notebook']): void =>
+    void move(services, { ...request, notebook, previewed: preview.value.digest }, target)
   dialogs.open((props) => (
-    <MoveDialog {...props} {...request} {...preview.value} targets={targets} onConfirm={confirm} />
+    <MoveDialog
+      {...props}
+      {...request}
+      preview={preview.value}
+      targets={targets}
+      onConfirm={confirm}
+    />
   ))
   return true
 }

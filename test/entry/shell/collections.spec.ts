@@ -243,20 +243,35 @@ test('a note moves to a collection that is not running, which gets no word of th
   const home = machine.start([], { showsPages: true })
   const api = await home.api()
   await api.call('POST /v1/notes', {}, { body: 'Diary\nmarmalade' })
-  const { id } = await api.call('POST /v1/notes', {}, { body: 'Budget\nSee [[Diary]].' })
+  const tags = [...'abcdefghijk']
+  const budget = { body: 'Budget\nSee [[Diary]]. %%ask Ann%%', notebook: 'Clinic', tags }
+  const { id } = await api.call('POST /v1/notes', {}, budget)
   machine.start([noteLink(id)])
   await machine.display.focus(await machine.display.window('Budget · Home · Quire'))
   await runCommand(machine, 'Move to collection')
   const page = await home.page()
-  await expect(page.getByRole('dialog')).toContainText('From “Budget” to “Diary”')
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText('From “Budget” to “Diary”')
+  await expect(dialog).toContainText('“Budget”: comments')
+  const named = dialog.getByRole('definition').getByRole('listitem')
+  await expect(named).toHaveText(['Budget', 'Clinic', ...tags.slice(0, -1)])
+  await dialog.getByText('1 more').click()
+  await dialog.getByLabel('Choose another notebook there').check()
+  const notebook = dialog.getByRole('textbox', { name: 'Notebook' })
+  await notebook.fill('Money/')
+  await expect(dialog.getByRole('alert')).toContainText('needs text before and after')
+  await notebook.fill('Money')
+  await expect(named).toHaveText(['Budget', 'Money', ...tags])
   await page.getByRole('button', { name: 'Move', exact: true }).click()
   await expect.poll(() => titles(api)).toEqual(['Diary'])
 
   // The original is in Trash only once the copy outlasts a kill.
   await machine.killAll()
   expect(filesWith('marmalade', work, `${work}-window`)).toEqual([])
+  expect(filesWith('Clinic', work, `${work}-window`)).toEqual([])
   machine.start(['--collection=Work', '--background'])
-  expect(await titles(await reach(work))).toEqual(['Budget'])
+  const { notes } = await (await reach(work)).call('GET /v1/notes')
+  expect(notes).toMatchObject([{ title: 'Budget', notebook: 'Money' }])
 })
 
 test('a missing folder and a damaged list are reported, and the default collection opens', async ({

@@ -85,10 +85,12 @@ class Story {
       target,
       (await target.notes()).map(({ id }) => id),
     )
-    const { result, copies } = await source.send(target.target, ids, isCopy)
+    const chosen = this.#dice.pick([undefined, undefined, null, 'Work'])
+    const { result, copies } = await source.send(target.target, ids, isCopy, { notebook: chosen })
     expect(value(result)).toEqual({ changed: [] })
     for (const [at, copy] of (await withLinks(target, copies)).entries()) {
-      const { id, text, links, notebook, dataKind } = originals[at]
+      const { id, text, links, dataKind } = originals[at]
+      const notebook = chosen === undefined ? originals[at].notebook : chosen
       expect(withoutPaths(copy.text)).toBe(withoutPaths(text))
       expect([copy.notebook, copy.dataKind, copy.trashed]).toEqual([notebook, dataKind, false])
       const goesAlong = (to: string | null) => to?.startsWith('picture') || ids.includes(to)

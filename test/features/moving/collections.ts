@@ -7,6 +7,7 @@ import { openChannel } from '../../../src-main/entry/serve/private-channel.ts'
 import { type MoveTarget, moveNotes } from '../../../src-main/features/moving/move.ts'
 import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
 import { linksIn } from '../../../src-shared/files/links.ts'
+import type { MovePreview } from '../../../src-shared/ipc/moves.ts'
 import { Household, value, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -88,8 +89,12 @@ export class Collection {
     return [...this.disk.files().values()].some((bytes) => Buffer.from(bytes).includes(word))
   }
 
+  async preview(ids: readonly string[], more: object = {}): Promise<MovePreview> {
+    return value(await run(this.device, 'moves/preview', { ids, isCopy: false, ...more }))
+  }
+
   /** `copies` are in the order of `ids`. */
-  async send(target: MoveTarget, ids: readonly string[], isCopy = false) {
+  async send(target: MoveTarget, ids: readonly string[], isCopy = false, more: object = {}) {
     let copies: string[] = []
     const addNotes: MoveTarget['addNotes'] = async (notes) => {
       const arrived = await target.addNotes(notes)
@@ -97,7 +102,8 @@ export class Collection {
       return arrived
     }
     const member = await this.device.member()
-    const result = await moveNotes(member, { ...target, addNotes }, { ids, isCopy }, systemRandom)
+    const request = { ids, isCopy, ...more }
+    const result = await moveNotes(member, { ...target, addNotes }, request, systemRandom)
     return { result, copies }
   }
 }

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { movedBytesMax, previewMove } from '../../../src-main/features/moving/departure.ts'
+import { movedBytesMax } from '../../../src-main/features/moving/departure.ts'
 import type { MoveTarget } from '../../../src-main/features/moving/move.ts'
+import { previewMove } from '../../../src-main/features/moving/preview.ts'
 import { readDrawing } from '../../../src-shared/drawings/read.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { errorOf, until, value, wait } from '../../app/support/devices.ts'
@@ -55,7 +56,18 @@ test('a move keeps text, fields, dates and attachments, and leaves history and o
   const { createdAt, updatedAt } = await home.read(id)
   const outgoing = { from: 'Trip', to: 'Diary' }
   const incoming = { from: 'Diary', to: 'Trip' }
-  expect(value(await preview([id]))).toEqual({ attachments: 1, cutLinks: [outgoing, incoming] })
+  expect(value(await preview([id]))).toEqual({
+    attachments: 1,
+    cutLinks: [outgoing, incoming],
+    titles: ['Trip'],
+    formerNames: [],
+    files: ['map.png'],
+    notebooks: ['Travel'],
+    tags: ['rome'],
+    hidden: [{ title: 'Trip', parts: ['link-details'] }],
+    deletedFiles: [],
+    digest: expect.any(String),
+  })
   expect(value(await preview([id], true)).cutLinks).toEqual([outgoing])
 
   const { result, copies } = await home.send(work.target, [id])

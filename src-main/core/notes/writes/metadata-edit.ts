@@ -3,7 +3,11 @@
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import type { TagsEdit } from '../../../../src-shared/ipc/contract.ts'
-import { noTrashRecord, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
+import {
+  movedAwayField,
+  noTrashRecord,
+  trashRecordOf,
+} from '../../../../src-shared/notes/edited-in-trash.ts'
 import { settingsOf } from '../../../../src-shared/notes/fields.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
@@ -38,7 +42,8 @@ export function keepDate(before: Document, after: Edited, at: string): Edited {
 
 /**
  * Adds a record of the text that this device saw to a move to Trash, so that a concurrent edit on another device can be noticed. A
- * device that is alone in its group needs none. A restore drops the record.
+ * device that is alone in its group needs none. A restore drops the record. Both drop the mark of a move to another collection, which an
+ * earlier release leaves on a note that it restores.
  */
 export function withTrashRecord(
   document: Document,
@@ -46,10 +51,11 @@ export function withTrashRecord(
   isAlone: boolean,
 ): readonly MetadataEdit[] {
   const shown = shownNoteOf(document)
-  if (edit.kind === 'restore' && shown?.trashed) return [settingEdit(noTrashRecord), edit]
+  const unmark = settingEdit({ field: movedAwayField, value: null })
+  if (edit.kind === 'restore' && shown?.trashed) return [settingEdit(noTrashRecord), edit, unmark]
   if (edit.kind !== 'trash' || shown === null || shown.trashed) return [edit]
   const seen = { title: shown.title, text: document.text }
-  return [settingEdit(isAlone ? noTrashRecord : trashRecordOf(seen)), edit]
+  return [unmark, settingEdit(isAlone ? noTrashRecord : trashRecordOf(seen)), edit]
 }
 
 export function metadataEditsOf(document: Document, request: EditNote): readonly MetadataEdit[] {

@@ -2,17 +2,25 @@
 
 import { z } from 'zod'
 import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
-import { chosenNotesSchema, notesPerRequestMax } from '../../../../src-shared/ipc/schemas.ts'
+import {
+  chosenNotesSchema,
+  notesPerRequestMax,
+  someFields,
+} from '../../../../src-shared/ipc/schemas.ts'
 import { arrived, arrivingNote } from '../../../features/moving/arriving-note.ts'
 import { fallible, route } from '../operation.ts'
 import { fileName } from '../parameters.ts'
 
-export const moveRequest = chosenNotesSchema.extend({ isCopy: boolean })
+export const moveRequest = chosenNotesSchema.extend({
+  isCopy: boolean,
+  notebook: someFields.notebook,
+  previewed: string.optional(),
+})
 
 export const moveOperations = [
   // What a move would take along and cut, or why it would be refused.
   fallible('moves/preview', moveRequest, async (request, device) => {
-    const { previewMove } = await import('../../../features/moving/departure.ts')
+    const { previewMove } = await import('../../../features/moving/preview.ts')
     return previewMove(await device.member(), request)
   }),
   route('POST /v1/arrivals/files', 'Add an attachment from another collection, under a free name', {
