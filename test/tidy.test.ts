@@ -493,7 +493,7 @@ const rules: Readonly<Record<string, Rule>> = {
   // The command line loads this file too.
   'src-main/features/backup/candidates.ts': { modules: ['src-shared'], packages: [] },
   'src-main/features/mirror': deviceModule('mirror'),
-  'src-main/features/moving': deviceModule('moving'),
+  'src-main/features/moving': deviceModule('moving', '@lezer/common'),
   'src-main/features/daily': deviceModule('daily'),
   'src-main/features/guests': deviceModule('guests'),
   'src-main/features/views': deviceModule('views'),
