@@ -16,6 +16,10 @@ test('[ER1] [ER2] erasing leaves no deleted word and costs no other, however it 
   expectKinds(['delete', 'slip', 'erased', 'cut short', 'no-room', 'leave', 'left alone'], runs)
 })
 
+test('a history file that a kill has left unfinished is erased too', async () => {
+  await play(910267)
+})
+
 test.each(newSeeds(60))('new seed %i: erasing costs no other word', async (seed) => {
   await play(seed)
 })

@@ -11,6 +11,7 @@ import {
   removeIfThere,
   syncDirOrFail,
   syncOrFail,
+  temporarySuffix,
   writeAll,
   writeAtomically,
 } from '../disk/durable.ts'
@@ -170,6 +171,15 @@ export class HistoryFiles {
     for (const name of this.#namesOf(id)) {
       this.#dirty.delete(name)
       await removeIfThere(this.#disk, name)
+    }
+  }
+
+  /** Removes what a crash has left of a `replace`. */
+  async removeUnfinished(): Promise<void> {
+    for (const name of await this.#disk.names(this.#dir)) {
+      if (!name.endsWith(temporarySuffix)) continue
+      this.#isDirDirty = true
+      await removeIfThere(this.#disk, `${this.#dir}/${name}`)
     }
   }
 

@@ -110,6 +110,7 @@ export class History {
   /** Writes what waits, and removes the files of these notes: a start does not replay a purge that a snapshot covers. */
   async sweep(purged: ReadonlyMap<NoteId, unknown>): Promise<void> {
     for (const id of await this.#files.noteIds()) if (purged.has(id)) this.onPurged(id)
+    await this.#writer.inTurn(() => this.#files.removeUnfinished())
     await this.flush()
   }
 
