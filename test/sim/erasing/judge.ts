@@ -4,6 +4,8 @@ import type { Computer } from '../clashes/computer.ts'
 interface Word {
   readonly text: string
   readonly writer: Computer
+  /** It was typed, or was still pending at its writer's next edit, so the two may be one version. */
+  mayShareVersion?: boolean
 }
 
 export interface Written {
@@ -62,8 +64,7 @@ async function checkVersions(on: Computer, { id, words, forgotten }: Written): P
     throw new Error(`lost version: ${words[0].text} on ${on.name}: ${error.message}`)
   })
   for (const [at, word] of [...words.entries()].slice(forgotten)) {
-    // Typed keys may share a version.
-    if (word.writer.isPhone) continue
+    if (word.mayShareVersion) continue
     const next = words.slice(at + 1).find(({ writer }) => writer === word.writer)
     const isIt = ({ text }) => text?.includes(word.text) && !(next && text.includes(next.text))
     if (!versions.some(isIt)) throw new Error(`lost version: ${word.text} on ${on.name}`)

@@ -86,9 +86,12 @@ class Story {
     if (note === undefined) return
     const text = this.#word()
     this.#tell(on, 'add', `${text} to ${note.words[0].text}`)
+    const { documents } = await on.done('the membership', on.device.member())
+    const last = note.words.findLast(({ writer }) => writer === on)
+    if (last !== undefined && documents.pending(note.id) !== null) last.mayShareVersion = true
     if (on.isPhone) await on.typeIn(note.id, (before) => `${before}\n${text}`)
     else await on.call('POST /v1/notes/{id}/append', { id: note.id, text })
-    note.words.push({ text, writer: on })
+    note.words.push({ text, writer: on, mayShareVersion: on.isPhone })
   }
 
   async #delete(on: Computer): Promise<void> {
