@@ -251,10 +251,9 @@ export class Attachments {
   /** Call after the whole state was replaced (at start, or by a snapshot): files may have been purged meanwhile. */
   onStateReplaced(): void {
     let newest = 0
-    for (const { state, hash, changedAt } of this.#ports.state().files.values()) {
-      if (state === 'purged' && this.#here?.has(hash) === true) this.#purges.add(hash)
+    for (const { changedAt } of this.#ports.state().files.values())
       newest = Math.max(newest, changedAt)
-    }
+    this.#purges.addEarlier().catch((error: unknown) => this.#ports.log.warn(`files: ${error}`))
     this.#onTableChanged(newest)
   }
 
@@ -334,6 +333,7 @@ export class Attachments {
     this.#purges.add(hash)
   }
 
+  readonly eraseDeleted: Purges['eraseDeleted'] = () => this.#purges.eraseDeleted()
   readonly records: FileChanges['records'] = () => this.changes.records()
   readonly at: FileChanges['at'] = (address) => this.changes.at(address)
   /** The files without their pending renames, trashings and restorings. */

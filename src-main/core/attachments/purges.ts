@@ -40,9 +40,10 @@ export interface PurgesPorts {
   readonly contents: Contents
   readonly clock: Clock
   readonly log: Log
-  state(): Pick<NotesState, 'notes' | 'purged'>
+  state(): Pick<NotesState, 'notes' | 'purged' | 'files'>
   /** The documents with pending commands. */
   pending(): Iterable<Document>
+  isClosed(): boolean
   applied(): number
   /** Index of the last entry in this device's log, committed or not. */
   logged(): number
@@ -73,6 +74,8 @@ export class Purges {
   readonly #files: Files
   /** Contents that have lost a name, and are removed unless they have another. */
   readonly #purged = new Set<string>()
+  /** The removals of this run that are under way, or have failed. */
+  readonly #removals = new Map<string, Promise<void>>()
   /** Purged files that get their names back, by `fileKey`, until that is durable. */
   readonly #rescued = new Map<string, NamedFile>()
   #nextRescueAt = 0
@@ -89,6 +92,30 @@ export class Purges {
   /** Call when a content has lost a name. */
   add(hash: string): void {
     this.#purged.add(hash)
+  }
+
+  /** Finds the purges that this run has not seen as entries. Their contents may also be here in part. */
+  async addEarlier(): Promise<void> {
+    const { state, contents } = this.#ports
+    const purged = [...state().files.values()].filter((file) => file.state === 'purged')
+    for (const { hash } of purged) if (this.#files.here()?.has(hash)) this.add(hash)
+    if (purged.length === 0) return
+    const partials = await contents.partials()
+    for (const { hash } of purged) if (partials.has(hash)) this.add(hash)
+  }
+
+  /** Removes the purged contents without waiting for a tick. False: one has to wait. Rejects as the disk does. */
+  async eraseDeleted(): Promise<boolean> {
+    const { naming, records } = this.#files
+    await this.addEarlier()
+    await Promise.allSettled(this.#removals.values())
+    for (const hash of this.#removals.keys()) this.add(hash)
+    this.#removals.clear()
+    for (const { hash } of records()) this.#purged.delete(hash)
+    this.#removeUnnamed()
+    const isDone = [...this.#purged].every((hash) => naming.needsContent(hash))
+    await Promise.all(this.#removals.values())
+    return isDone
   }
 
   /** Whether a purged file may be about to get its name back. */
@@ -225,16 +252,26 @@ export class Purges {
    * one may still use the content.
    */
   #removeUnnamed(): void {
-    const { contents, log, applied, logged, isProvisional } = this.#ports
-    const { naming, here, records, onRemoved } = this.#files
+    const { contents, applied, logged, isProvisional, isClosed } = this.#ports
+    const { naming, here, records } = this.#files
     if (this.#purged.size === 0 || isProvisional || here() === null || applied() < logged()) return
-    if (this.isRescuing) return
+    if (this.isRescuing || isClosed()) return
     for (const { hash } of records()) this.#purged.delete(hash)
     for (const hash of this.#purged) {
-      if (naming.needsContent(hash)) continue
+      if (naming.needsContent(hash) || contents.isReceiving(hash)) continue
       this.#purged.delete(hash)
-      contents.remove(hash).then(onRemoved, (error: unknown) => log.warn(`files: ${String(error)}`))
+      this.#remove(hash)
     }
+  }
+
+  #remove(hash: string): void {
+    const { contents, log } = this.#ports
+    const removal = Promise.all([contents.remove(hash), contents.discardPartial(hash)]).then(() => {
+      this.#removals.delete(hash)
+      this.#files.onRemoved()
+    })
+    this.#removals.set(hash, removal)
+    removal.catch((error: unknown) => log.warn(`files: ${String(error)}`))
   }
 }
 

@@ -158,6 +158,10 @@ export class Contents {
     return new Map(found.map(({ name, size }) => [name, size]))
   }
 
+  isReceiving(hash: string): boolean {
+    return this.#receiving.has(hash)
+  }
+
   /** Removes a partial file, unless it is being received. */
   async discardPartial(hash: string): Promise<void> {
     if (this.#receiving.has(hash)) return
