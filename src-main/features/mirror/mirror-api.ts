@@ -7,6 +7,7 @@ import { ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
+import { mirrorDir } from '../../core/data-dir/layout.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { readSmallFile } from '../../storage/disk/durable.ts'
@@ -107,6 +108,24 @@ export class MirrorApi {
   /** What the status would warn of if the folder were chosen; null: nothing. Changes nothing. */
   async warningFor(folder: string): Promise<Text | null> {
     return isAbsolute(folder) ? this.#marks(folder).warning(await this.#ports.group()) : null
+  }
+
+  /** [I9] Resolves when `mirror/` holds no deleted text. Records of a newer version stay. Rejects as the disk does. */
+  eraseDeleted(): Promise<void> {
+    const { disk, clock, parts, install } = this.#ports
+    const erase = async (): Promise<void> => {
+      if (this.#running !== null) return this.#running.eraseDeleted()
+      // The mirror has not started yet, or its settings cannot be read.
+      if ((await disk.names(mirrorDir)).length === 0) return
+      const { blankDeletedTexts } = await import('./deleted-texts.ts')
+      const { mirroredNotes } = await import('./mirrored-notes.ts')
+      const { Records } = await import('./records.ts')
+      const notes = mirroredNotes(await parts(), clock, install)
+      await blankDeletedTexts({ notes, records: await new Records(disk, clock).load() })
+    }
+    return this.#lock.run(erase).catch((cause: unknown) => {
+      if (!(cause instanceof NewerFile)) throw cause
+    })
   }
 
   async close(): Promise<void> {

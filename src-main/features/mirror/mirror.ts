@@ -2,11 +2,17 @@
 
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
+import {
+  blankDeletedTexts,
+  deletedAmong,
+  removeDeletedAttachments,
+  removeDeletedTexts,
+} from './deleted-texts.ts'
 import { MirrorError, messageOf } from './errors.ts'
 import type { FileSystem } from './file-system.ts'
 import type { MirrorFolder } from './folder.ts'
@@ -71,6 +77,8 @@ export class Mirror {
   readonly #ports: MirrorPorts
   readonly #stopping = new AbortController()
   readonly #running: Promise<void>
+  /** Whoever holds it may change the records. */
+  readonly #lock = new Lock()
   #open: Open | null = null
   #resets = 0
   #isAdopting: boolean
@@ -146,26 +154,38 @@ export class Mirror {
     this.#open = null
   }
 
+  /** [I9] Resolves when the records hold no deleted text, even if the folder is out of reach. Rejects as the disk does. */
+  eraseDeleted(): Promise<void> {
+    const { disk, clock, notes } = this.#ports
+    const recorded = async () =>
+      this.#open?.session ?? {
+        notes: await notes(),
+        records: await new Records(disk, clock).load(),
+      }
+    return this.#lock.run(async () => {
+      const before = await recorded()
+      const deleted = deletedAmong(before, before.records.noteIds())
+      if (deleted.length === 0) return
+      // A record names its file, so that has to go first.
+      this.onChanged(deleted)
+      await this.#tryRound()
+      await blankDeletedTexts(await recorded())
+    })
+  }
+
   async stop(): Promise<void> {
     this.#stopping.abort()
     this.#wake()
     await this.#running
+    await this.#lock.settled()
   }
 
   async #run(): Promise<void> {
     const { clock, changed } = this.#ports
     const { signal } = this.#stopping
     while (!signal.aborted) {
-      let waitMs = retryMs
-      try {
-        waitMs = await this.#round()
-        this.#error = null
-      } catch (error) {
-        if (signal.aborted) return
-        // The next round starts from the records, as after a crash.
-        this.#open = null
-        this.#error = messageOf(error, this.#ports.folder.root)
-      }
+      const waitMs = await this.#lock.run(() => this.#tryRound())
+      if (signal.aborted) return
       const status = JSON.stringify(this.status)
       if (status !== this.#reported) changed()
       this.#reported = status
@@ -175,6 +195,20 @@ export class Mirror {
         (this.#hasNews && this.#error === null ? Math.min(waitMs, settleMs) : waitMs)
       while (!signal.aborted && !isDue())
         await this.#sleep(Math.min(waitMs, this.#hasNews ? settleMs : waitMs))
+    }
+  }
+
+  async #tryRound(): Promise<number> {
+    try {
+      this.#stopping.signal.throwIfAborted()
+      const waitMs = await this.#round()
+      this.#error = null
+      return waitMs
+    } catch (error) {
+      // The next round starts from the records, as after a crash.
+      this.#open = null
+      if (!this.#stopping.signal.aborted) this.#error = messageOf(error, this.#ports.folder.root)
+      return retryMs
     }
   }
 

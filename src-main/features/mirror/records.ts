@@ -10,9 +10,11 @@ import type { Disk } from '../../storage/disk/disk.ts'
 import {
   makeDurableDir,
   readIfThere,
+  removeForGood,
   removeIfThere,
   replaceFile,
   syncDirOrFail,
+  temporarySuffix,
 } from '../../storage/disk/durable.ts'
 import {
   type Base,
@@ -64,6 +66,8 @@ export class Records {
   ): Promise<this> {
     await makeDurableDir(this.#disk, mirrorDir)
     for (const { name, size } of await this.#disk.list(mirrorDir)) {
+      if (name.endsWith(`.record${temporarySuffix}`))
+        await removeForGood(this.#disk, `${mirrorDir}/${name}`)
       if (!name.endsWith('.record')) continue
       const record = decodeRecord(
         await this.#disk.read(`${mirrorDir}/${name}`, 0, size),
@@ -80,19 +84,23 @@ export class Records {
   }
 
   async read(path: string): Promise<MirrorRecord> {
-    const none = { path, now: null, past: [] }
     const content = this.contents.get(path)
-    if (content === undefined && !this.pasts.has(path)) return none
+    if (content === undefined && !this.pasts.has(path)) return { path, now: null, past: [] }
+    const { now, past } = await this.readStored(path)
+    return {
+      path,
+      past,
+      now: content === undefined ? null : { base: null, at: 0, ...now, ...content },
+    }
+  }
+
+  /** As it is on the disk, with `staged`. */
+  async readStored(path: string): Promise<MirrorRecord> {
     // Most records are short, and a read allocates what it asks for.
     for (let size = 64 * 1024; ; size *= 16) {
       const bytes = await readIfThere(this.#disk, fileOf(path), 0, size)
-      if (bytes?.length === size) continue
-      const { now, past } = decodeRecord(bytes, this.#now()) ?? none
-      return {
-        path,
-        past,
-        now: content === undefined ? null : { base: null, at: 0, ...now, ...content },
-      }
+      if (bytes?.length !== size)
+        return decodeRecord(bytes, this.#now()) ?? { path, now: null, past: [] }
     }
   }
 

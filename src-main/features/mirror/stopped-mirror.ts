@@ -6,7 +6,7 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
-import { removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
+import { blankDeletedTexts, removeDeletedAttachments, removeDeletedTexts } from './deleted-texts.ts'
 import { KeptFiles } from './kept-files.ts'
 import type { MirrorPorts } from './mirror.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
@@ -17,9 +17,14 @@ const expiryMs = 60 * 60_000
 
 type Ports = Pick<MirrorPorts, 'folder' | 'disk' | 'notes'> & { readonly clock: Clock }
 
+interface Open {
+  readonly records: Records
+  readonly notes: MirroredNotes
+}
+
 export class StoppedMirror {
   readonly #ports: Ports
-  #open: { readonly records: Records; readonly notes: MirroredNotes } | null = null
+  #open: Open | null = null
   readonly #changed = new Set<NoteId>()
   #haveFilesChanged = true
   #expireAt = 0
@@ -45,6 +50,16 @@ export class StoppedMirror {
     this.#schedule()
   }
 
+  /** Resolves when the records hold no deleted text, even if the folder is out of reach. Rejects as the disk does. */
+  eraseDeleted(): Promise<void> {
+    return this.#lock.run(async () => {
+      const open = await this.#opened()
+      for (const id of open.records.noteIds()) this.#changed.add(id)
+      await this.#clean().catch(() => void this.#close())
+      await blankDeletedTexts(await this.#opened())
+    })
+  }
+
   async stop(): Promise<void> {
     this.#cancelExpiry()
     this.#cancel?.()
@@ -64,16 +79,19 @@ export class StoppedMirror {
     this.#haveFilesChanged = true
   }
 
+  async #opened(): Promise<Open> {
+    if (this.#open !== null) return this.#open
+    const { disk, clock, notes } = this.#ports
+    this.#open = { notes: await notes(), records: await new Records(disk, clock).load() }
+    for (const id of this.#open.records.noteIds()) this.#changed.add(id)
+    return this.#open
+  }
+
   async #clean(): Promise<void> {
-    const { disk, clock, folder } = this.#ports
-    const isFirst = this.#open === null
-    const open = this.#open ?? {
-      notes: await this.#ports.notes(),
-      records: await new Records(disk, clock).load(),
-    }
-    this.#open = open
+    const { clock, folder } = this.#ports
+    const open = await this.#opened()
     const ports = { ...open, kept: new KeptFiles(folder, clock) }
-    const ids = [...(isFirst ? open.records.noteIds() : this.#changed)]
+    const ids = [...this.#changed]
     const haveFilesChanged = this.#haveFilesChanged
     this.#changed.clear()
     this.#haveFilesChanged = false
