@@ -34,6 +34,15 @@ export function membershipEvents(parts: DeviceParts): MembershipsPorts['events']
       parts.activity.recordNow({ kind: 'link-changed', notes: [id], linkId: mark }),
     presence: () => parts.events.presence(),
     files: () => parts.events.files(),
+    erasing: async () => {
+      const { drafts, assistants, mirror } = parts
+      const [isSwept] = await Promise.all([
+        drafts.sweep(),
+        assistants.eraseDeleted(),
+        mirror.eraseDeleted(),
+      ])
+      return isSwept
+    },
     removed: (removal) =>
       parts.settings.save({ removals: [...parts.settings.current.removals, removal] }),
     replaced: (before, now, isErased) => onReplaced(parts, before, now, isErased),

@@ -92,7 +92,8 @@ export class GuestEraser {
 
   async #scrub(): Promise<void> {
     if (!(await this.#scrubber.isDue())) return
-    if (!(await this.#scrubber.scrub())) this.#isDue = true
+    const areNamesErased = await this.#parts.links.keeper.eraseDeleted()
+    if (!areNamesErased || !(await this.#scrubber.scrub())) this.#isDue = true
     this.#notBefore = this.#parts.clock.now() + logScrubEveryMs
   }
 }

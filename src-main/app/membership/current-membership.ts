@@ -286,6 +286,7 @@ export class CurrentMembership {
         linkChanged: (report) => isCurrent() && events.linkChanged(report),
         presence: () => isCurrent() && events.presence(),
         files: () => isCurrent() && events.files(),
+        erasing: async () => !isCurrent() || events.erasing(),
         removed: ({ index, by }) =>
           isCurrent() && events.removed({ id: identity.nodeId, index, by }),
       },

@@ -2,10 +2,11 @@ import { Eraser, type NotErased } from '../../core/erasing/eraser.ts'
 import { LogScrubber, scrubbedFile } from '../../core/erasing/log-scrubber.ts'
 import { eraseStores } from './erased-stores.ts'
 import type { FeatureParts } from './feature-parts.ts'
+import type { GroupParts } from './group-parts.ts'
 
 export const memberScrubbedFile = scrubbedFile('identity/scrubbed.json')
 
-export function createEraser(parts: FeatureParts): Eraser {
+export function createEraser(parts: FeatureParts & GroupParts): Eraser {
   const { clock, disk, log } = parts.options
   const scrubber = new LogScrubber({
     ...parts,

@@ -112,6 +112,8 @@ export interface MemberEvents {
   presence(): void
   /** The names of attachments changed, or which devices hold them. */
   files(): void
+  /** Resolves when the device's own stores hold nothing that was deleted permanently. False: one of them is busy. */
+  erasing?(): Promise<boolean>
   /** This device was removed; it must not act in this group any more. */
   removed(removal: Removal): void
 }

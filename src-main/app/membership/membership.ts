@@ -82,7 +82,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     fetchHistory: (id) => features.historyView.whole(id),
   })
   const features: FeatureParts = createFeatureParts(noteParts)
-  const parts = { ...features, ...group, eraser: createEraser(features) }
+  const parts = { ...features, ...group, eraser: createEraser({ ...features, ...group }) }
   const views: NoteObserver = derivedViews(features)
   const leadership: Leadership = new Leadership(parts)
   const lifecycle: Lifecycle = new Lifecycle(parts, leadership)

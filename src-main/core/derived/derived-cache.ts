@@ -128,6 +128,13 @@ export class DerivedCache {
     this.#eraseSoon()
   }
 
+  /** [Z3] without the wait. False: the disk has failed. */
+  async eraseDeleted(): Promise<boolean> {
+    this.#unchecked = Number.POSITIVE_INFINITY
+    await this.#store()
+    return !this.#isFailing
+  }
+
   /** Reads the files, once. Null: that is done. */
   load(): Promise<void> | null {
     this.#loading ??= this.#load()

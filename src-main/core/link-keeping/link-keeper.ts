@@ -85,6 +85,12 @@ export class LinkKeeper implements NoteObserver {
     return this.#memory.settled()
   }
 
+  /** A change holds a note's former names. This forgets the committed ones without waiting for a pause. False: the disk refuses. */
+  async eraseDeleted(): Promise<boolean> {
+    if (this.#memory.changes.size > 0) await this.#runRound()
+    return this.#memory.eraseForgotten()
+  }
+
   /** Call for each write of this device, when the note has it. */
   onWrite(change: NoteChange, author: Partial<Author>): void {
     this.#takeTyped()

@@ -122,6 +122,13 @@ export class Memory {
     this.#isStale = !(await this.#lastSave)
   }
 
+  /** Resolves when no file holds what is forgotten. False: the disk refuses. */
+  async eraseForgotten(): Promise<boolean> {
+    await this.#list.removeUnfinished()
+    if (this.#storedChanges > 0 || this.#isStale) await this.save()
+    return !this.#isStale
+  }
+
   /** Resolves when no write is under way. */
   settled(): Promise<void> {
     return this.#list.settled()

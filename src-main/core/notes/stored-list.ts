@@ -1,7 +1,12 @@
 import { z } from 'zod'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { makeDurableDir, SyncFailed } from '../../storage/disk/durable.ts'
+import {
+  makeDurableDir,
+  removeForGood,
+  SyncFailed,
+  temporarySuffix,
+} from '../../storage/disk/durable.ts'
 import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/json-file.ts'
 
 /** Holds these lists, and one numbered file for each attachment's name that is not committed yet. */
@@ -62,6 +67,15 @@ export class StoredList<Item> {
   update(change: (items: readonly Item[]) => readonly Item[]): Promise<boolean> {
     const done = this.#queue.then(() => this.#write(change(this.#items)))
     this.#queue = done
+    return done
+  }
+
+  /** Removes what an interrupted write has left, which may hold deleted words. Rejects as the disk does. */
+  removeUnfinished(): Promise<void> {
+    const { disk, isClosed } = this.#ports
+    const path = this.#file.path + temporarySuffix
+    const done = this.#queue.then(() => (isClosed() ? undefined : removeForGood(disk, path)))
+    this.#queue = done.catch(() => undefined)
     return done
   }
 

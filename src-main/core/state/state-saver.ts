@@ -57,6 +57,12 @@ export class StateSaver {
     this.#remove()
   }
 
+  /** Resolves when the removal is over. False: the file is still there. */
+  async whenErased(): Promise<boolean> {
+    if (this.#mustRemove) await this.#work
+    return !this.#mustRemove
+  }
+
   /** The state in memory may be wrong, so the next start must rebuild it from snapshot and log. */
   distrust(): void {
     this.#isStopped = true

@@ -57,7 +57,12 @@ export class Assistants implements Recorder {
   sweep(): void {
     if (this.#isSweepQueued || !this.#isRunning) return
     this.#isSweepQueued = true
-    this.#clean(async () => {
+    this.eraseDeleted().catch(this.#ports.warn)
+  }
+
+  /** Resolves when a sweep is done. Rejects as the disk does. */
+  eraseDeleted(): Promise<void> {
+    return this.#lock.run(async () => {
       this.#isSweepQueued = false
       await (await this.#reviewIfUsed())?.records.sweep()
     })

@@ -16,15 +16,23 @@ export interface DraftNotes {
   readonly view: Pick<NotesView, 'metadata' | 'summary' | 'detail'>
 }
 
+/** A new card becomes a note with the draft's id. */
+function noteOf({ id, note, field }: Draft): NoteId | null {
+  return field.kind === 'card' ? id : note
+}
+
 /** A note that is only unknown may still arrive. */
-export function isPurged({ view, machine, documents }: DraftNotes, id: NoteId | null): boolean {
-  if (id === null || view.metadata(id) !== null) return false
-  return machine.state.purged.has(id) || documents.pending(id) !== null
+export function isPurged({ view, machine, documents }: DraftNotes, draft: Draft): boolean {
+  const isGone = (id: NoteId | null): boolean => {
+    if (id === null || view.metadata(id) !== null) return false
+    return machine.state.purged.has(id) || documents.pending(id) !== null
+  }
+  return isGone(draft.note) || isGone(noteOf(draft))
 }
 
 /** Whether its note durably has what was typed. A window can end between saving a draft and removing it. */
 export async function isSaved(notes: DraftNotes, draft: Draft): Promise<boolean> {
-  const id = draft.field.kind === 'card' ? draft.id : draft.note
+  const id = noteOf(draft)
   if (id === null || !(await isInNote(notes, id, draft))) return false
   await notes.documents.whenDurable(id)
   return true

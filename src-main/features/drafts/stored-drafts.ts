@@ -41,16 +41,21 @@ export class StoredDrafts {
 
   constructor(ports: Ports) {
     this.#ports = ports
-    this.#sweeps = new Coalesced(ports.clock, sweepGapMs, () => void this.list())
+    this.#sweeps = new Coalesced(ports.clock, sweepGapMs, () => void this.sweep())
   }
 
   async list(): Promise<readonly ListedDraft[]> {
-    const notes = await this.#ports.member()
-    await this.#enqueue(() => this.#sweep(notes))
+    await this.sweep()
     return [...this.#drafts.values()].map((draft) => ({
       ...draft,
       isHeld: this.#holders.has(draft.id),
     }))
+  }
+
+  /** Removes the drafts that are saved, or whose note is deleted permanently. False: the disk refuses. */
+  async sweep(): Promise<boolean> {
+    const notes = await this.#ports.member()
+    return this.#enqueue(() => this.#sweep(notes))
   }
 
   /** Resolves when the draft is durable. False: the disk did not take it. */
@@ -135,7 +140,7 @@ export class StoredDrafts {
   async #sweep(notes: DraftNotes): Promise<void> {
     for (const draft of [...this.#drafts.values()]) {
       const isHeld = this.#holders.has(draft.id)
-      if (isPurged(notes, draft.note) || (!isHeld && (await isSaved(notes, draft))))
+      if (isPurged(notes, draft) || (!isHeld && (await isSaved(notes, draft))))
         await this.#remove(draft.id)
     }
   }

@@ -117,6 +117,11 @@ export class PdfTexts {
     })
   }
 
+  /** [P13] without the wait. Rejects as the disk does. */
+  async eraseDeleted(): Promise<void> {
+    if (this.#isRunning) await this.#lock.run(() => this.#follow())
+  }
+
   /** A command may purge a file and end at once, so the texts of deleted files are removed here too [P13]. */
   async close(): Promise<void> {
     const wasRunning = this.#isRunning
@@ -145,18 +150,18 @@ export class PdfTexts {
     if (!this.#isRunning) return
     this.#stopTimer ??= this.#ports.clock.after(delayMs, () => {
       this.#stopTimer = null
-      void this.#lock.run(() => this.#follow())
+      this.#lock
+        .run(() => this.#follow())
+        .catch((error: unknown) => {
+          this.#warn(String(error))
+          this.#followSoon(retryMs)
+        })
     })
   }
 
   async #follow(): Promise<void> {
-    try {
-      await this.#current()
-      await keepOnly(this.#ports.disk, () => this.#all())
-    } catch (error) {
-      this.#warn(String(error))
-      this.#followSoon(retryMs)
-    }
+    await this.#current()
+    await keepOnly(this.#ports.disk, () => this.#all())
   }
 
   /** Null: it is not needed, or its code cannot be loaded, as after an update. Notes are searched all the same. */

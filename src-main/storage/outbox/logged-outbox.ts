@@ -147,6 +147,14 @@ export class LoggedOutbox {
     this.#draining ??= this.#drain()
   }
 
+  /** Resolves when the `scrub` is done, also of the notes whose removal was deferred. False: deleted text is left. */
+  async scrubNow(): Promise<boolean> {
+    if (this.needsScrub) this.flushDeferred()
+    this.scrub()
+    await this.#draining
+    return !this.needsScrub
+  }
+
   /** Reports an applied entry. Later puts may depend on it, so they also record that it is committed. */
   recordApplied(at: CommitPosition): void {
     if (at.index > this.#committed.index) this.#committed = at

@@ -1,7 +1,10 @@
 import { z } from 'zod'
+import { isSameValue } from '../../../../src-shared/basics/json.ts'
 import type { KeptNote } from '../../../../src-shared/ipc/status.ts'
+import { headOfHeld } from '../../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { headOf } from '../../../../src-shared/notes/title.ts'
+import type { NotesState } from '../../../logic/replicated/state.ts'
 import { listFile, StoredList, type StoredListPorts } from '../stored-list.ts'
 
 /** Beyond this, the oldest entries leave the list. The notes themselves are not affected. */
@@ -47,6 +50,24 @@ export class KeptNotes {
     this.#added = []
     this.#isDismissed = true
     this.#save()
+  }
+
+  /** Drops the notes that are purged by now. A title may be the first line of a deleted version, so it is renewed. False: the disk refuses. */
+  async eraseDeleted({ notes, purged }: NotesState): Promise<boolean> {
+    const erased = (entries: readonly KeptNote[]): readonly KeptNote[] =>
+      entries.flatMap((entry) => {
+        const note = notes.get(entry.id)
+        if (purged.has(entry.id)) return []
+        return note?.historyStart === undefined
+          ? entry
+          : { ...entry, title: headOfHeld(note).title }
+      })
+    await this.#stored.removeUnfinished()
+    this.#added = erased(this.#added)
+    if (isSameValue(erased(this.#stored.items), this.#stored.items)) return true
+    const isStored = await this.#stored.update(erased)
+    this.#changed()
+    return isStored
   }
 
   settled(): Promise<void> {

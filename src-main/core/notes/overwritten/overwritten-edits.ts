@@ -109,6 +109,11 @@ export class OverwrittenEdits {
     }
   }
 
+  /** The edits of a purged note are dropped in any case, so they need not wait for another device. */
+  eraseDeleted(): Promise<void> {
+    return this.#file.erase(({ id }) => this.#ports.machine.state.purged.has(id))
+  }
+
   settled(): Promise<void> {
     return this.#file.settled()
   }

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { Log } from '../../../consensus/replica/ports.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
-import { makeDurableDir } from '../../../storage/disk/durable.ts'
+import { makeDurableDir, removeForGood, temporarySuffix } from '../../../storage/disk/durable.ts'
 import { readJsonFile, removeJsonFile, writeJsonFile } from '../../../storage/disk/json-file.ts'
 import { shipmentSchema } from '../carrying/parcel-codec.ts'
 import { listFile, namesDir } from '../stored-list.ts'
@@ -49,6 +49,13 @@ export class OverwrittenFile {
 
   remove(removed: ReadonlySet<OverwrittenNote>): Promise<void> {
     return this.#update((items) => items.filter((item) => !removed.has(item)))
+  }
+
+  /** Also removes what an interrupted write has left. */
+  async erase(isDeleted: (item: OverwrittenNote) => boolean): Promise<void> {
+    const { disk } = this.#ports
+    await this.#inTurn(() => removeForGood(disk, overwrittenFile.path + temporarySuffix))
+    await this.#update((items) => items.filter((item) => !isDeleted(item)))
   }
 
   async settled(): Promise<void> {
