@@ -121,6 +121,7 @@ const gate = [
   'core/derived/device.test.ts',
   'core/derived/files.test.ts',
   'core/erasing/eraser.test.ts',
+  'core/erasing/marker-words.test.ts',
   'core/notes/carrying/data-notes.test.ts',
   'core/notes/carrying/edits-in-trash.test.ts',
   'core/notes/carrying/exchange.test.ts',
@@ -470,6 +471,8 @@ const sweep = [
   'sim/',
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
+  'core/erasing/file-texts.test.ts',
+  'core/erasing/marker-stories.test.ts',
   'core/link-keeping/assistants.test.ts',
   'core/link-keeping/devices.test.ts',
   'core/link-keeping/kills.test.ts',
