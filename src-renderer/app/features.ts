@@ -12,6 +12,7 @@ import type { CardPorts } from '../features/canvas/ports.ts'
 import { collectionsFeature } from '../features/collections/feature.ts'
 import { openDay } from '../features/daily/daily-actions.ts'
 import { dailyFeature } from '../features/daily/feature.tsx'
+import { deletedDataFeature } from '../features/deleted-data/feature.ts'
 import { devicesFeature } from '../features/devices/feature.ts'
 import { drawingsFeature, sceneFileViewer } from '../features/drawings/feature.tsx'
 import { graphFeature } from '../features/graph/feature.tsx'
@@ -128,6 +129,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       backupFeature,
       assistantsFeature,
       pictureTextFeature,
+      deletedDataFeature,
       manualFeature(services),
     ]),
     ...(services.bridge.shell === 'phone' ? [phoneDropFeature(attach)] : []),

@@ -26,6 +26,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'mirror.open',
   'assistants.open',
   'pictures.open',
+  'deleted-data.open',
   'find.deleted',
   'go.past',
   'note.origin',

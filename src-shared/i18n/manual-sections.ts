@@ -12,6 +12,7 @@ export const manualSections = {
   mirror: 'mirror.md',
   assistants: 'assistants.md',
   pictureText: 'search.md#text-in-pictures',
+  erasing: 'security.md#deleting-for-good',
   addDevice: 'devices.md#add-a-device',
   waiting: 'devices.md#working-offline',
   rarelyTogether: 'devices.md#when-your-devices-are-rarely-on-together',

@@ -151,6 +151,7 @@ export const commands = [
   ofNote('note', 'note.purge', msg('Delete permanently…')),
   entry('note', 'list.trash', msg('Move all notes in this list to Trash…')),
   entry('note', 'trash.empty', msg('Empty Trash…')),
+  entry('note', 'deleted-data.open', msg('Erase deleted data…')),
 
   ofText('format', 'format.bold', msg('Bold'), 'CmdOrCtrl+B', { keys: 'editor' }),
   ofText('format', 'format.italic', msg('Italic'), 'CmdOrCtrl+I', { keys: 'editor' }),

@@ -150,6 +150,7 @@ test('each page of Settings links to its section, and stays open below the manua
     Mirror: 'Mirror',
     Assistants: 'Assistants',
     'Text in images': 'Text in pictures',
+    'Deleted data': 'Deleting for good',
   }
   const tabs = page.getByRole('dialog', { name: 'Settings' }).getByRole('tab')
   await expect(tabs).toHaveText(Object.keys(sections))

@@ -68,6 +68,7 @@ const quick = [
 /** `npm run test:gate`: single files only, so that a new one is here only by choice. */
 const gate = [
   'app/carried-notes.test.ts',
+  'app/deleted-data.test.ts',
   'app/doctor/inspect.test.ts',
   'app/failure.test.ts',
   'app/guest/phone.test.ts',

@@ -4,6 +4,7 @@
  */
 
 import { type DeviceId, newEpoch } from '../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../src-shared/basics/lock.ts'
 import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
@@ -35,6 +36,7 @@ import { joinGroup, redirectJoin } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
 import { recoverGroup } from '../membership/start-over.ts'
 import { appVersion } from '../version.ts'
+import type { KeptCopiesPorts } from './deleted-data/kept-copies.ts'
 import { DeviceEvents } from './device-events.ts'
 import { GroupApi } from './group-api.ts'
 import { Notices } from './notices.ts'
@@ -109,6 +111,8 @@ export class DeviceParts {
   readonly phones: Phones
   readonly settings: StoredSettings
   readonly pictures: PictureReading
+  /** The code that uses them is not loaded at the start. */
+  readonly copies: KeptCopiesPorts
   readonly notices: Notices
   isClosed = false
 
@@ -164,6 +168,7 @@ export class DeviceParts {
     })
     const memberships = this.memberships
     this.notices = new Notices({ memberships, settings, caution })
+    this.copies = { disk, dataDir, memberships, lock: new Lock(), isClosed: () => this.isClosed }
     const current = () => memberships.current
     const member = () => memberships.settled()
     const name = () => settings.current.name

@@ -39,6 +39,7 @@ export class Device {
   readonly guests: DeviceParts['guests']
   readonly phones: DeviceParts['phones']
   readonly pictures: DeviceParts['pictures']
+  readonly copies: DeviceParts['copies']
 
   constructor(ports: DevicePorts) {
     const parts = new DeviceParts(ports, membershipEvents)
@@ -59,6 +60,7 @@ export class Device {
     this.guests = parts.guests
     this.phones = parts.phones
     this.pictures = parts.pictures
+    this.copies = parts.copies
   }
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
@@ -133,6 +135,7 @@ export class Device {
     this.guests.disconnectAll()
     await Promise.all([this.backup.backups.close(), this.mirror.close(), this.phones.close()])
     await this.drafts.close()
+    await this.copies.lock.settled()
     await discovery.close()
     await memberships.close()
     await this.assistants.close()

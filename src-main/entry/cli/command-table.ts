@@ -6,6 +6,7 @@ import { collections } from './commands/collections.ts'
 import { device, status } from './commands/device.ts'
 import { doctor } from './commands/doctor.ts'
 import { edit } from './commands/edit.ts'
+import { eraseDeleted } from './commands/erase-deleted.ts'
 import { exportNotes } from './commands/export.ts'
 import { importNotes } from './commands/import.ts'
 import { mcp } from './commands/mcp.ts'
@@ -38,6 +39,7 @@ export const commands: readonly Command[] = [
   exportNotes,
   backup,
   restore,
+  eraseDeleted,
   status,
   activity,
   pictures,

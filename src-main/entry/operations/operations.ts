@@ -5,6 +5,7 @@ import { assistantOperations } from './tables/assistants.ts'
 import { backupOperations } from './tables/backups.ts'
 import { clipOperations } from './tables/clips.ts'
 import { dailyOperations } from './tables/daily.ts'
+import { deletedDataOperations } from './tables/deleted-data.ts'
 import { deviceOperations } from './tables/devices.ts'
 import { draftOperations } from './tables/drafts.ts'
 import { fileOperations } from './tables/files.ts'
@@ -47,6 +48,7 @@ export const operations = [
   ...clipOperations,
   ...moveOperations,
   ...backupOperations,
+  ...deletedDataOperations,
   ...statusOperations,
   ...activityOperations,
   ...pictureOperations,

@@ -164,7 +164,7 @@ function noteMenu(): Submenu {
         'trash',
         tIn('menu', 'Trash'),
         ['note.restore', 'note.purge'],
-        ['list.trash', 'trash.empty'],
+        ['list.trash', 'trash.empty', 'deleted-data.open'],
       ),
     ],
   )
