@@ -1,0 +1,53 @@
+/** [ER2] The last release was away while the others erased, and gets a snapshot from a device that has no older log. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { create, edit, get, observe, send, settled } from '../features/upgrade/observe.ts'
+import { type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
+import { atOnce } from '../support/meetings.ts'
+import { releaseOrSkip } from '../support/releases.ts'
+
+function logOf({ dataDir }: HeadlessDevice): Buffer {
+  const filesIn = (dir: string) =>
+    readdirSync(join(dataDir, dir)).map((name) => readFileSync(join(dataDir, dir, name)))
+  return Buffer.concat(['wal', 'snap'].flatMap(filesIn))
+}
+
+test('39c0134 catches up with all versions, and merges what it wrote meanwhile', async (context) => {
+  const program = await releaseOrSkip(context, '39c0134')
+  const group = await startGroup(['Laptop', 'Desktop', 'Old'], undefined, { Old: program })
+  context.onTestFinished(group.close)
+  const [laptop, desktop, old] = group.devices
+  const plan = await create(laptop, { body: 'Plan\n\nPack.\n\nEnd.\n' })
+  const slip = await create(laptop, { body: 'The password is xyzzy.' })
+  await settled(...group.devices)
+  for (const device of [laptop, desktop]) await device.end('SIGTERM')
+  await send(old, 'POST', `/v1/notes/${plan}/append${atOnce}`, { text: 'From afar.' })
+  await old.end('SIGTERM')
+
+  await Promise.all([laptop.start(), desktop.start()])
+  await settled(laptop, desktop)
+  for (const line of ['Book.', 'Leave.'])
+    await edit(laptop, plan, (text) => text.replace('Pack.', `${line}\nPack.`))
+  await send(laptop, 'DELETE', `/v1/notes/${slip}?purge=true`)
+  await settled(laptop, desktop)
+  for (const device of [laptop, desktop]) {
+    await send(device, 'POST', '/v1/deleted-data/erase')
+    await device.end('SIGTERM')
+    expect(logOf(device).includes('xyzzy')).toBe(false)
+  }
+
+  await Promise.all(group.devices.map((device) => device.start()))
+  await settled(...group.devices)
+  const notes = await observe(laptop)
+  await until('the history', async () => {
+    expect(await observe(old)).toEqual(notes)
+    return true
+  })
+  expect(notes).toHaveLength(1)
+  expect(readdirSync(join(old.dataDir, 'snap'))).not.toEqual([])
+  expect((await get(old, `/v1/notes/${plan}`)).body).toMatch(
+    /^Plan\n\nBook.\nLeave.\nPack.\n\nEnd.\n+From afar.\n?$/,
+  )
+  expect((await get(old, `/v1/notes/${plan}/history`)).versions).toHaveLength(4)
+})
