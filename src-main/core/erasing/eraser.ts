@@ -14,7 +14,7 @@ export const eraseTimes = { quietMs: 60_000, waitMsMax: 3_600_000 }
 export const eraseEveryMs = 15 * 60_000
 
 /**
- * `no-room`: the disk is full or read-only. `busy`: a snapshot is being sent, or a rename is under way. `stopped`: this device does not
+ * `no-room`: the disk is full or read-only. `busy`: a snapshot is being sent, a rename is under way, or a store does not answer. `stopped`: this device does not
  * sync, or cannot write its files.
  */
 export type NotErased = 'no-room' | 'busy' | 'stopped'
@@ -103,7 +103,7 @@ export class Eraser {
       if (isDue) this.#notBefore = clock.now() + eraseEveryMs
       const blocked = this.#isRunning ? blocker() : 'stopped'
       if (blocked !== null) return fail(blocked)
-      if (!(await eraseStores()) || (isDue && !(await scrubber.scrub()))) return fail('busy')
+      if (!(await (isDue ? scrubber.scrub(eraseStores) : eraseStores()))) return fail('busy')
       if (isDue) log.info('app: what was deleted is erased')
       return ok(undefined)
     } catch (error) {

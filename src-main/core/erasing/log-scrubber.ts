@@ -72,17 +72,23 @@ export class LogScrubber {
     return journal.reachesBackTo(scrubbed.upTo)
   }
 
-  /** False: the text is still there, so try again later. Rejects as the disk does, and with `HistoryIncomplete`. */
-  async scrub(): Promise<boolean> {
+  /**
+   * False: some of the text is still there, so try again later. The log is scrubbed even if `eraseStores` gives false. Rejects as the
+   * disk does, and with `HistoryIncomplete`.
+   */
+  async scrub(eraseStores = async (): Promise<boolean> => true): Promise<boolean> {
     const { disk, file, machine, replica, journal, history, hasTwin } = this.#ports
-    await history.sweep(machine.state.purged)
-    await history.sync()
+    // Counted first: a later deletion may be too late for some of the steps.
     const deletions = deletionsIn(machine.state)
     const repeats = this.#repeats.applied
+    const areStoresErased = await eraseStores()
+    await history.sweep(machine.state.purged)
+    await history.sync()
     // [ER2] A start replays nothing that a snapshot covers.
     await replica.snapshot(() => history.sync())
     await this.#checkRoom()
-    if (!(await journal.scrub({ upTo: deletions.upTo, hasTwin }))) return false
+    const isLogErased = await journal.scrub({ upTo: deletions.upTo, hasTwin })
+    if (!isLogErased || !areStoresErased) return false
     return this.#fileLock.run(async () => {
       if (repeats < this.#repeats.applied) return false
       this.#repeats.erased = repeats

@@ -1,5 +1,6 @@
 /** When a member erases, on whole simulated devices. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
+import { storesMsMax } from '../../../src-main/app/membership/erased-stores.ts'
 import { eraseEveryMs, eraseTimes } from '../../../src-main/core/erasing/eraser.ts'
 import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
 import { create as createCommand } from '../../logic/replicated/commands.ts'
@@ -105,6 +106,20 @@ test('without room nothing is dropped, and it is tried again', () =>
     disk.capacity = Number.POSITIVE_INFINITY
     await world.run(eraseEveryMs + quietMs + slackMs)
     expect(holds(on, 'xyzzy')).toBe(false)
+  }))
+
+test('a store that does not answer keeps erasing due, but not the log', () =>
+  withGroup(1, async ({ world }, on) => {
+    await purge(on, await create(on, 'Slip', 'xyzzy'))
+    const { derived, eraser } = await world.memberOf(on.machine)
+    const hanging = vi.spyOn(derived, 'eraseDeleted').mockReturnValue(new Promise(() => undefined))
+    await world.run(quietMs + storesMsMax + 2 * slackMs)
+    expect(holds(on, 'xyzzy')).toBe(false)
+    expect(await on.done('the question', eraser.isDue())).toBe(true)
+
+    hanging.mockRestore()
+    await world.run(eraseEveryMs)
+    expect(await on.done('the question', eraser.isDue())).toBe(false)
   }))
 
 test('deleted text that a late proposal brings into the log is erased too, also after a kill', () =>
