@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { create, edit, get, observe, send, settled } from '../features/upgrade/observe.ts'
-import { type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
+import { type HeadlessDevice, leaderOf, startGroup, until } from '../support/headless-device.ts'
 import { atOnce } from '../support/meetings.ts'
 import { releaseOrSkip } from '../support/releases.ts'
 
@@ -26,12 +26,12 @@ test('39c0134 catches up with all versions, and merges what it wrote meanwhile',
   await old.end('SIGTERM')
 
   await Promise.all([laptop.start(), desktop.start()])
-  await settled(laptop, desktop)
+  await leaderOf([laptop, desktop])
   for (const line of ['Book.', 'Leave.'])
     await edit(laptop, plan, (text) => text.replace('Pack.', `${line}\nPack.`))
   await send(laptop, 'DELETE', `/v1/notes/${slip}?purge=true`)
-  await settled(laptop, desktop)
-  for (const device of [laptop, desktop]) {
+  for (const device of [desktop, laptop]) {
+    await until('the deletion', async () => (await get(device, '/v1/deleted-data')).isDue)
     await send(device, 'POST', '/v1/deleted-data/erase')
     await device.end('SIGTERM')
     expect(logOf(device).includes('xyzzy')).toBe(false)
