@@ -18,7 +18,7 @@ test('an archived note leaves Tasks and is marked in the switcher; the palette a
   await page.goto(device.open)
   await option(page, 'Flat').click()
   await page.keyboard.press('F2')
-  await expect(page.locator('.cm-content')).toBeFocused()
+  await expect(page.getByLabel('Title', { exact: true })).toBeFocused()
   expect(await page.evaluate(() => String(getSelection()))).toBe('Flat')
   for (const [name, title] of [
     [/^Home/, 'Rename this notebook'],
