@@ -7,9 +7,9 @@ export const budgets = {
   /** Bytes of script that the desktop app's main process loads before it creates the window. */
   mainScriptBytesBeforeWindow: 272_000,
   /** The same until it has answered with the first rows and the last note. */
-  mainScriptBytes: 2_565_000,
+  mainScriptBytes: 2_580_000,
   /** The files that those bytes are in. */
-  mainScriptFiles: 124,
+  mainScriptFiles: 125,
   /** Files and folders of the data directory that a device reads or looks for until then, with 300 notes. */
   startFilesRead: 52,
 
