@@ -155,12 +155,18 @@ export class Applier {
   }
 
   async #replaceState(append: Append, snapshot: Snapshot): Promise<void> {
-    const { journal, machine } = this.#ports
-    const { metadata } = snapshot
+    const { machine } = this.#ports
     await this.#host.snapshots.settled()
     if (this.#applied < this.#storage.lastIndex())
       await this.#ports.beforeOverwrite?.(this.#applied + 1)
     await this.#host.writer.saveTerm(append)
+    const install = () => this.#install(append, snapshot)
+    await (machine.replacing?.(install) ?? install())
+  }
+
+  async #install(append: Append, snapshot: Snapshot): Promise<void> {
+    const { journal, machine } = this.#ports
+    const { metadata } = snapshot
     const staged = this.#host.staged.get(metadata.index)
     // No staged snapshot means a retry: the first attempt installed the file and then found the disk full.
     const reader =
@@ -168,11 +174,14 @@ export class Applier {
     const isExpected = reader !== null && reader.metadata.index === metadata.index
     assert(isExpected, 'raft accepts only a snapshot that has arrived whole')
     this.#host.staged.onInstalled(metadata.index)
-    await this.#host.writer.save([append])
-    // Set before the restore: listeners to membership changes read the outgoing voters from it.
-    this.#confState = metadata.confState
-    await machine.restore(reader.metadata, reader.records())
-    await reader.close()
+    try {
+      await this.#host.writer.save([append])
+      // Set before the restore: listeners to membership changes read the outgoing voters from it.
+      this.#confState = metadata.confState
+      await machine.restore(reader.metadata, reader.records())
+    } finally {
+      await reader.close()
+    }
     const applied = this.#storage.applySnapshot(snapshot)
     assert(applied.ok, 'an accepted snapshot is newer than the log')
     this.#storage.append(append.entries)

@@ -102,6 +102,8 @@ export interface Machine {
   applyConfChange(entry: Entry, change: ConfChangeV2, confState: ConfState): Promise<void>
   /** The state at the last applied index. */
   freeze(): FrozenState
+  /** Runs `work`, which installs a snapshot and restores it. Until then the state may have to read the former one. */
+  replacing?(work: () => Promise<void>): Promise<void>
   /** Replaces the whole state. */
   restore(metadata: SnapshotMetadata, records: AsyncIterable<StateRecord>): Promise<void>
 }

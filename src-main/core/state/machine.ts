@@ -63,6 +63,8 @@ export interface TextLoader {
   load(id: NoteId): Promise<void> | null
   /** Returns a note of a frozen state with its text, without changing the current state. */
   whole(note: EvictedNote): Promise<Note>
+  /** Keeps the present snapshot readable during `work`. */
+  keepingSnapshot?(work: () => Promise<void>): Promise<void>
 }
 
 /**
@@ -174,6 +176,10 @@ export class StateMachine implements Machine {
       whole: (note) => this.#texts.whole(note),
       offload: this.#offload,
     })
+  }
+
+  replacing(work: () => Promise<void>): Promise<void> {
+    return this.#texts.keepingSnapshot?.(work) ?? work()
   }
 
   /** `isLocal`: this device wrote the snapshot, so the digest check is left to a later `recount`. */

@@ -11,9 +11,22 @@ export interface SnapshotTextsPorts {
 /** The texts of evicted notes in the newest snapshot. A failure is only logged, because the note files may still have them. */
 export class SnapshotTexts {
   readonly #ports: SnapshotTextsPorts
+  #kept: SnapshotReader | null = null
 
   constructor(ports: SnapshotTextsPorts) {
     this.#ports = ports
+  }
+
+  /** [E15] Another member's snapshot is installed before it replaces the state, whose texts are still those of the former one. */
+  async keeping(work: () => Promise<void>): Promise<void> {
+    const reader = await this.#ports.journal.openSnapshot()
+    this.#kept = reader
+    try {
+      await work()
+    } finally {
+      this.#kept = null
+      await reader?.close()
+    }
   }
 
   /** Null: the snapshot does not have this version of the note. */
@@ -38,6 +51,7 @@ export class SnapshotTexts {
 
   async *#reading(read: (reader: SnapshotReader) => AsyncIterable<Note>): AsyncIterable<Note> {
     try {
+      if (this.#kept !== null) return yield* read(this.#kept)
       const reader = await this.#ports.journal.openSnapshot()
       if (reader === null) return
       try {

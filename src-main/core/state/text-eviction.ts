@@ -142,6 +142,10 @@ export class TextEviction implements TextLoader {
     }
   }
 
+  keepingSnapshot(work: () => Promise<void>): Promise<void> {
+    return this.#snapshot.keeping(work)
+  }
+
   /** For a backup, which goes on without the note. */
   async wholeIfReadable(note: EvictedNote): Promise<Note | null> {
     return this.#loaded.get(note) ?? this.#read(note)
