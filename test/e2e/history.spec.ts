@@ -149,6 +149,28 @@ test('by keyboard: the history shows what is retained, and deletes older version
   await expect(forget).toHaveAttribute('aria-disabled', 'true')
 })
 
+test('a slip and its removal in one entry are deleted with the older versions', async ({
+  page,
+  device,
+}) => {
+  await page.goto(device.open)
+  const id = await device.add({ body: 'Bank\n\nCall them.' })
+  await page.getByRole('option', { name: 'Bank' }).click()
+  await page.locator('.cm-content').click()
+  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.insertText(' xyzzy')
+  await expect.poll(() => device.text(id)).toContain('xyzzy')
+  for (const _ of ' xyzzy') await page.keyboard.press('Backspace')
+  await expect.poll(() => device.text(id)).toBe('Bank\n\nCall them.')
+  const { rev } = await device.note(id)
+  await page.keyboard.press('ControlOrMeta+Shift+h')
+  await expect(page.getByText('All versions are kept on all your devices.')).toBeVisible()
+  await page.getByRole('button', { name: 'Delete older versions…' }).click()
+  await page.getByRole('button', { name: 'Delete permanently' }).click()
+  await expect(page.getByText(/Deleted the versions from before/)).toBeVisible()
+  expect(device.proxy.requests('notes/forget')).toMatchObject([{ id, before: rev }])
+})
+
 test('Escape closes the history and returns focus to the text', async ({ page, device }) => {
   await addHistory(device, shoppingHistory.slice(0, 2))
   await openHistory(page, device)

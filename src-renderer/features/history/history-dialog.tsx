@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
@@ -23,13 +24,7 @@ import { RevertDialog } from './revert-dialog.tsx'
 import { undoTextAction } from './undo-text-action.ts'
 import { useSeenVersion, useVersions } from './use-versions.ts'
 import { VersionGroupList } from './version-group-list.tsx'
-import {
-  type Choice,
-  findVersion,
-  groupVersions,
-  revOfChoice,
-  type VersionGroup,
-} from './version-groups.ts'
+import { type Choice, findVersion, groupVersions, revOfChoice } from './version-groups.ts'
 import './history.css'
 
 export interface OpenNoteProps extends DialogProps {
@@ -74,8 +69,8 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const isOpen = useSelected(session.status, ({ phase }) => phase === 'open')
   const unwritable = readOnlyReason ?? (note.trashed ? t('This note is in Trash.') : null)
   const blocked = isOpen ? unwritable : t('Open the note to restore a version.')
-  /** The entry to keep, as it was when the user was asked. */
-  const [forgetting, setForgetting] = useState<VersionGroup | null>(null)
+  /** The oldest version to keep, as it was when the user was asked. */
+  const [forgetting, setForgetting] = useState<NoteVersion | null>(null)
   const [isReverting, setReverting] = useState(false)
   const oldestKept = kept?.from ?? 1
   // An incomplete history may lack only the times of its undated versions.
@@ -160,8 +155,8 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
               <p className="history-retention">{retentionSentence(kept, hasPending)}</p>
               <Button
                 variant="quiet"
-                blocked={forgetDisabledReason(versionGroup, kept, readOnlyReason)}
-                onClick={() => setForgetting(versionGroup ?? null)}
+                blocked={forgetDisabledReason(version, kept, readOnlyReason)}
+                onClick={() => setForgetting(version ?? null)}
               >
                 {t('Delete older versions…')}
               </Button>
@@ -199,7 +194,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
       {forgetting === null || kept === null ? null : (
         <ForgetDialog
           note={note}
-          versionGroup={forgetting}
+          version={forgetting}
           kept={kept}
           onClose={() => setForgetting(null)}
           onForgotten={onClose}

@@ -2,10 +2,9 @@
 
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { RetainedHistory } from '../../../src-shared/ipc/history.ts'
+import type { NoteVersion, RetainedHistory } from '../../../src-shared/ipc/history.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { calendarDate, clockTime } from '../../ui/time.ts'
-import type { VersionGroup } from './version-groups.ts'
 
 /** Says which versions are kept; empty while that is unknown. */
 export function retentionSentence(retained: RetainedHistory | null, hasPending = false): string {
@@ -21,25 +20,25 @@ export function retentionSentence(retained: RetainedHistory | null, hasPending =
   })
 }
 
-/** Why the versions before the chosen group cannot be deleted now, or null if they can. */
+/** Why the versions before the chosen one cannot be deleted now, or null if they can. */
 export function forgetDisabledReason(
-  versionGroup: VersionGroup | undefined,
+  version: NoteVersion | undefined,
   retained: RetainedHistory | null,
   readOnlyReason: string | null,
 ): string | null {
   if (readOnlyReason !== null) return readOnlyReason
-  if (versionGroup === undefined || retained === null) return t('Select a version first.')
-  return versionGroup.oldest.rev <= retained.from ? t('There are no older versions.') : null
+  if (version === undefined || retained === null) return t('Select a version first.')
+  return version.rev <= retained.from ? t('There are no older versions.') : null
 }
 
 /** The confirmation text: which versions will be deleted. */
 export function lossSentence(
   note: Pick<NoteSummary, 'title'>,
-  { versionGroup, kept }: { readonly versionGroup: VersionGroup; readonly kept: RetainedHistory },
+  { version, kept }: { readonly version: NoteVersion; readonly kept: RetainedHistory },
 ): string {
-  const count = versionGroup.oldest.rev - kept.from
+  const count = version.rev - kept.from
   const title = note.title === '' ? t('Empty note') : escapeBidi(note.title)
-  const before = dateAndTime(versionGroup.oldest.at)
+  const before = dateAndTime(version.at)
   return kept.at === null
     ? t(
         '{count, plural, one {# version} other {# versions}} of “{title}” saved before {before} will be deleted from all your devices.',
@@ -51,10 +50,10 @@ export function lossSentence(
       )
 }
 
-export function forgottenSentence({ oldest }: VersionGroup): string {
+export function forgottenSentence({ at }: NoteVersion): string {
   return t(
     'Deleted the versions from before {date}. Your other devices will delete them when they sync.',
-    { date: dateAndTime(oldest.at) },
+    { date: dateAndTime(at) },
   )
 }
 

@@ -47,6 +47,10 @@ export function outOfReach(offline: Named, outdated: Named): readonly Message[] 
     message('deleted.outside', 'Backups, exports and removed devices keep what they have.'),
     message('deleted.file-names', 'The name of a deleted attachment stays on all devices.'),
     message(
+      'deleted.former-names',
+      'A note remembers its earlier titles until you delete the whole note permanently.',
+    ),
+    message(
       'deleted.free-blocks',
       'The disk’s free space isn’t overwritten, so recovery tools may find text there.',
     ),

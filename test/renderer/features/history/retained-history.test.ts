@@ -4,8 +4,7 @@ import {
   lossSentence,
   retentionSentence,
 } from '../../../../src-renderer/features/history/retained-history.ts'
-import type { VersionGroup } from '../../../../src-renderer/features/history/version-groups.ts'
-import type { RetainedHistory } from '../../../../src-shared/ipc/history.ts'
+import type { NoteVersion, RetainedHistory } from '../../../../src-shared/ipc/history.ts'
 
 const everything: RetainedHistory = {
   from: 1,
@@ -14,16 +13,8 @@ const everything: RetainedHistory = {
 }
 const since: RetainedHistory = { from: 4, at: '2026-03-03T12:00:00.000Z', policy: 'since' }
 
-function versionGroupAt(rev: number): VersionGroup {
-  const metadata = { index: rev, term: 1, deviceId: '1', at: '2026-11-20T11:55:00.000Z', shrank: 0 }
-  const newest = { rev: rev + 2, ...metadata }
-  const oldest = { rev, ...metadata }
-  return {
-    newest,
-    oldest,
-    versions: [newest, { rev: rev + 1, ...metadata }, oldest],
-    devices: ['1'],
-  }
+function versionAt(rev: number): NoteVersion {
+  return { rev, index: rev, term: 1, deviceId: '1', at: '2026-11-20T11:55:00.000Z', shrank: 0 }
 }
 
 test('retained history is summarized in one line, with the date since which it is kept', () => {
@@ -35,26 +26,20 @@ test('retained history is summarized in one line, with the date since which it i
 })
 
 test('only versions older than the selected one can be deleted', () => {
-  expect(forgetDisabledReason(versionGroupAt(5), since, null)).toBeNull()
-  expect(forgetDisabledReason(versionGroupAt(4), since, null)).toMatch(/no older versions/)
-  expect(forgetDisabledReason(versionGroupAt(1), everything, null)).toMatch(/no older versions/)
+  expect(forgetDisabledReason(versionAt(5), since, null)).toBeNull()
+  expect(forgetDisabledReason(versionAt(4), since, null)).toMatch(/no older versions/)
+  expect(forgetDisabledReason(versionAt(1), everything, null)).toMatch(/no older versions/)
   expect(forgetDisabledReason(undefined, since, null)).not.toBeNull()
-  expect(forgetDisabledReason(versionGroupAt(5), null, null)).not.toBeNull()
-  expect(forgetDisabledReason(versionGroupAt(5), since, 'Updating')).toBe('Updating')
+  expect(forgetDisabledReason(versionAt(5), null, null)).not.toBeNull()
+  expect(forgetDisabledReason(versionAt(5), since, 'Updating')).toBe('Updating')
 })
 
 test('the confirmation names the number of versions, the note, the dates and the devices', () => {
-  const sentence = lossSentence(
-    { title: 'Market' },
-    { versionGroup: versionGroupAt(6), kept: since },
-  )
+  const sentence = lossSentence({ title: 'Market' }, { version: versionAt(6), kept: since })
   expect(sentence).toMatch(
     /^2 versions of “Market” saved between .*Mar.* and .*Nov.* will be deleted from all your devices/,
   )
-  const one = lossSentence(
-    { title: '' },
-    { versionGroup: versionGroupAt(5), kept: { ...since, at: null } },
-  )
+  const one = lossSentence({ title: '' }, { version: versionAt(5), kept: { ...since, at: null } })
   expect(one).toMatch(/^1 version of “Empty note” saved before .*Nov.* will be deleted/)
 })
 
