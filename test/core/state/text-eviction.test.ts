@@ -1,9 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { emptyConfState } from '../../../src-main/consensus/raft/log/memory-storage.ts'
 import { idleMs, loadedLengthMax, pollMs } from '../../../src-main/core/state/text-eviction.ts'
 import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
 import {
   finishReading,
+  noteKey,
   readRecord,
   snapshotReader,
 } from '../../../src-main/logic/replicated/snapshot-codec.ts'
@@ -203,4 +205,19 @@ test.each([3, 40])('%i evicted texts are read in one go, and stay out of memory'
   for await (const { body } of bench.texts.readEvicted(evicted)) bodies.push(body)
   expect(bodies.sort()).toEqual(numbers.map((number) => `text ${number}`).sort())
   expect(bench.evicted()).toHaveLength(count)
+})
+
+test('a text without a file is still read while a newer snapshot is about to replace the state', async () => {
+  const bench = await EvictionBench.begin()
+  await bench.run(create(1, 'one'))
+  await bench.settle()
+  bench.disk.tamper(fileOf(1), null)
+  const { journal } = bench.files
+  const { index, term } = bench.machine.state
+  const without = { records: () => [{ key: noteKey(noteId(1)), bytes: null }] }
+  await bench.machine.replacing(async () => {
+    await journal.saveSnapshot({ index: index + 1, term, confState: emptyConfState }, without, 0)
+    expect((await bench.texts.note(noteId(1)))?.body).toBe('one')
+  })
+  expect(bench.failures).toEqual([])
 })
