@@ -18,13 +18,18 @@ export interface Written {
   forgotten: number
   /** The text that its deleter saw. */
   deletedAs?: string
+  /** The revision after the last slip. */
+  slippedUpTo?: number
+  /** Its deleter had not seen that, so the note may be kept or not. */
+  hasMissedSlip?: boolean
 }
 
 const unseenIn = ({ words, deletedAs }: Written) =>
   words.filter(({ text }) => !deletedAs?.includes(text))
 
 /** An edit that the deleter had not seen keeps the note, or is rescued with all of its text [G13]. */
-export const isGone = (note: Written) => note.deletedAs !== undefined && unseenIn(note).length === 0
+export const isGone = (note: Written) =>
+  note.deletedAs !== undefined && !note.hasMissedSlip && unseenIn(note).length === 0
 
 export const deletedWords = (note: Written): string[] => [
   ...note.slips,

@@ -99,6 +99,9 @@ class Story {
     if (note === undefined || note.deletedAs !== undefined) return
     this.#tell(on, 'delete', note.words[0].text)
     note.deletedAs = await on.textOf(note.id)
+    const { machine } = await on.world.memberOf(on.machine)
+    const known = machine.state.notes.get(note.id)?.historyStart?.rev ?? 0
+    note.hasMissedSlip = known < (note.slippedUpTo ?? 0)
     await on.call('notes/trash', { ids: [note.id] })
     await on.call('notes/purge', { ids: [note.id] })
   }
@@ -127,6 +130,7 @@ class Story {
     await on.call('notes/forget', { id, before: rev })
     await on.waitFor('the deletion', isSynced)
     note.slips.push(slip)
+    note.slippedUpTo = rev
     note.forgotten = note.words.length
   }
 
