@@ -1,5 +1,7 @@
 /** What must hold of guests while a run goes on, and once it is quiet. */
+
 import { RequestChannel } from '../../../src-main/features/guests/request-channel.ts'
+import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
 import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
 import { loadedNote } from '../../../src-main/logic/replicated/state.ts'
 import { Cable } from './cable.ts'
@@ -107,7 +109,11 @@ export async function checkRefusal(world: GuestsWorld, phone: Phone): Promise<vo
   cable.phone.listener = channel
   cable.host.listener = device.guests.connect(phone.id, cable.socketOf('host'))
   const isRevoked = phone.isRevoked
-  const greeting = await channel.request('guest/hello', { follows: device.id }, 5_000)
+  const greeting = await channel.request(
+    'guest/hello',
+    { follows: device.id, reads: commandVersion },
+    5_000,
+  )
   if (isRevoked && greeting.ok) world.accuse('a revoked guest hears nothing', phone.name)
   const name = world.dice.pick(unlistedRequests)
   const response = await channel.request(name, null, 5_000)
