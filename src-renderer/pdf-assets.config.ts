@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
-import { exposeCatalog } from '../src-shared/files/pdf-page-list.ts'
+import { exposeClasses } from '../src-shared/files/pdf-page-list.ts'
 
 const source = fileURLToPath(new URL('../node_modules/pdfjs-dist/', import.meta.url))
 const { version } = JSON.parse(readFileSync(`${source}package.json`, 'utf8'))
@@ -49,7 +49,7 @@ export function pdfAssets(): Plugin {
           if (names.test(name)) copy(`${from}/${name}`, `${to}/${name}`)
       }
       const script = readFileSync(`${source}legacy/build/pdf.worker.min.mjs`, 'utf8')
-      this.emitFile({ type: 'asset', fileName: parser, source: exposeCatalog(script) })
+      this.emitFile({ type: 'asset', fileName: parser, source: exposeClasses(script) })
       // The device extracts text with this, the worker's script and the character maps.
       copy('legacy/build/pdf.min.mjs', `${scripts}/pdf.js`)
       // The content security policy allows no WebAssembly, so scans are decoded by scripts. The one for JBIG2 also reads faxes.

@@ -38,17 +38,20 @@ async function wholeList(catalog: Catalog): Promise<ReadonlyMap<number, PageEntr
 }
 
 /**
- * The parser's script exports none of its classes. This adds a line to it, which puts `Catalog` into the parser's own global.
- * Browsers cache the result for good, so another patch needs another file name (pdf-assets.config.ts).
+ * The parser's script exports none of its classes. This adds a line to it, which puts two of them into the parser's own global.
+ * Browsers cache the result for good, so a patch that the window needs must get another file name (pdf-assets.config.ts).
  */
-export function exposeCatalog(script: string): string {
-  if (!/\bclass Catalog\b/.test(script)) throw new Error('pdf.js has no class Catalog')
-  return `${script}\nglobalThis.pdfjsWorker.Catalog = Catalog;\n`
+export function exposeClasses(script: string): string {
+  const names = ['Catalog', 'PartialEvaluator']
+  for (const name of names)
+    if (!new RegExp(`\\bclass ${name}\\b`).test(script))
+      throw new Error(`pdf.js has no class ${name}`)
+  return `${script}\nObject.assign(globalThis.pdfjsWorker, { ${names.join(', ')} });\n`
 }
 
 declare const pdfjsWorker: { readonly Catalog: { readonly prototype: Catalog } }
 
-/** Applies `answerFromList` to each catalog at its first lookup. Call it after the script of `exposeCatalog` has run. */
+/** Applies `answerFromList` to each catalog at its first lookup. Call it after the script of `exposeClasses` has run. */
 export function listPagesOnce(): void {
   const { prototype } = pdfjsWorker.Catalog
   const { getPageDict } = prototype

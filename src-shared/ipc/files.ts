@@ -46,7 +46,7 @@ export function isUnused({ notes, canvases }: ListedFile): boolean {
   return notes.length === 0 && canvases === undefined
 }
 
-/** Why a PDF's text is missing. `scanned`: it has none. `failed`: the cause lies with this device, and is in its log. */
+/** Why a PDF's text is missing. `scanned`: pages of it are pictures. `failed`: the cause lies with this device, and is in its log. */
 export const unreadReasons = [
   'damaged',
   'encrypted',

@@ -497,6 +497,7 @@ const sweep = [
   'features/pdf-text/library.test.ts',
   'features/pdf-text/pictures.test.ts',
   'features/pdf-text/reader.test.ts',
+  'features/pdf-text/real-scans.test.ts',
 ]
 
 export const suites = { quick, gate, sweep }

@@ -9,10 +9,11 @@ import { crc32, deflateSync } from 'node:zlib'
  * | `receipt.png` | "Harbor Bakery", "Two loaves of rye bread", "Thank you for coming" |
  * | `sideways.jpg` | "Die Fähre", "nach Norden"; upright after a quarter turn clockwise |
  * | `chinese.png` | 请在星期四之前归还梯子, light on dark |
+ * | `animated.webp` | `receipt.png`, and then a red frame |
  * | `meadow.jpg` | grass |
  */
 export function samplePicture(
-  name: 'receipt.png' | 'sideways.jpg' | 'chinese.png' | 'meadow.jpg',
+  name: 'receipt.png' | 'sideways.jpg' | 'chinese.png' | 'meadow.jpg' | 'animated.webp',
 ): Buffer {
   return readFileSync(join(import.meta.dirname, 'pictures', name))
 }
@@ -27,17 +28,35 @@ export function withOrientation(jpeg: Buffer, orientation: number, order: 'II' |
   return Buffer.concat([jpeg.subarray(0, 2), segment, jpeg.subarray(2)])
 }
 
-/** A black PNG of one bit a pixel. */
-export function blankPng(width: number, height: number): Buffer {
-  const number = (value: number) => Buffer.from(value.toString(16).padStart(8, '0'), 'hex')
-  const chunk = (name: string, data: Buffer) => {
-    const named = Buffer.concat([Buffer.from(name), data])
-    return Buffer.concat([number(data.length), named, number(crc32(named))])
-  }
+export function pngChunk(name: string, data: Uint8Array): Buffer {
+  const named = Buffer.concat([Buffer.from(name), data])
+  return Buffer.concat([bigEndian(data.length), named, bigEndian(crc32(named))])
+}
+
+function bigEndian(value: number): Buffer {
+  return Buffer.from(value.toString(16).padStart(8, '0'), 'hex')
+}
+
+/** `kind`: the bits of a sample, and the color type. `rows`: each begins with its filter. */
+export function pngOf(
+  { width, height }: { readonly width: number; readonly height: number },
+  kind: readonly [depth: number, colorType: number],
+  rows: Uint8Array,
+  ...chunks: Buffer[]
+): Buffer {
   return Buffer.concat([
     Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'),
-    chunk('IHDR', Buffer.concat([number(width), number(height), Buffer.of(1, 0, 0, 0, 0)])),
-    chunk('IDAT', deflateSync(Buffer.alloc(height * (1 + Math.ceil(width / 8))))),
-    chunk('IEND', Buffer.alloc(0)),
+    pngChunk(
+      'IHDR',
+      Buffer.concat([bigEndian(width), bigEndian(height), Buffer.of(...kind, 0, 0, 0)]),
+    ),
+    ...chunks,
+    pngChunk('IDAT', deflateSync(rows)),
+    pngChunk('IEND', Buffer.alloc(0)),
   ])
+}
+
+/** A black PNG of one bit a pixel. */
+export function blankPng(width: number, height: number): Buffer {
+  return pngOf({ width, height }, [1, 0], Buffer.alloc(height * (1 + Math.ceil(width / 8))))
 }

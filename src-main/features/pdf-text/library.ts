@@ -4,7 +4,8 @@ import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
 import { inflateSync } from 'node:zlib'
 import type { PDFDocumentLoadingTask } from 'pdfjs-dist'
-import { exposeCatalog, listPagesOnce } from '../../../src-shared/files/pdf-page-list.ts'
+import { exposeClasses, listPagesOnce } from '../../../src-shared/files/pdf-page-list.ts'
+import { undecodedPicture } from './page-pictures.ts'
 
 /** Where pdf.js lies. The addresses are URLs. */
 interface LibraryFiles {
@@ -16,7 +17,7 @@ interface LibraryFiles {
   readonly decoders: string
 }
 
-/** `pixelsMax`: a larger picture counts as missing. */
+/** `pixelsMax`: a larger picture is not decoded. */
 export type OpenPdf = (bytes: Uint8Array, pixelsMax?: number) => PDFDocumentLoadingTask
 
 /**
@@ -54,7 +55,34 @@ function addBufferTransfer(): void {
   })
 }
 
-export async function loadLibrary(): Promise<OpenPdf> {
+/** What is used of pdf.js's internal `PartialEvaluator`, which lists the steps of a page. */
+interface Evaluator {
+  readonly options: { readonly maxImageSize: number }
+  readonly parsingType3Font: boolean
+  buildPaintImageXObject(step: {
+    readonly image: { readonly dict: { get(short: string, long: string): number } }
+    readonly operatorList: { addOp(operator: number, args: unknown[]): void }
+  }): Promise<void>
+}
+
+declare const pdfjsWorker: { readonly PartialEvaluator: { readonly prototype: Evaluator } }
+
+/** pdf.js decodes each picture that it lists, and leaves out one that is too large. This lists a picture without its pixels. */
+function listUndecodedPictures(decodesPictures: boolean): void {
+  const { prototype } = pdfjsWorker.PartialEvaluator
+  const { buildPaintImageXObject } = prototype
+  prototype.buildPaintImageXObject = async function (step) {
+    const { dict } = step.image
+    const { maxImageSize } = this.options
+    const pixels = dict.get('W', 'Width') * dict.get('H', 'Height')
+    const isTooLarge = maxImageSize >= 0 && pixels > maxImageSize
+    if (this.parsingType3Font || (decodesPictures && !isTooLarge))
+      return buildPaintImageXObject.call(this, step)
+    step.operatorList.addOp(undecodedPicture, [])
+  }
+}
+
+export async function loadLibrary(decodesPictures = true): Promise<OpenPdf> {
   const files = await (import.meta.url.endsWith('.ts') ? findInPackage() : findInBuild())
   // pdf.js makes one matrix as it loads, and looks for a native canvas. Only drawing would use them.
   Object.assign(globalThis, { DOMMatrix: class {}, fetch: undefined })
@@ -64,6 +92,7 @@ export async function loadLibrary(): Promise<OpenPdf> {
   await import(/* @vite-ignore */ files.parser)
   const { getDocument }: typeof import('pdfjs-dist') = await import(/* @vite-ignore */ files.api)
   listPagesOnce()
+  listUndecodedPictures(decodesPictures)
   class CharacterMaps {
     async fetch({ kind, filename }: { kind: string; filename: string }): Promise<Uint8Array> {
       if (kind !== 'cMapUrl' || !/^[\w-]+\.bcmap$/.test(filename)) throw new Error('not available')
@@ -105,7 +134,7 @@ async function findInPackage(): Promise<LibraryFiles> {
   const root = new URL('.', pathToFileURL(manifest))
   const parser = await readFile(new URL('legacy/build/pdf.worker.min.mjs', root), 'utf8')
   // Without a name, each line of a stack trace would hold the whole script.
-  const script = `${exposeCatalog(parser)}//# sourceURL=patched-pdf-worker.js`
+  const script = `${exposeClasses(parser)}//# sourceURL=patched-pdf-worker.js`
   return {
     api: `${root}legacy/build/pdf.min.mjs`,
     parser: `data:text/javascript;base64,${Buffer.from(script).toString('base64')}`,

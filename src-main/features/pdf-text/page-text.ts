@@ -1,7 +1,9 @@
 /** Turns a page's lines into the text that a reader would type. Raise `rulesVersion` if a page may give another text. */
 import { withAccentsJoined, withoutFillers } from '../../../src-shared/files/pdf-accents.ts'
 
-export const rulesVersion = 3
+export const rulesVersion = 4
+/** Its texts lack words but have no wrong ones, so they are searched until they are read again. */
+export const formerRulesVersion = 3
 
 /** Stands for a hyphen at the end of a line, which may or may not belong to the word. */
 const lineHyphen = '\u00ad'

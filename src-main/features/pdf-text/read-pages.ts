@@ -12,8 +12,10 @@ import { signatureOf } from '../../logic/text/signature.ts'
 import { limitStreams, loadLibrary, type OpenPdf } from './library.ts'
 import type { PdfLimits } from './limits.ts'
 import { linesOf, type TextPiece } from './page-lines.ts'
+import { picturesOn } from './page-pictures.ts'
 import { pageTextOf, pictureTextOf, readingsOf } from './page-text.ts'
 import type { Recognizer } from './pictures/recognizer.ts'
+import { isScanned, type Print, printOf } from './scan-detection.ts'
 
 /** The device announces a file, and then answers each `chunk-wanted`. */
 export type Request =
@@ -25,6 +27,8 @@ export type Report =
   | { readonly kind: 'chunk-wanted'; readonly from: number; readonly to: number }
   | { readonly kind: 'opened'; readonly pages: number }
   | { readonly kind: 'page'; readonly text: string; readonly words: readonly string[] }
+  /** A step without a result has ended in time. */
+  | { readonly kind: 'progress' }
   | { readonly kind: 'end'; readonly reason: UnreadReason | null; readonly isReusable: boolean }
   /** A bug or a broken install, and not the file's fault. */
   | { readonly kind: 'failed'; readonly cause: string }
@@ -47,15 +51,18 @@ export function serve(limits: PdfLimits, languages: string | undefined): void {
   process.on('uncaughtException', fail)
   // pdf.js reads ahead, and nobody awaits that. Whatever matters fails again when it is asked for.
   process.on('unhandledRejection', () => undefined)
-  Promise.all([loadLibrary(), languages === undefined ? null : startRecognizer(languages)])
-    .then(([open, recognizer]) => serveFiles({ open, recognizer, limits }))
+  loadLibrary(languages !== undefined)
+    .then(async (open) => {
+      const recognizer = languages === undefined ? null : await startRecognizer(languages, open)
+      serveFiles({ open, recognizer, limits })
+    })
     .catch(fail)
 }
 
-async function startRecognizer(languages: string): Promise<Recognizer> {
+async function startRecognizer(languages: string, open: OpenPdf): Promise<Recognizer> {
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL))
   const { loadRecognizer } = await import('./pictures/recognizer.ts')
-  return loadRecognizer(languages)
+  return loadRecognizer(languages, open)
 }
 
 function serveFiles(tools: Tools): void {
@@ -101,7 +108,7 @@ async function readPicture(
   limits: PdfLimits,
 ): Promise<UnreadReason | null> {
   try {
-    const lines = recognizer.readPicture(bytes, limits.pixelsMax)
+    const lines = await recognizer.readPicture(bytes, limits.pixelsMax)
     if (typeof lines === 'string') return lines
     await report({ kind: 'opened', pages: 1 })
     await reportPage(pictureTextOf(lines).slice(0, limits.pageLengthMax))
@@ -117,30 +124,12 @@ async function readPdf(
   bytes: Uint8Array,
 ): Promise<UnreadReason | null> {
   const task = open(bytes, limits.pixelsMax)
-  const pagesMax = recognizer === null ? limits.pagesMax : limits.scannedPagesMax
   try {
     const document = await task.promise
     await report({ kind: 'opened', pages: document.numPages })
-    let reason: UnreadReason | null = null
-    let room = limits.textLengthMax
-    let hasPrint = false
-    let hasRemarks = false
-    for (let number = 1; number <= document.numPages; number++) {
-      if (number > pagesMax || room <= 0) return 'too-large'
-      const page = await readPage(document, number, Math.min(room, limits.pageLengthMax))
-      const lines =
-        recognizer === null
-          ? linesOf(page.pieces)
-          : await recognizer.readScan(await document.getPage(number))
-      if (lines === null) reason ??= 'scanned'
-      hasPrint ||= lines !== null && lines.length > 0
-      hasRemarks ||= page.remarks !== ''
-      const text = pageTextOf([...(lines ?? []), page.remarks])
-      await reportPage(text)
-      reason ??= page.reason
-      room -= text.length
-    }
-    return reason ?? (hasRemarks && !hasPrint ? 'scanned' : null)
+    return await (recognizer === null
+      ? readTypedPages(document, limits)
+      : recognizePages(document, recognizer, limits))
   } catch (error) {
     const { name, message } = error as Error
     return name === 'PasswordException' || /encrypt/i.test(message) ? 'encrypted' : 'damaged'
@@ -149,8 +138,86 @@ async function readPdf(
   }
 }
 
+/** `linesFor` gives the lines of each page, which is reported at once. Returns why some text is missing. */
+async function reportPages(
+  document: PDFDocumentProxy,
+  limits: PdfLimits,
+  linesFor: (page: ReadPage, number: number) => string[] | Promise<string[]>,
+): Promise<UnreadReason | null> {
+  let reason: UnreadReason | null = null
+  let room = limits.textLengthMax
+  for (let number = 1; number <= document.numPages; number++) {
+    if (number > limits.pagesMax || room <= 0) return 'too-large'
+    const page = await readPage(document, number, Math.min(room, limits.pageLengthMax))
+    const text = pageTextOf([...(await linesFor(page, number)), page.remarks])
+    await reportPage(text)
+    reason ??= page.reason
+    room -= text.length
+  }
+  return reason
+}
+
+/** It looks for a scanned page last, so that no typed word is lost if that exceeds a limit. */
+async function readTypedPages(
+  document: PDFDocumentProxy,
+  limits: PdfLimits,
+): Promise<UnreadReason | null> {
+  const sparsePages = new Map<number, Print>()
+  let hasPrint = false
+  let hasRemarks = false
+  const reason = await reportPages(document, limits, ({ pieces, print, remarks }, number) => {
+    const lines = linesOf(pieces)
+    if (print !== null) sparsePages.set(number, print)
+    hasPrint ||= lines.length > 0
+    hasRemarks ||= remarks !== ''
+    return lines
+  })
+  if (!hasPrint) return reason ?? (hasRemarks ? 'scanned' : null)
+  if (reason === 'too-large') return reason
+  for (const [number, print] of sparsePages) {
+    const page = await document.getPage(number)
+    const pictures = await picturesOn(page).catch(() => [])
+    page.cleanup()
+    if (isScanned(print, pictures)) return 'scanned'
+    await report({ kind: 'progress' })
+  }
+  return reason
+}
+
+/** Adds the words in the pictures of each scanned page to its typed ones. */
+async function recognizePages(
+  document: PDFDocumentProxy,
+  recognizer: Recognizer,
+  limits: PdfLimits,
+): Promise<UnreadReason | null> {
+  let scans = 0
+  let hasLines = false
+  let hasUndecoded = false
+  const reason = await reportPages(document, limits, async ({ pieces, print }, number) => {
+    const typed = linesOf(pieces)
+    hasLines ||= typed.length > 0
+    if (print === null || scans > limits.scannedPagesMax) return typed
+    const page = await document.getPage(number)
+    try {
+      const pictures = await picturesOn(page).catch(() => [])
+      if (typed.length > 0 && !isScanned(print, pictures)) return typed
+      if (++scans > limits.scannedPagesMax || pictures.length === 0) return typed
+      const recognized = await recognizer.readScan(page, pictures)
+      hasUndecoded ||= recognized === null
+      hasLines ||= Boolean(recognized?.length)
+      return [...typed, ...(recognized ?? [])]
+    } finally {
+      page.cleanup()
+    }
+  })
+  if (scans > limits.scannedPagesMax) return 'too-large'
+  return reason ?? (hasUndecoded || !hasLines ? 'scanned' : null)
+}
+
 interface ReadPage {
   readonly pieces: readonly TextPiece[]
+  /** Null: it is no scan, whatever pictures it has. */
+  readonly print: Print | null
   readonly remarks: string
   readonly reason: UnreadReason | null
 }
@@ -184,17 +251,18 @@ async function readPage(
         room -= piece.str.length
         if (room >= 0) continue
         await reader.cancel(new Error('the page is too long'))
-        return { pieces, remarks: '', reason: 'too-large' }
+        return { pieces, print: null, remarks: '', reason: 'too-large' }
       }
     }
     const remarks = await remarksOn(page)
     page.cleanup()
     return {
       pieces,
+      print: printOf(pieces, page.view),
       remarks: remarks.slice(0, room),
       reason: remarks.length > room ? 'too-large' : null,
     }
   } catch {
-    return { pieces, remarks: '', reason: 'damaged' }
+    return { pieces, print: null, remarks: '', reason: 'damaged' }
   }
 }

@@ -95,6 +95,8 @@ export class PdfReader {
             return
           case 'page':
             return onPage(event.text, event.words)
+          case 'progress':
+            return
           case 'end':
             return end(event.reason, event.isReusable)
           case 'failed':

@@ -6,11 +6,17 @@ import {
   headBytesMax,
   isIntact,
   type PageIndex,
+  type PdfText,
   type Span,
 } from './text-codec.ts'
 import { textFileOf } from './text-dir.ts'
 
 type ReadBytes = (from: number, to: number) => Promise<Uint8Array>
+
+/** All that a file has. */
+export interface WholeText extends PdfText {
+  readonly file: Uint8Array
+}
 
 /** One file of the cache. Its index is read at the first search and then kept; a page is read each time that it is needed. */
 export class StoredText {
@@ -56,6 +62,16 @@ export class StoredText {
   async page(span: Span): Promise<string | null> {
     const bytes = await this.#part(span)
     return bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString()
+  }
+
+  /** Null: there is no text, or the file is broken. */
+  async whole(): Promise<WholeText | null> {
+    const index = await this.index()
+    if (index === null) return null
+    const file = await this.#read(0, index.pages.at(-1)?.to ?? 0)
+    const pages = index.pages.map(({ from, to }) => file.subarray(from, to))
+    if (!index.pages.every((span, at) => isIntact(pages[at] as Uint8Array, span))) return null
+    return { file, pages, words: index.words }
   }
 
   async #part(span: Span): Promise<Uint8Array | null> {

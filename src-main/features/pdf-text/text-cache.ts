@@ -6,7 +6,7 @@ import { type Extracted, type ExtractionPorts, extract } from './extraction.ts'
 import { overtakingLimits, type PdfLimits } from './limits.ts'
 import { PdfReader, type ReaderPorts } from './reader.ts'
 import { StoredText } from './stored-text.ts'
-import { encodeText, type Head } from './text-codec.ts'
+import { encodeText, type Head, type PdfText } from './text-codec.ts'
 import { textDir, textFileOf } from './text-dir.ts'
 
 /** A PDF, or a picture, which counts as a PDF of one page. */
@@ -46,6 +46,8 @@ export const slowAttemptsMax = 2
 const killedAttemptsMax = 2
 /** A search waits for the bytes of a PDF until its name has been known for this long. */
 export const arrivalMsMax = 5_000
+/** The index of some thirty words. */
+const strayIndexBytesMax = 256
 
 interface Lane {
   readonly limits: PdfLimits
@@ -58,7 +60,7 @@ interface Unread {
   readonly since: number
   /** It has exceeded the limits of the second process, or the first has died on it. */
   readonly isHeavy?: true
-  /** Its text is to be recognized: it is a picture, or a PDF that has only pictures. */
+  /** Its text is to be recognized: it is a picture, or a PDF with a scanned page. */
   readonly isScan: boolean
 }
 
@@ -181,10 +183,12 @@ export class TextCache {
   /** Takes what the disk has of a file, and queues the file unless that is all there is to read. */
   #adopt({ hash, isPicture }: Pdf, text: StoredText | null): void {
     const isScan = isPicture || (this.#languages !== undefined && isOfScan(text?.head))
-    const isCurrent =
+    const hasLanguages =
       text !== null && text.head.languages === (isScan ? this.#languages : undefined)
+    const isCurrent = hasLanguages && !(text.head.isOutdated && mayGainWords(text.head, isPicture))
     const isRead = text !== null && isFinal(text.head)
-    if (isRead && (isCurrent || isScan)) this.#texts.set(hash, text)
+    if (isRead ? hasLanguages || isScan : isScan && text?.head.index)
+      this.#texts.set(hash, text as StoredText)
     if (isRead && isCurrent) return
     const attempts = isCurrent ? text.head.attempts : 0
     this.#unread.set(hash, { attempts, since: this.#ports.clock.now(), isScan })
@@ -272,36 +276,45 @@ export class TextCache {
     const { hash, isPicture } = pdf
     const { attempts: before = 0, since = 0, isScan = false } = this.#unread.get(hash) ?? {}
     const languages = isScan ? this.#languages : undefined
-    const encodeAttempt = (attempts: number) =>
-      encodeText(hash, { pages: 0, reason: 'failed', attempts, languages }, null)
-    this.#texts.delete(hash)
-    await this.#write(hash, encodeAttempt(before + 1))
+    // What is known of the file stays searchable meanwhile, and on the disk [P21].
+    const former = (await this.get(hash)?.whole()) ?? null
+    const encodeAttempt = (attempts: number, text: PdfText | null) =>
+      encodeText(hash, { pages: 0, reason: 'failed', attempts, languages }, text)
+    if (former === null) this.#texts.delete(hash)
+    else this.#texts.set(hash, StoredText.inMemory(hash, former.file))
+    await this.#write(hash, encodeAttempt(before + 1, former))
     const extracted = await extract(
       { ...this.#ports, limits: lane.limits },
       lane.reader,
       pdf,
       signal,
       languages === undefined ? undefined : { languages, isPicture },
+      former,
     ).catch((error: unknown) => {
       if (!signal.aborted) this.#ports.warn(`cannot read ${hash}: ${String(error)}`)
       return failure
     })
     const isHeavy = lane === this.#second && extracted?.reason === 'too-large'
     // None of these is the PDF's fault, so the attempt does not count.
-    if (signal.aborted || isHeavy || extracted === null || extracted.reason === 'failed')
-      await this.#write(hash, encodeAttempt(before))
+    if (signal.aborted || isHeavy || extracted === null || extracted.reason === 'failed') {
+      const restored = await this.#write(hash, former?.file ?? encodeAttempt(before, null))
+      if (former !== null && restored !== null) this.#texts.set(hash, restored)
+    }
     if (signal.aborted || (extracted === null && !this.#ports.isHere(hash))) return
     if (isHeavy) return void this.#unread.set(hash, { attempts: before, since, isScan, isHeavy })
     const { text, wasKilled, ...reading } = extracted ?? failure
     if (wasKilled && before + 1 < killedAttemptsMax)
       return void this.#unread.set(hash, { attempts: before + 1, since, isScan, isHeavy: true })
-    const bytes = encodeText(hash, { ...reading, attempts: before + 1, languages }, text)
+    const kept = reading.reason === 'failed' ? former : null
+    const bytes = encodeText(hash, { ...reading, attempts: before + 1, languages }, text ?? kept)
     const stored = reading.reason === 'failed' ? null : await this.#write(hash, bytes)
     const { heldBytesMax } = this.#ports.limits
+    this.#texts.delete(hash)
     const held = [...this.#texts.values()].reduce((sum, each) => sum + each.heldBytes, bytes.length)
     this.#texts.set(
       hash,
-      stored ?? StoredText.inMemory(hash, held <= heldBytesMax ? bytes : encodeAttempt(before)),
+      stored ??
+        StoredText.inMemory(hash, held <= heldBytesMax ? bytes : encodeAttempt(before, null)),
     )
     this.#unread.delete(hash)
     if (!isScan && reading.reason === 'scanned' && this.#languages !== undefined)
@@ -330,6 +343,11 @@ export class TextCache {
 /** It was recognized, or found to need that. */
 function isOfScan(head: Head | undefined): boolean {
   return head?.languages !== undefined || head?.reason === 'scanned'
+}
+
+/** Whether the current rules may find what the former ones missed. Of a turned picture, those made a few stray words at most. */
+function mayGainWords({ index }: Head, isPicture: boolean): boolean {
+  return !isPicture || index === null || index.to - index.from <= strayIndexBytesMax
 }
 
 function isFinal({ reason, attempts }: Head): boolean {

@@ -9,7 +9,7 @@ import { crc32 } from 'node:zlib'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { VarintReader, VarintWriter } from '../../core/derived/varints.ts'
 import { WordTable } from '../../core/derived/word-table.ts'
-import { rulesVersion } from './page-text.ts'
+import { formerRulesVersion, rulesVersion } from './page-text.ts'
 
 const formatVersion = 1
 export const headBytesMax = 512
@@ -35,6 +35,8 @@ export interface Span {
 export interface Head extends Summary {
   /** Null: there is no text. */
   readonly index: Span | null
+  /** It was read by the former rules. */
+  readonly isOutdated: boolean
 }
 
 export interface PageIndex {
@@ -48,13 +50,10 @@ export interface PdfText {
   readonly words: WordTable
 }
 
-function versions(): string {
-  return `quire-pdf-text ${formatVersion} ${rulesVersion} ${process.versions.unicode} `
-}
-
-function firstLine(hash: string, json: string): string {
+function firstLine(hash: string, json: string, rules = rulesVersion): string {
+  const versions = `${formatVersion} ${rules} ${process.versions.unicode}`
   const checksum = crc32(hash + json).toString(16)
-  return `${versions()}${checksum.padStart(8, '0')} ${json}\n`
+  return `quire-pdf-text ${versions} ${checksum.padStart(8, '0')} ${json}\n`
 }
 
 export function encodeText(hash: string, summary: Summary, text: PdfText | null): Uint8Array {
@@ -77,10 +76,11 @@ export function encodeText(hash: string, summary: Summary, text: PdfText | null)
 export function decodeHead(hash: string, bytes: Uint8Array): Head | null {
   const line = Buffer.from(bytes.subarray(0, bytes.indexOf(0x0a) + 1)).toString('latin1')
   const json = line.slice(line.indexOf('{'), -1)
-  if (line !== firstLine(hash, json)) return null
+  const isOutdated = line === firstLine(hash, json, formerRulesVersion)
+  if (!isOutdated && line !== firstLine(hash, json)) return null
   const { length, checksum, ...summary } = JSON.parse(json)
   const index = { from: line.length, to: line.length + length, checksum }
-  return { ...summary, index: length === 0 ? null : index }
+  return { ...summary, index: length === 0 ? null : index, isOutdated }
 }
 
 export function isIntact(bytes: Uint8Array, { from, to, checksum }: Span): boolean {

@@ -214,7 +214,9 @@ function SearchMark({ file }: Pick<FileTileProps, 'file'>) {
         <SearchX size={12} aria-hidden />
         {search.state === 'partial' ? t('Partly searchable') : t('Not searchable')}
       </b>{' '}
-      {unreadReasons[reason]()}
+      {search.state === 'partial' && reason === 'scanned'
+        ? t('It has pictures that weren’t read')
+        : unreadReasons[reason]()}
     </div>
   )
 }

@@ -1,7 +1,7 @@
 /** PDFs with what the viewer must handle and the samples lack. */
 
 /** Objects are numbered from 1, and the first is the catalog. */
-function pdfOfObjects(bodies: readonly string[]): Buffer {
+export function pdfOfObjects(bodies: readonly string[]): Buffer {
   let text = '%PDF-1.5\n'
   let table = '0000000000 65535 f \n'
   for (const [at, body] of bodies.entries()) {
@@ -13,13 +13,13 @@ function pdfOfObjects(bodies: readonly string[]): Buffer {
   return Buffer.from(text + end, 'latin1')
 }
 
-function stream(content: string, entries = ''): string {
+export function stream(content: string, entries = ''): string {
   return `<< /Length ${content.length} ${entries} >>\nstream\n${content}\nendstream`
 }
 
 const font = '/Font << /F1 << /Type /Font /Subtype /Type1 /BaseFont /Helvetica >> >>'
 
-function page(content: number, entries = '', resources = font): string {
+export function page(content: number, entries = '', resources = font): string {
   return `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << ${resources} >> /Contents ${content} 0 R ${entries} >>`
 }
 

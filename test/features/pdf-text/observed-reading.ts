@@ -1,6 +1,7 @@
 /** A program: reads the PDF on its standard input with the reader's pdf.js, and prints what the library did meanwhile. */
 import { buffer } from 'node:stream/consumers'
 import { loadLibrary } from '../../../src-main/features/pdf-text/library.ts'
+import { picturesOn } from '../../../src-main/features/pdf-text/page-pictures.ts'
 import { scanOf } from '../../../src-main/features/pdf-text/pictures/scanned-page.ts'
 
 export interface Observed {
@@ -45,7 +46,7 @@ for (let number = 1; number <= document.numPages; number++) {
   const { items } = await page.getTextContent()
   texts.push(items.map((item) => ('str' in item ? item.str : '')).join(''))
   await page.getAnnotations()
-  const scan = items.length === 0 ? await scanOf(page) : null
+  const scan = items.length === 0 ? await scanOf(page, await picturesOn(page)) : null
   if (scan !== null) scans.push([scan.pixels[0], scan.pixels.at(-1)])
 }
 // Only drawing would compile a function. The reader does not draw, but it lists the steps of a scan.

@@ -5,8 +5,9 @@ import { pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
 import { changeDelayMs, PdfTexts } from '../../../src-main/features/pdf-text/pdf-texts.ts'
 import type { Report, Request } from '../../../src-main/features/pdf-text/read-pages.ts'
 import { attemptsMax, overtakeMs } from '../../../src-main/features/pdf-text/text-cache.ts'
-import { textDir } from '../../../src-main/features/pdf-text/text-dir.ts'
+import { textDir, textFileOf } from '../../../src-main/features/pdf-text/text-dir.ts'
 import type { PictureLanguage } from '../../../src-shared/files/picture-text.ts'
+import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { until } from '../../app/support/devices.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
@@ -75,13 +76,17 @@ function setUp(names: string[], languages: PictureLanguage[], disk = new Watched
       return current().join() === expected.join()
     })
   /** Waits for this reading, and ends it with a page of this text. */
-  const answer = async (what: string, text: string): Promise<void> => {
+  const answer = async (
+    what: string,
+    text: string,
+    reason: UnreadReason | null = null,
+  ): Promise<void> => {
     await until(what, async () => (await pdfs.pictureStatus()) && current().includes(what))
     const reading = [...readings].find((each) => each.what === what) as Reading
     readings.delete(reading)
     reading.report({ kind: 'opened', pages: 1 })
     reading.report({ kind: 'page', text, words: text.match(/\w+/g) ?? [] })
-    reading.report({ kind: 'end', reason: null, isReusable: true })
+    reading.report({ kind: 'end', reason, isReusable: true })
   }
   const change = (choice: Partial<typeof pictures>): void => {
     Object.assign(pictures, choice)
@@ -176,6 +181,81 @@ test('a scan is recognized once, also over a restart, and is marked again when t
   expect((await pdfs.forSearch(60_000))?.unsearchable()).toBe(1)
   expect(await find('deposit')).toEqual([])
   expect(await pdfs.pictureStatus()).toMatchObject({ total: 1, pending: 0 })
+})
+
+const stateOf = async (pdfs: PdfTexts, path: string) =>
+  (await pdfs.addSearchability([{ path, hash: hashOfName(path) } as never]))[0].search
+
+test('a scan with typed words is partly searchable until it is recognized', async () => {
+  const { pdfs, change, answer, find, hasLeft } = setUp(['scan.pdf'], [])
+  await answer('scan.pdf plain', 'phone', 'scanned')
+  await pdfs.forSearch(60_000)
+  expect(await stateOf(pdfs, 'scan.pdf')).toEqual({ state: 'partial', reason: 'scanned' })
+  change({ languages: ['eng'] })
+  await answer('scan.pdf eng', 'phone deposit')
+  await hasLeft(0)
+  expect(await stateOf(pdfs, 'scan.pdf')).toEqual({ state: 'searchable' })
+  expect(await find('deposit')).toEqual(['scan.pdf'])
+})
+
+test('[P21] typed words are found during recognition, on battery, and after each kill', async () => {
+  let device = setUp(['scan.pdf'], ['eng'])
+  await device.answer('scan.pdf plain', 'phone', 'scanned')
+  await device.isReading('scan.pdf eng')
+  device.change({ isPaused: true })
+  await device.isReading()
+  expect(await device.find('phone')).toEqual(['scan.pdf'])
+  device.change({ isPaused: false })
+  for (let kill = 0; kill < attemptsMax; kill++) {
+    await device.isReading('scan.pdf eng')
+    expect(await device.find('phone')).toEqual(['scan.pdf'])
+    device = setUp(['scan.pdf'], ['eng'], device.disk.afterKill())
+  }
+  await device.hasLeft(0)
+  expect(await device.find('phone')).toEqual(['scan.pdf'])
+  expect(await stateOf(device.pdfs, 'scan.pdf')).toEqual({ state: 'partial', reason: 'failed' })
+})
+
+test.each(['failed', 'damaged', 'too-slow', 'too-large'] as const)(
+  '[P21] typed words outlast a recognition that ends as %s before their page',
+  async (reason) => {
+    const { pdfs, disk, readings, answer, isReading, find, hasLeft } = setUp(['scan.pdf'], ['eng'])
+    await answer('scan.pdf plain', 'phone', 'scanned')
+    await isReading('scan.pdf eng')
+    const [{ report }] = readings
+    report({ kind: 'end', reason, isReusable: false })
+    await hasLeft(0)
+    expect(await find('phone')).toEqual(['scan.pdf'])
+    expect(await stateOf(pdfs, 'scan.pdf')).toEqual({ state: 'partial', reason })
+    expect(await setUp(['scan.pdf'], ['eng'], disk.afterKill()).find('phone')).toEqual(['scan.pdf'])
+  },
+)
+
+test('what 0.7.0 read is read again once, except a picture with many words', async () => {
+  const names = ['scan.pdf', 'letter.png', 'turned.png', 'tilted.png']
+  const old = setUp(names, ['eng'])
+  await old.answer('scan.pdf plain', 'phone')
+  await old.answer('tilted.png eng', '')
+  await old.answer('turned.png eng', 'uapou')
+  await old.answer('letter.png eng', Array.from({ length: 50 }, (_, at) => `plums${at}`).join(' '))
+  await old.hasLeft(0)
+  const disk = old.disk.afterKill()
+  for (const name of names)
+    await disk.write(textFileOf(hashOfName(name)), 0, Buffer.from('quire-pdf-text 1 3 '))
+  const { answer, isReading, find, hasLeft } = setUp(names, ['eng'], disk)
+  await isReading('scan.pdf plain')
+  expect(await find('phone')).toEqual(['scan.pdf'])
+  await answer('scan.pdf plain', 'phone', 'scanned')
+  await answer('tilted.png eng', '')
+  await answer('turned.png eng', 'norden')
+  await answer('scan.pdf eng', 'phone deposit')
+  await hasLeft(0)
+  const next = setUp(names, ['eng'], disk.afterKill())
+  expect(await next.pdfs.pictureStatus()).toMatchObject({ total: 4, pending: 0 })
+  const found = await Promise.all(
+    ['deposit', 'norden', 'plums7', 'uapou'].map((word) => next.find(word)),
+  )
+  expect(found).toEqual([['scan.pdf'], ['turned.png'], ['letter.png'], []])
 })
 
 test('each page of a scan has its own limit of time', async () => {

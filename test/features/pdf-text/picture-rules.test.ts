@@ -3,14 +3,19 @@ import { expect, test } from 'vitest'
 import { pictureTextOf, readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
 import {
   confidentLines,
+  documentLettersMin,
+  documentShareMin,
+  keptLines,
   linesNotAmong,
   sureConfidenceMin,
   wordConfidenceMin,
 } from '../../../src-main/features/pdf-text/pictures/confident-lines.ts'
 import { whiteImage } from '../../../src-main/features/pdf-text/pictures/gray-image.ts'
+import { lineAngleOf } from '../../../src-main/features/pdf-text/pictures/line-angle.ts'
 import { turnOf } from '../../../src-main/features/pdf-text/pictures/orientation.ts'
 import {
   inkOf,
+  levelled,
   scaleFor,
   sheetOf,
   sheetPixelsMax,
@@ -77,6 +82,33 @@ test.each([
 ])('the words %o give %j', (confidences, expected) => {
   const words = Object.entries(confidences).map(([text, confidence]) => ({ text, confidence }))
   expect(confidentLines([words])).toEqual(expected)
+})
+
+test('doubtful words are kept only in a document', () => {
+  const keptOf = (sureLetters: number, doubtfulLetters: number) =>
+    keptLines([
+      [{ text: 'a'.repeat(sureLetters), confidence: sure }],
+      [{ text: 'b'.repeat(doubtfulLetters), confidence: 10 }],
+    ]).length
+  const doubtfulMax = documentLettersMin / documentShareMin - documentLettersMin
+  expect(keptOf(documentLettersMin, doubtfulMax)).toBe(2)
+  expect(keptOf(documentLettersMin, doubtfulMax + 1)).toBe(1)
+  expect(keptOf(documentLettersMin - 1, 5)).toBe(1)
+})
+
+test.each([0, 7, -15, 40, 88])('lines that run at %i degrees are found', (degrees) => {
+  const ink = whiteImage(400, 120)
+  for (let y = 0; y < ink.height; y++)
+    for (let x = 0; x < ink.width; x++)
+      if (x % 16 < 11 && y % 40 >= 26) ink.pixels[y * ink.width + x] = 0
+  const found = lineAngleOf(levelled(ink, -degrees))
+  expect(Math.abs((found?.degrees ?? Number.NaN) - degrees)).toBeLessThanOrEqual(1)
+})
+
+test('a blank picture has no lines, and a long one stays within the limits when it is turned', () => {
+  expect(lineAngleOf(whiteImage(50, 50))).toBeNull()
+  const { pixels } = levelled({ width: 7_000, height: 1, pixels: new Uint8Array(7_000) }, 45)
+  expect(pixels.length / sheetPixelsMax).toBeCloseTo(2, 2)
 })
 
 test('a second reading adds a heading, and no line again', () => {

@@ -1,4 +1,5 @@
-/** Makes the pictures of `sample-pictures.ts`, with Chromium and a Chinese font. */
+/** Makes the pictures of `sample-pictures.ts`, with Chromium, a Chinese font and ImageMagick. */
+import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
@@ -27,3 +28,6 @@ for (const [name, html] of Object.entries(pictures)) {
   writeFileSync(join(import.meta.dirname, name), await page.locator('main').screenshot({ type }))
 }
 await browser.close()
+
+const frames = '-colorspace Gray ( +clone -colorspace sRGB -fill red -colorize 100 )'.split(' ')
+execFileSync('convert', ['receipt.png', ...frames, 'animated.webp'], { cwd: import.meta.dirname })

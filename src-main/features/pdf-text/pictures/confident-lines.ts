@@ -33,6 +33,37 @@ export function confidentLines(lines: readonly (readonly Word[])[]): string[] {
   })
 }
 
+/** How well a picture was read. */
+export interface Quality {
+  /** All that Tesseract saw. */
+  readonly letters: number
+  /** Those of the sure words that are long enough to be no accident. */
+  readonly sureLetters: number
+}
+
+export function qualityOf(lines: readonly (readonly Word[])[]): Quality {
+  const isSure = (word: Word): boolean =>
+    word.confidence >= sureConfidenceMin &&
+    (lettersIn([word]) >= sureLettersMin || /\p{sc=Han}/u.test(word.text))
+  const textLines = lines.filter((words) => confidentLines([words]).length > 0)
+  const sureLetters = lettersIn(textLines.flat().filter(isSure))
+  return { letters: lettersIn(lines.flat()), sureLetters }
+}
+
+/** A reading with so many sure letters, and with this share of them, is of a document and not of gravel. */
+export const documentLettersMin = 60
+export const documentShareMin = 0.2
+
+/** Of a document it keeps doubtful words too: on a faint receipt, many of them are right. */
+export function keptLines(lines: readonly (readonly Word[])[]): string[] {
+  const { letters, sureLetters } = qualityOf(lines)
+  if (sureLetters < Math.max(documentLettersMin, documentShareMin * letters))
+    return confidentLines(lines)
+  return lines
+    .filter((words) => lettersIn(words) >= sureLettersMin)
+    .map((words) => words.map(({ text }) => text).join(' '))
+}
+
 /** Those of `others` whose words are mostly new. The rest is a second, and worse, reading of what `known` has. */
 export function linesNotAmong(known: readonly string[], others: readonly string[]): string[] {
   const text = known.join('').replaceAll(' ', '')

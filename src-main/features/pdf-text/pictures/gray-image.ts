@@ -11,7 +11,7 @@ export interface GrayImage {
 export type Matrix = readonly [a: number, b: number, c: number, d: number, e: number, f: number]
 
 /** What shows through a transparent pixel. Both black and white letters stand out from it. */
-const backdrop = 190
+export const backdrop = 190
 
 export function whiteImage(width: number, height: number): GrayImage {
   return { width, height, pixels: new Uint8Array(width * height).fill(255) }
@@ -35,31 +35,67 @@ export function combine(outer: Matrix, inner: Matrix): Matrix {
   ]
 }
 
-/** `place` takes the square from (0, 0) at the picture's top left to (1, 1) into `target`. Of two pixels, the darker stays. */
-export function draw(target: GrayImage, picture: GrayImage, place: Matrix): void {
+/** The least and greatest x and y. */
+export type Box = readonly [left: number, top: number, right: number, bottom: number]
+
+/** The box around `box` after `matrix`. */
+export function boxAround([left, top, right, bottom]: Box, [a, b, c, d, e, f]: Matrix): Box {
+  const xs = [left, right].flatMap((x) => [a * x + c * top + e, a * x + c * bottom + e])
+  const ys = [left, right].flatMap((x) => [b * x + d * top + f, b * x + d * bottom + f])
+  return [Math.min(...xs), Math.min(...ys), Math.max(...xs), Math.max(...ys)]
+}
+
+export function overlapOf(one: Box, other: Box): Box {
+  return [
+    Math.max(one[0], other[0]),
+    Math.max(one[1], other[1]),
+    Math.min(one[2], other[2]),
+    Math.min(one[3], other[3]),
+  ]
+}
+
+export const unitSquare: Box = [0, 0, 1, 1]
+
+/** How a picture covers what lies below it. */
+export interface Paint {
+  /** For each of its pixels, from 0 for transparent to 255. */
+  readonly alpha?: GrayImage | undefined
+  /** From 0 to 1. */
+  readonly opacity?: number
+  /** Of two pixels, the darker stays. */
+  readonly darkens?: boolean
+  /** In the target. */
+  readonly clip?: Box
+}
+
+/** `place` takes the square from (0, 0) at the picture's top left to (1, 1) into `target`. */
+export function draw(
+  target: GrayImage,
+  picture: GrayImage,
+  place: Matrix,
+  paint: Paint = {},
+): void {
   const [a, b, c, d, e, f] = place
   const area = a * d - b * c
   if (Math.abs(area) < 1) return
   const reduction = Math.min(picture.width / Math.hypot(a, b), picture.height / Math.hypot(c, d))
   const source = shrink(picture, Math.floor(reduction))
-  const [left, right] = spanOf(e, a, c, target.width)
-  const [top, bottom] = spanOf(f, b, d, target.height)
-  for (let y = top; y < bottom; y++) {
-    for (let x = left; x < right; x++) {
+  const alpha = paint.alpha && shrink(paint.alpha, Math.floor(reduction))
+  const whole: Box = [0, 0, target.width, target.height]
+  const { opacity = 1, darkens = false, clip = whole } = paint
+  const [left, top, right, bottom] = overlapOf(boxAround(unitSquare, place), overlapOf(clip, whole))
+  for (let y = Math.floor(top); y < bottom; y++) {
+    for (let x = Math.floor(left); x < right; x++) {
       const u = (d * (x + 0.5 - e) - c * (y + 0.5 - f)) / area
       const v = (a * (y + 0.5 - f) - b * (x + 0.5 - e)) / area
       if (u < 0 || u > 1 || v < 0 || v > 1) continue
       const at = y * target.width + x
-      target.pixels[at] = Math.min(target.pixels[at] as number, sample(source, u, v))
+      const below = target.pixels[at] as number
+      const cover = alpha ? (opacity * Math.floor(sample(alpha, u, v))) / 255 : opacity
+      const gray = mix(below, sample(source, u, v), cover)
+      target.pixels[at] = darkens ? Math.min(below, gray) : gray
     }
   }
-}
-
-/** The pixels that a parallelogram covers along one axis. */
-function spanOf(start: number, one: number, other: number, size: number): [number, number] {
-  const from = start + Math.min(0, one) + Math.min(0, other)
-  const to = start + Math.max(0, one) + Math.max(0, other)
-  return [Math.max(0, Math.floor(from)), Math.min(size, Math.ceil(to))]
 }
 
 /** The gray between the four nearest pixels. `u` and `v` run from 0 to 1. */

@@ -1,5 +1,14 @@
 /** Makes a picture into what Tesseract reads best: upright, dark on evenly white, and with letters of a middling size. */
-import { combine, draw, type GrayImage, type Matrix, sample, whiteImage } from './gray-image.ts'
+import {
+  boxAround,
+  combine,
+  draw,
+  type GrayImage,
+  type Matrix,
+  sample,
+  unitSquare,
+  whiteImage,
+} from './gray-image.ts'
 
 /** A screenshot's letters are too small, so a picture is enlarged up to this many pixels, at most by `enlargementMax`. */
 const enlargedPixels = 5_000_000
@@ -30,6 +39,22 @@ export function sheetOf(picture: GrayImage, turn: Matrix, scale: number): GrayIm
   const sheet = whiteImage(width, height)
   draw(sheet, picture, combine([width, 0, 0, height, 0, 0], turn))
   return sheet
+}
+
+/** Turns the ink so that lines which ran at `degrees`, clockwise from the right, are level. */
+export function levelled(ink: GrayImage, degrees: number): GrayImage {
+  const cos = Math.cos((degrees * Math.PI) / 180)
+  const sin = Math.sin((degrees * Math.PI) / 180)
+  const turn = combine([cos, -sin, sin, cos, 0, 0], [ink.width, 0, 0, ink.height, 0, 0])
+  const [left, top, right, bottom] = boxAround(unitSquare, turn)
+  const width = right - left
+  const height = bottom - top
+  // The corners are empty, so it may have more pixels than a sheet.
+  const scale = Math.min(1, scaleFor(width, height / 2), sheetSideMax / height)
+  const level = whiteImage(Math.round(scale * width), Math.round(scale * height))
+  draw(level, ink, combine([scale, 0, 0, scale, -scale * left, -scale * top], turn))
+  eraseRules(level)
+  return level
 }
 
 /** Each pixel becomes as dark as it differs from its background. That removes shadows, and turns light letters on dark around. */
