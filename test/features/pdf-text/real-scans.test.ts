@@ -44,6 +44,12 @@ describe('a picture', () => {
     },
   )
 
+  test.each([30, 90, 180])('of one line is read when turned by %i degrees', async (degrees) => {
+    const pixels = receipt.pixels.subarray(38 * receipt.width, 68 * receipt.width)
+    const oneLine = { ...receipt, height: 30, pixels }
+    expect(await read(png(levelled(oneLine, degrees)))).toEqual({ reason: null, texts: [line] })
+  })
+
   test('is read in spite of a flaw in its JPEG, and turned by its Exif data', async () => {
     const photo = withOrientation(withFlawedScanHeader(samplePicture('sideways.jpg')), 6, 'II')
     expect(await read(photo)).toEqual({

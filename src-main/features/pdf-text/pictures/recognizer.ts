@@ -36,6 +36,9 @@ const tiltDegreesMin = 3
 const sureShareMin = 0.15
 /** Each further reading of a photo is a further chance for an accident, so it counts only with this many sure letters. */
 const turnedLettersMin = 6
+/** Fewer letters in a row are mostly a pattern in a photo. Each further reading then gets only this share of the pixels. */
+const fewLettersMax = 30
+const fewLettersPixelShare = 0.75
 
 interface Reading extends Quality {
   readonly lines: readonly (readonly Word[])[]
@@ -76,10 +79,11 @@ function readAnyWay(tesseract: Tesseract, ink: GrayImage): Reading {
   const angle = lineAngleOf(ink)
   if (angle === null || (!isPoor(first) && first.sureLetters >= angle.letters)) return first
   const isLevel = Math.abs(angle.degrees) < tiltDegreesMin
-  let turned = isLevel ? first : recognize(tesseract, ink, angle.degrees)
+  const pixelsMax = angle.letters > fewLettersMax ? Infinity : fewLettersPixelShare * ink.pixels.length
+  let turned = isLevel ? first : recognize(tesseract, ink, angle.degrees, pixelsMax)
   // Tesseract sees letters that are upside down, only the wrong ones.
   if (isPoor(turned) && turned.letters >= Math.max(turnedLettersMin, angle.letters / 2))
-    turned = recognize(tesseract, ink, angle.degrees + 180)
+    turned = recognize(tesseract, ink, angle.degrees + 180, pixelsMax)
   if (turned === first || isPoor(turned) || turned.sureLetters < turnedLettersMin) return first
   const [better, worse] = turned.sureLetters > first.sureLetters ? [turned, first] : [first, turned]
   if (isPoor(worse)) return better
@@ -95,8 +99,8 @@ function isPoor({ letters, sureLetters }: Quality): boolean {
   return sureLetters <= sureShareMin * letters
 }
 
-function recognize({ api, withBytes }: Tesseract, ink: GrayImage, degrees: number): Reading {
-  const { width, height, pixels } = degrees === 0 ? ink : levelled(ink, degrees)
+function recognize({ api, withBytes }: Tesseract, ink: GrayImage, degrees: number, pixelsMax?: number): Reading {
+  const { width, height, pixels } = degrees === 0 ? ink : levelled(ink, degrees, pixelsMax)
   withBytes(pixels, (address) => api.SetImage(address, width, height, 1, width))
   api.Recognize(null)
   const lines = linesIn(api.GetTSVText(0))

@@ -41,16 +41,19 @@ export function sheetOf(picture: GrayImage, turn: Matrix, scale: number): GrayIm
   return sheet
 }
 
+/** A turned sheet has empty corners, so it may have more pixels. */
+const levelledPixelsMax = 2 * sheetPixelsMax
+
 /** Turns the ink so that lines which ran at `degrees`, clockwise from the right, are level. */
-export function levelled(ink: GrayImage, degrees: number): GrayImage {
+export function levelled(ink: GrayImage, degrees: number, pixelsMax = Infinity): GrayImage {
   const cos = Math.cos((degrees * Math.PI) / 180)
   const sin = Math.sin((degrees * Math.PI) / 180)
   const turn = combine([cos, -sin, sin, cos, 0, 0], [ink.width, 0, 0, ink.height, 0, 0])
   const [left, top, right, bottom] = boxAround(unitSquare, turn)
   const width = right - left
   const height = bottom - top
-  // The corners are empty, so it may have more pixels than a sheet.
-  const scale = Math.min(1, scaleFor(width, height / 2), sheetSideMax / height)
+  const room = Math.min(pixelsMax, levelledPixelsMax) / (width * height)
+  const scale = Math.min(1, Math.sqrt(room), sheetSideMax / Math.max(width, height))
   const level = whiteImage(Math.round(scale * width), Math.round(scale * height))
   draw(level, ink, combine([scale, 0, 0, scale, -scale * left, -scale * top], turn))
   eraseRules(level)
