@@ -79,7 +79,8 @@ function readAnyWay(tesseract: Tesseract, ink: GrayImage): Reading {
   const angle = lineAngleOf(ink)
   if (angle === null || (!isPoor(first) && first.sureLetters >= angle.letters)) return first
   const isLevel = Math.abs(angle.degrees) < tiltDegreesMin
-  const pixelsMax = angle.letters > fewLettersMax ? Infinity : fewLettersPixelShare * ink.pixels.length
+  const pixelsMax =
+    angle.letters > fewLettersMax ? Infinity : fewLettersPixelShare * ink.pixels.length
   let turned = isLevel ? first : recognize(tesseract, ink, angle.degrees, pixelsMax)
   // Tesseract sees letters that are upside down, only the wrong ones.
   if (isPoor(turned) && turned.letters >= Math.max(turnedLettersMin, angle.letters / 2))
@@ -99,7 +100,12 @@ function isPoor({ letters, sureLetters }: Quality): boolean {
   return sureLetters <= sureShareMin * letters
 }
 
-function recognize({ api, withBytes }: Tesseract, ink: GrayImage, degrees: number, pixelsMax?: number): Reading {
+function recognize(
+  { api, withBytes }: Tesseract,
+  ink: GrayImage,
+  degrees: number,
+  pixelsMax?: number,
+): Reading {
   const { width, height, pixels } = degrees === 0 ? ink : levelled(ink, degrees, pixelsMax)
   withBytes(pixels, (address) => api.SetImage(address, width, height, 1, width))
   api.Recognize(null)
