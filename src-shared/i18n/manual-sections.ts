@@ -48,6 +48,7 @@ export type ManualSection = keyof typeof manualSections
 /** Codes of the device's messages, or their starts. Of a text with several, the earliest row counts. */
 export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[] = [
   ['firstRelease', 'upgrade.pair-again', 'upgrade.direction'],
+  ['erasing', 'deleted.no-room'],
   [
     'update',
     'trouble.outdated',
