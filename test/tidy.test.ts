@@ -457,7 +457,7 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   'src-main/core/search': {
     modules: ['src-shared', 'src-main/logic', 'src-main/core/derived', 'src-main/core/requests'],
-    packages: [],
+    packages: ['@orama/stemmers'],
   },
   'src-main/core/state': deviceModule('state', 'lowdb'),
   'src-main/core/cluster': deviceModule('cluster'),

@@ -115,6 +115,8 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
       query,
       dataNotes: true,
       regex: asked.isRegex,
+      forms: true,
+      partial: true,
       sort: asked.searchSort === 'relevance' ? 'best' : asked.searchSort,
       isReversed: asked.searchSort !== 'relevance' && asked.isSearchReversed,
       within: asked.filter,
@@ -127,7 +129,8 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     if (!isSameSearch(asked, now) || limit < limitMin) return
     const isCountDue = !isCounted && !found.isComplete
     const isLagging = isCountDue && found.total === limit && now.counted.total >= limit
-    store.merge({ found, counted: isLagging ? now.counted : found, resultQuery: query })
+    const highlights = withForms(now.highlights, found)
+    store.merge({ found, counted: isLagging ? now.counted : found, resultQuery: query, highlights })
     if (isCountDue) countSoon(limit, countDelayMs)
     // It ran out of time, as it can while new notes are being indexed.
     else if (!found.isComplete) countSoon(limit, recountMs)
@@ -248,6 +251,16 @@ export function createBrowseStore(bridge: WindowBridge): BrowseStore {
     },
     follow: store.merge,
   }
+}
+
+/** The device knows the other forms of the words. Equal highlights keep their identity, so that nothing is marked again. */
+function withForms(
+  highlights: readonly Highlight[],
+  { patterns }: SearchResult,
+): readonly Highlight[] {
+  const sources = highlights.map((each) => (each instanceof RegExp ? each.source : null))
+  if (patterns === undefined || patterns.join('\n') === sources.join('\n')) return highlights
+  return patterns.map((source) => new RegExp(source, 'iu'))
 }
 
 function isSameSearch(one: BrowseState, other: BrowseState): boolean {

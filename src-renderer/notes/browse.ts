@@ -2,7 +2,12 @@ import { firstWhere } from '../../src-shared/basics/collections.ts'
 import { compareCodeUnits } from '../../src-shared/basics/compare.ts'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
-import type { FirstRow, NoteSummary, SearchHit } from '../../src-shared/ipc/contract.ts'
+import type {
+  FirstRow,
+  NoteSummary,
+  SearchHit,
+  SearchResult,
+} from '../../src-shared/ipc/contract.ts'
 import { inListOrder, keepBest } from '../../src-shared/notes/list-order.ts'
 import { isFound, readQuery } from '../../src-shared/notes/query.ts'
 import { foldName, isInScope, isListed, type Scope, tagsOf } from '../../src-shared/notes/scope.ts'
@@ -47,10 +52,10 @@ export function rowsOf(
 /** Null: the note is not among the hits. */
 export function shownHitOf(
   byId: NotesById,
-  hits: readonly SearchHit[],
+  { hits, partialHits = [] }: SearchResult,
   id: NoteId | null,
 ): ShownHit | null {
-  const hit = hits.find((each) => each.id === id)
+  const hit = [...hits, ...partialHits].find((each) => each.id === id)
   return hit === undefined ? null : { title: byId.get(hit.id)?.title ?? '', excerpt: hit.excerpt }
 }
 

@@ -63,7 +63,7 @@ export function createRouter(
       if (keepsList) layout.setListKept(true)
       // Choosing the open note again scrolls to what the current search has found.
       if (id === current && view !== null)
-        markFound(view, highlights, true, shownHitOf(store.get().byId, found.hits, id))
+        markFound(view, highlights, true, shownHitOf(store.get().byId, found, id))
     },
     newNote: (text = '', where = 'here') => {
       const { filter } = browse.get()

@@ -69,6 +69,12 @@ export interface SearchHit {
   readonly isOnlyInFiles?: true
 }
 
+/** A note that has only some of the words. */
+export interface PartialHit extends SearchHit {
+  /** As they were typed. */
+  readonly missing: readonly string[]
+}
+
 /** More than a device has notes, so that a window can ask for every hit. */
 export const searchLimitMax = 1_000_000
 
@@ -91,6 +97,10 @@ export interface SearchResult {
   readonly unreadFiles?: number
   /** How many PDFs could not be read, or only in part. */
   readonly unsearchableFiles?: number
+  /** With `forms`: what to mark, as the sources of regular expressions with the flags `iu`. */
+  readonly patterns?: readonly string[]
+  /** With `partial`, if nothing was found: the notes with most of the rare words. They are not counted. */
+  readonly partialHits?: readonly PartialHit[]
 }
 
 /** A note that another device has open. */

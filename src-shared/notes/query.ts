@@ -27,7 +27,12 @@ export interface Searchable {
 }
 
 export type Condition = { readonly isPositive: boolean } & (
-  | { readonly kind: 'words' | 'title' | 'file' | 'path'; readonly term: SearchTerm }
+  | {
+      readonly kind: 'words' | 'title' | 'file' | 'path'
+      readonly term: SearchTerm
+      /** One word, without quotes or an operator. */
+      readonly isPlain?: true
+    }
   | { readonly kind: 'tag' | 'notebook'; readonly name: RegExp }
   | { readonly kind: 'is'; readonly what: keyof typeof states }
   /** Without a value, any note that has the property. */
@@ -140,6 +145,8 @@ function readTerm({ 0: all, groups = {} }: RegExpExecArray, outerKey: string): C
   if ((field === 'title' || field === 'file' || field === 'path') && !name.startsWith('//'))
     return { isPositive, kind: field, term: new SearchTerm(name) }
   if (field === 'is' && isState(state)) return { isPositive, kind: 'is', what: state }
+  if (key === '' && phrase === undefined)
+    return { isPositive, kind: 'words', term: new SearchTerm(name), isPlain: true }
   // With an unknown key, the colon is part of the search word.
   return termCondition(key === '' ? name : written, isPositive)
 }
@@ -293,7 +300,7 @@ export function highlightPatterns(conditions: readonly Condition[]): readonly Re
   const terms = wantedTerms(conditions)
   return terms.map(({ text, pattern }) =>
     terms.length > 1 && /^[a-z]$/i.test(text)
-      ? new RegExp(wordEdge + pattern.source + wordEdge, pattern.flags)
+      ? new RegExp(`${wordEdge}(?:${pattern.source})${wordEdge}`, pattern.flags)
       : pattern,
   )
 }

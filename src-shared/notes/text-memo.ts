@@ -19,17 +19,36 @@ const joiningMarks = new RegExp(
   ].join('|'),
 )
 
+const linkTargetsAndSigns = new RegExp(String.raw`\]\([^()]*\)|<[^<>]*>|${sign}`, 'g')
+
+/** What a word finds besides itself. */
+export interface WordForms {
+  /** A pattern for all of the following. */
+  readonly source: string
+  /** Found wherever a typed word is, also inside a longer one. */
+  readonly spellings: readonly string[]
+  /** Found as whole words. They have only the letters a to z. */
+  readonly words: readonly string[]
+  /** Such a word that is also found in pieces: "wifi". */
+  readonly separable: string | null
+  /** The typed parts, which may be joined or separated in another way. */
+  readonly parts: readonly string[] | null
+}
+
 /** A search word or phrase. */
 export class SearchTerm {
   readonly text: string
+  readonly forms: WordForms | null
+  /** Finds the text and its forms. */
   readonly pattern: RegExp
   /** It has only letters and digits. */
   readonly isOneWord: boolean
   #runs: readonly LetterRun[] | undefined
 
-  constructor(text: string) {
+  constructor(text: string, forms: WordForms | null = null) {
     this.text = text
-    this.pattern = new RegExp(patternOf(text), 'iu')
+    this.forms = forms
+    this.pattern = new RegExp(patternOf(text) + (forms === null ? '' : `|${forms.source}`), 'iu')
     this.isOneWord = text.match(letters)?.[0] === text
   }
 
@@ -106,6 +125,10 @@ export class TextMemo {
     this.#markup ??= this.#storedMarkup()
     if (this.#markup !== undefined) return true
     const decoded = text.includes('&') && letterEntity.test(text) ? decodeEntities(text) : text
+    if (term.forms !== null) {
+      if (decoded.length < text.length || joiningMarks.test(text)) return true
+      if (term.pattern.test(text.replace(linkTargetsAndSigns, ''))) return true
+    }
     return term.runs.every(({ whole, ends }) => {
       // For one word, the source itself has been searched already.
       if (!term.isOneWord && whole.test(text)) return true

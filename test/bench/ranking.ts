@@ -1,26 +1,31 @@
 /**
  * How often a search lists the right note first, in the folders that `--vault` names. The label of a `[[Note|label]]` is the query, and
- * that note is the right one. Quire's orders and FTS5's are compared on the same hits.
+ * that note is the right one. Quire and FTS5 each search by themselves, and a miss counts as wrong.
  */
 import { basename, resolve } from 'node:path'
-import type { Row } from '../../src-main/core/search/candidates.ts'
+import { Candidates } from '../../src-main/core/search/candidates.ts'
 import { search } from '../../src-main/core/search/search.ts'
-import { readQuery } from '../../src-shared/notes/query.ts'
 import { Shelf } from '../core/derived/shelf.ts'
 import { fts5Orders } from './ranking/fts5.ts'
-import { type Label, labelsIn, notesIn, type VaultNote } from './ranking/vault.ts'
+import { inOtherForm, type Label, labelsIn, notesIn, type VaultNote } from './ranking/vault.ts'
 import { commandLine } from './speed/turns.ts'
 
-/** With fewer hits, the order hardly matters. */
-const hitsMin = 3
 const ranksMax = 5
 /** Of more labels, an even sample is taken. */
 const labelsMax = 600
 
-interface Trial extends Label {
-  /** Without the linking note. */
-  readonly hits: ReadonlySet<string>
-  /** By contender: the first of these hits. */
+const contenders = {
+  forms: { sort: 'best', forms: true, partial: true },
+  best: { sort: 'best' },
+  relevance: { sort: 'relevance' },
+} as const
+
+interface Query extends Label {
+  readonly isInflected: boolean
+}
+
+interface Trial extends Query {
+  /** By contender: its first hits, without the linking note. */
   readonly orders: Record<string, readonly string[]>
 }
 
@@ -38,42 +43,56 @@ export async function benchRanking(print: (line: object) => void): Promise<void>
   if (folders.length > 1) print({ vault: 'all', ...report(all) })
 }
 
+/** They depend on the vault alone. */
+function queriesIn(notes: readonly VaultNote[]): readonly Query[] {
+  const labels = labelsIn(notes)
+  const stride = Math.ceil(labels.length / labelsMax)
+  return labels
+    .filter((_, at) => at % stride === 0)
+    .flatMap((label) => {
+      const query = inOtherForm(label.query)
+      const inflected = query === null ? [] : [{ ...label, query, isInflected: true }]
+      return [{ ...label, isInflected: false }, ...inflected]
+    })
+}
+
 async function trialsIn(notes: readonly VaultNote[]): Promise<Trial[]> {
   const shelf = Shelf.of(notes)
   await shelf.cache.update()
-  const candidates = await shelf.index.candidates()
-  const labels = labelsIn(notes)
-  const stride = Math.ceil(labels.length / labelsMax)
+  const all = await shelf.index.candidates()
   const trials: Trial[] = []
-  for (const label of labels.filter((_, at) => at % stride === 0)) {
-    const { query, target, linking } = label
-    const every = { after: null, limit: notes.length, accepts: ({ id }: Row) => id !== linking }
-    const hits = (await shelf.index.page(readQuery(query), every)).map(({ id }) => id)
-    if (hits.length < hitsMin || !hits.includes(target)) continue
+  for (const each of queriesIn(notes)) {
+    const { query, linking } = each
+    const metadata = (id: string) => (id === linking ? null : all.notes.metadata(id))
+    const candidates = new Candidates(all.order, { ...all.notes, metadata }, {})
     const orders: Trial['orders'] = {}
-    for (const sort of ['best', 'relevance'] as const) {
-      const found = await search(candidates, { query, sort, limit: ranksMax + 1 }, shelf.clock)
-      orders[sort] = found.hits.map(({ id }) => id).filter((id) => id !== linking)
+    for (const [name, options] of Object.entries(contenders)) {
+      const found = await search(candidates, { query, limit: ranksMax, ...options }, shelf.clock)
+      orders[name] = found.hits.map(({ id }) => id)
+      if ('partial' in options)
+        orders.offered = (found.partialHits ?? found.hits).map(({ id }) => id)
     }
-    trials.push({ ...label, hits: new Set(hits), orders })
+    trials.push({ ...each, orders })
   }
   return trials
 }
 
-/** Hits that FTS5 does not find, such as those inside a word, come last. */
 function addFts5(notes: readonly VaultNote[], trials: readonly Trial[]): void {
   const queries = trials.map(({ query }) => query)
-  for (const [name, found] of Object.entries(fts5Orders(notes, queries) ?? {})) {
-    for (const [at, { hits, orders }] of trials.entries())
-      orders[name] = [...new Set([...(found[at] ?? []).filter((id) => hits.has(id)), ...hits])]
+  for (const [name, found] of Object.entries(fts5Orders(notes, queries, ranksMax + 1) ?? {})) {
+    for (const [at, { linking, orders }] of trials.entries())
+      orders[name] = (found[at] ?? []).filter((id) => id !== linking)
   }
 }
 
-/** `otherWords`: only the labels that are not the note's title, which any ranking finds harder. */
+/** `otherWords`: only the plain labels that are not the note's title, which any ranking finds harder. */
 function report(trials: readonly Trial[]): object {
+  const plain = trials.filter(({ isInflected }) => !isInflected)
   return {
     ...figuresOf(trials),
-    otherWords: figuresOf(trials.filter(({ isTitle }) => !isTitle)),
+    plain: figuresOf(plain),
+    otherForms: figuresOf(trials.filter(({ isInflected }) => isInflected)),
+    otherWords: figuresOf(plain.filter(({ isTitle }) => !isTitle)),
   }
 }
 
@@ -83,7 +102,7 @@ function figuresOf(trials: readonly Trial[]): object {
       const found = trials.filter(({ orders, target }) =>
         orders[name]?.slice(0, ranks).includes(target),
       )
-      return Math.round((100 * found.length) / trials.length)
+      return Math.round((1_000 * found.length) / trials.length) / 10
     }
     return [name, { firstPercent: percentAmong(1), firstFivePercent: percentAmong(ranksMax) }]
   })

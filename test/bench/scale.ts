@@ -124,17 +124,18 @@ async function searched(device: HeadlessDevice, word: string) {
   return { firstMs: rounded(times[0] ?? Number.NaN), medianMs: statsOf(times).p50Ms }
 }
 
-/** A build without `sort=best` is asked for its usual order. */
+/** A build without `sort=best` is asked for its usual order, and one without `forms` for the typed words alone. */
 async function rankedSearches(device: HeadlessDevice): Promise<Named<number>> {
-  const { status } = await device.call('GET', '/v1/search?sort=best')
-  const path = `/v1/search?limit=50${status === 200 ? '&sort=best' : ''}&query=`
+  let path = '/v1/search?limit=50'
+  for (const option of ['&sort=best', '&forms=true'])
+    if ((await device.call('GET', path + option)).status === 200) path += option
   const figures: Record<string, number> = {}
   for (const [name, query] of Object.entries(rankedQueries)) {
     const times: number[] = []
     const cpuBefore = cpuMsOf([device.pid])
     while (times.length < searches) {
       const begun = performance.now()
-      const answer = await device.call('GET', path + encodeURIComponent(query))
+      const answer = await device.call('GET', `${path}&query=${encodeURIComponent(query)}`)
       if (answer.status !== 200) throw new Error(`a search for ${query}: ${answer.status}`)
       times.push(performance.now() - begun)
     }

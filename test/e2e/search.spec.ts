@@ -34,6 +34,29 @@ test('a search in a notebook names its scope, and one click shows results elsewh
   await expect(page.locator('.cm-content .found-mark')).toBeInViewport()
 })
 
+test('other forms of a word are found and marked, and notes with some words are offered', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: `Router\n${'line\n'.repeat(400)}The Wi-Fi password`, age: 5 })
+  await device.add({ body: `Heating\n${'line\n'.repeat(400)}Boiler service in May`, age: 3 })
+  await device.add({ body: 'Bread' })
+  await page.goto(device.open)
+  const marks = page.locator('.cm-content .found-mark')
+  await field(page).fill('wifi passwords?')
+  await expect(page.getByRole('option').locator('mark')).toHaveText(['Wi-Fi', 'password'])
+  await page.getByRole('option').click()
+  await expect(marks).toHaveText(['Wi-Fi', 'password'])
+  await expect(marks.first()).toBeInViewport()
+  await page.screenshot({ path: '/tmp/hf/a.png' })
+  await field(page).fill('boilers service invoice')
+  const offered = page.getByRole('region', { name: 'Notes with some of the words' })
+  await offered.getByRole('button', { name: /^Heating.*Missing: invoice$/ }).click()
+  await expect(marks).toHaveText(['Boiler', 'service'])
+  await expect(marks.first()).toBeInViewport()
+  await page.screenshot({ path: '/tmp/hf/b.png' })
+})
+
 test('a misspelled search suggests the nearest word, and path: finds a note by its place', async ({
   page,
   device,

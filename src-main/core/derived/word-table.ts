@@ -61,6 +61,33 @@ export class WordTable {
     this.#markIn(other, ascii.length, target)
   }
 
+  /** Sets the bit `first + slot` for each note with exactly this word. The words are sorted, so it is found by bisection. */
+  markWhole(word: string, into: Int32Array, first: number): void {
+    const { ascii, other, lists } = this.stored
+    this.#guide ??= this.#makeGuide()
+    const { wordStarts, listStarts } = this.#guide
+    const words = isAscii(word) ? ascii : other
+    const offset = isAscii(word) ? 0 : ascii.length
+    if (words === '') return
+    let low = stepAt(this.#guide, offset)
+    let high = stepAt(this.#guide, offset + words.length - 1)
+    while (low < high) {
+      const middle = (low + high + 1) >> 1
+      const start = (wordStarts[middle] as number) - offset
+      if (words.slice(start, endOfWord(words, start)) <= word) low = middle
+      else high = middle - 1
+    }
+    const reader = new VarintReader(lists)
+    reader.at = listStarts[low] as number
+    for (let start = (wordStarts[low] as number) - offset; start < words.length; ) {
+      const next = words.slice(start, endOfWord(words, start))
+      if (next === word) markList(reader, into, first)
+      if (next >= word) return
+      skipList(reader)
+      start += next.length + 1
+    }
+  }
+
   /** `words` are whole words, and begin at `offset`. */
   #markIn(words: string, offset: number, { sought, bits, first, accepts, guide }: Marking): void {
     const areAscii = offset < this.stored.ascii.length

@@ -18,7 +18,7 @@ import type { KeyedText } from '../derived/note-texts.ts'
 import type { Segment } from '../derived/segment.ts'
 import { type Slot, slotAt } from '../derived/segment-set.ts'
 import { allowsNote, type NotebookLimit } from '../requests/notebook-limit.ts'
-import { hasBit, type NoteBitset } from './signature-lookup.ts'
+import { hasBit, type NoteBitset } from './note-bitset.ts'
 
 export type SearchMetadata = Pick<Note, 'fields' | 'trashed' | 'createdAt' | 'updatedAt' | 'origin'>
 

@@ -1,12 +1,14 @@
 /** Orders the candidates by what the cache knows of them, so that only the most promising texts need to be read and scored. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import { wordsOfTerm } from '../../logic/text/signature.ts'
 import { segmentNotesMax, type TableName } from '../derived/segment.ts'
 import type { Candidates, Order } from './candidates.ts'
 import type { Matcher } from './matching.ts'
+import type { NoteBitset } from './note-bitset.ts'
 import { fits, type RankedWord, rankedWordsMax, stemOf } from './ranked-words.ts'
 import { nameScore, scoreOfName } from './score.ts'
-import type { Lookup, NoteBitset } from './signature-lookup.ts'
+import type { Lookup } from './signature-lookup.ts'
 
 /** What `scoreOf` typically gives for a word that is in these tables. */
 const tableWeights = { labels: 1.5, prominent: 1.8, text: 1.2 } as const
@@ -44,32 +46,39 @@ interface Sums {
 async function sumsOf(words: readonly RankedWord[], lookup: Lookup): Promise<Sums> {
   // The tables have no phrases and no punctuation, so the words of such a term share its weight.
   const parts = words
-    .flatMap(({ text, weight }) =>
-      wordsOfTerm(text).map((word, _, all) => ({ word, weight: weight / all.length })),
+    .flatMap(({ text, term, weight }) =>
+      wordsOfTerm(text).map((word, _, all) => ({ word, term, weight: weight / all.length })),
     )
     .slice(0, rankedWordsMax)
   const size = lookup.none().length * 32
   const named = new Float32Array(size)
   const rest = new Float32Array(size)
-  for (const { word, weight } of parts) {
-    add(named, await fitsIn(lookup, 'names', word), weight)
+  for (const { word, term, weight } of parts) {
+    add(named, await fitsIn(lookup, 'names', word, term), weight)
     // A single letter says little about a text, and is slow to look up.
     const isLetter = /^[a-z0-9]$/.test(word)
     for (const table of isLetter ? [] : (['labels', 'prominent', 'text'] as const))
-      add(rest, await fitsIn(lookup, table, word), weight * tableWeights[table])
+      add(rest, await fitsIn(lookup, table, word, term), weight * tableWeights[table])
   }
   return { named, rest, words: parts.length }
 }
 
 type Fitting = readonly [fit: number, notes: NoteBitset]
 
-/** The best fit first. Other forms of the word are looked up only in the names, which are few. */
-async function fitsIn(lookup: Lookup, table: TableName, word: string): Promise<Fitting[]> {
+/** The best fit first. `word` is one of the term's. Its stem is looked up only in the names, which are few. */
+async function fitsIn(
+  lookup: Lookup,
+  table: TableName,
+  word: string,
+  term: SearchTerm,
+): Promise<Fitting[]> {
+  const forms = await lookup.forms(table, term)
   const { whole, start, inside } = await lookup.word(table, word)
   const stem = table === 'names' ? await lookup.word(table, stemOf(word)) : null
   return [
     [fits.whole, whole],
     [fits.start, start],
+    ...(forms === null ? [] : [[fits.form * fits.start, forms.possible] as const]),
     ...(stem === null ? [] : [stem.whole, stem.start]).map((notes): Fitting => [fits.stem, notes]),
     [fits.inside, inside],
   ]

@@ -10,6 +10,7 @@ import {
   noFields,
   type Searchable,
 } from '../../../src-shared/notes/query.ts'
+import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { Candidates, Row, SearchMetadata } from './candidates.ts'
 import type { Matcher } from './matching.ts'
 import { excerptOfPage } from './search-excerpts.ts'
@@ -194,10 +195,15 @@ function isFoundByName(path: string, conditions: readonly Condition[]): boolean 
 function termsOf(conditions: readonly Condition[], onlyWanted: boolean): readonly string[] {
   return conditions.flatMap((each) => {
     if (onlyWanted && !each.isPositive) return []
-    if (each.kind === 'words') return each.term.text
+    if (each.kind === 'words') return spellingsOf(each.term)
     if (each.kind !== 'any' || each.within !== undefined) return []
     return each.options.flatMap((option) => termsOf(option, onlyWanted))
   })
+}
+
+/** A file is asked only for what may stand inside a word, so it is not searched for the forms that must be whole words. */
+function spellingsOf({ text, forms }: SearchTerm): readonly string[] {
+  return [text, ...(forms?.spellings ?? [])]
 }
 
 /** The conditions that are left if the note has these terms. Null: they cannot be met. */
@@ -207,7 +213,7 @@ function assuming(
 ): readonly Condition[] | null {
   const rest: Condition[] = []
   for (const each of conditions) {
-    if (each.kind === 'words' && terms.has(each.term.text)) {
+    if (each.kind === 'words' && spellingsOf(each.term).some((text) => terms.has(text))) {
       if (!each.isPositive) return null
     } else if (each.kind === 'any' && each.within === undefined) {
       const options = each.options.map((option) => assuming(option, terms))

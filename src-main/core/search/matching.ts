@@ -6,7 +6,8 @@ import { type Condition, isFound, isInFields, noFields } from '../../../src-shar
 import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { Slot } from '../derived/segment-set.ts'
 import type { Candidates, Row } from './candidates.ts'
-import { hasBit, Lookup, type TermCandidates } from './signature-lookup.ts'
+import { hasBit } from './note-bitset.ts'
+import { Lookup, type TermCandidates } from './signature-lookup.ts'
 
 /** A search yields after each slice, in ms. */
 export const searchSliceMs = 8
@@ -144,11 +145,9 @@ export class Matcher {
   #holds(row: Row, slot: Slot | null, condition: Condition): Verdict {
     if (condition.kind === 'words') {
       if (slot === null) return isInFields(row, condition.term) || null
-      const { text, isCertain, fields } = this.lookup.terms.get(
-        condition.term.text,
-      ) as TermCandidates
+      const { text, certain, fields } = this.lookup.terms.get(condition.term) as TermCandidates
       const mayBeInText = hasBit(text, row.docNumber)
-      if (mayBeInText && isCertain) return true
+      if (hasBit(certain, row.docNumber)) return true
       if (hasBit(fields, row.docNumber) && isInFields(row, condition.term)) return true
       return mayBeInText ? null : false
     }

@@ -84,10 +84,14 @@ function scoreOfText(text: string, words: readonly RankedWord[]): number {
   for (const [index, { weight }] of words.entries()) {
     let count = 0
     let opening = 0
-    for (const { from, fit } of occurrences[index] ?? []) {
-      count += fit
+    let forms = 0
+    for (const { from, fit, isForm } of occurrences[index] ?? []) {
+      if (isForm) forms += fit
+      else count += fit
       if (from < openingLength) opening = Math.max(opening, fit)
     }
+    // However often other forms occur, they count less than the typed word does once.
+    count += forms / (forms + 1)
     score += weight * ((weights.text * count) / (count + halfCount) + weights.opening * opening)
   }
   return score

@@ -14,8 +14,9 @@ import {
   type SearchedNotes,
 } from './candidates.ts'
 import { Matcher, searchSliceMs } from './matching.ts'
+import { union } from './note-bitset.ts'
 import { search } from './search.ts'
-import { Lookup, union } from './signature-lookup.ts'
+import { Lookup } from './signature-lookup.ts'
 
 /** Fewer notes are searched quickly even by code that V8 has not compiled yet. */
 export const warmUpNotesMin = 1_000

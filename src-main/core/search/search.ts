@@ -8,15 +8,21 @@ import {
   type SearchSort,
   searchLimitMax,
 } from '../../../src-shared/ipc/contract.ts'
-import { type Condition, readQuery, wantedTerms } from '../../../src-shared/notes/query.ts'
+import {
+  type Condition,
+  highlightPatterns,
+  readQuery,
+  wantedTerms,
+} from '../../../src-shared/notes/query.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
 import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
 import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { CandidateOption, Candidates, Row } from './candidates.ts'
 import { FileMatches, type SearchedFiles } from './file-matches.ts'
 import { Matcher, type MatchRequest } from './matching.ts'
+import { countOf } from './note-bitset.ts'
 import { excerptOf, excerptOfRegex, excerptOfTask } from './search-excerpts.ts'
-import { countOf, type Lookup } from './signature-lookup.ts'
+import type { Lookup } from './signature-lookup.ts'
 
 /** A search returns partial results after this long, in ms, unless all hits are wanted. Waiting for the disk does not count. */
 export const searchBudgetMs = 2_000
@@ -30,6 +36,10 @@ export interface SearchRequest extends HitOrder, CandidateOption {
   readonly query: string
   /** The query as a regular expression, for titles and texts. Files are not searched then. */
   readonly regex?: SearchRegex | null
+  /** Plain words also find their other forms. */
+  readonly forms?: boolean | undefined
+  /** If nothing is found, look for `partialHits`. */
+  readonly partial?: boolean | undefined
   readonly limit: number
   /** Default: all notes outside the trash. */
   readonly within?: Scope
@@ -47,10 +57,29 @@ export async function search(
   request: SearchRequest,
   clock: Clock,
 ): Promise<SearchResult> {
-  const { query, limit, within = { kind: 'all' }, isCounted = false, isPatient = false } = request
+  const typed = request.regex ? [] : readQuery(request.query)
+  if (!request.regex && typed.length === 0) return foundNothing
+  const conditions = request.forms ? (await import('./word-forms.ts')).widen(typed) : typed
+  let result = await findHits(candidates, conditions, request, clock)
+  if (request.regex) return result
+  if (request.forms)
+    result = { ...result, patterns: highlightPatterns(conditions).map(({ source }) => source) }
+  const { total, elsewhere, isComplete, unlinkedFiles = [] } = result
+  if (!request.partial || !isComplete || total + elsewhere + unlinkedFiles.length > 0) return result
+  const { partialHitsOf } = await import('./partial-hits.ts')
+  const { within = { kind: 'all' } } = request
+  const partly = { conditions, within, budgetMs: searchBudgetMs }
+  return { ...result, partialHits: await partialHitsOf(candidates, partly, clock) }
+}
+
+async function findHits(
+  candidates: Candidates,
+  conditions: readonly Condition[],
+  request: SearchRequest,
+  clock: Clock,
+): Promise<SearchResult> {
+  const { limit, within = { kind: 'all' }, isCounted = false, isPatient = false } = request
   const { regex = null, isReversed = false } = request
-  const conditions = regex === null ? readQuery(query) : []
-  if (regex === null && conditions.length === 0) return foundNothing
   const matcher = new Matcher(candidates, conditions, clock, regex)
   const { lookup, slice } = matcher
   await lookup.prepare(conditions)
@@ -168,10 +197,10 @@ function isSearched({ trashed }: Row, within: Scope): boolean {
 
 /** By the number of notes that may have them. Where the signatures cannot tell, a longer word counts as rarer. */
 function rarestFirst(lookup: Lookup, terms: readonly SearchTerm[]): readonly RegExp[] {
-  const notesWith = (text: string): number =>
-    terms.length === 1 ? 0 : countOf(lookup.terms.get(text)?.text ?? lookup.none())
+  const notesWith = (term: SearchTerm): number =>
+    terms.length === 1 ? 0 : countOf(lookup.terms.get(term)?.text ?? lookup.none())
   return terms
-    .map(({ text, pattern }) => ({ pattern, length: text.length, notes: notesWith(text) }))
+    .map((term) => ({ pattern: term.pattern, length: term.text.length, notes: notesWith(term) }))
     .sort((a, b) => a.notes - b.notes || b.length - a.length)
     .map(({ pattern }) => pattern)
 }

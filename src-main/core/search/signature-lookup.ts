@@ -1,40 +1,18 @@
-/** Uses the signatures to find the notes that may match a query. A set of notes is a bitset indexed by doc number (see `SegmentSet`). */
+/** Uses the signatures to find the notes that may match a query. */
 import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
+import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { markOf, marks, type Segment, segmentNotesMax, type TableName } from '../derived/segment.ts'
 import type { PlacedBits } from '../derived/word-table.ts'
-
-export type NoteBitset = Int32Array
-
-export function hasBit(set: NoteBitset, docNumber: number): boolean {
-  return ((set[docNumber >> 5] as number) & (1 << docNumber)) !== 0
-}
-
-export function countOf(set: NoteBitset): number {
-  let count = 0
-  for (const word of set) for (let bits = word; bits !== 0; bits &= bits - 1) count++
-  return count
-}
-
-export function union(one: NoteBitset, other: NoteBitset): NoteBitset {
-  const both = one.slice()
-  for (let at = 0; at < both.length; at++) both[at] = (both[at] as number) | (other[at] as number)
-  return both
-}
-
-function intersection(one: NoteBitset, other: NoteBitset): NoteBitset {
-  const both = one.slice()
-  for (let at = 0; at < both.length; at++) both[at] = (both[at] as number) & (other[at] as number)
-  return both
-}
+import { intersection, isEmpty, type NoteBitset, type TableMatches, union } from './note-bitset.ts'
 
 /** The notes that may contain a word or phrase, according to their signatures. */
 export interface TermCandidates {
   /** The notes whose text may have it. */
   readonly text: NoteBitset
-  /** They all have it. */
-  readonly isCertain: boolean
+  /** Those of them that have it for sure. */
+  readonly certain: NoteBitset
   /** The notes whose title, tags or notebook may have it. */
   readonly fields: NoteBitset
 }
@@ -44,8 +22,9 @@ export class Lookup {
   readonly #lanes: readonly (Segment | null)[]
   readonly #slice: Slice
   readonly #words = new Map<string, PlacedBits>()
-  /** After `prepare`: by the text of each term. */
-  readonly terms = new Map<string, TermCandidates>()
+  readonly #forms = new Map<string, TableMatches>()
+  /** After `prepare`. */
+  readonly terms = new Map<SearchTerm, TermCandidates>()
   /** After `prepare`, if a condition asks for them. */
   openTasks: NoteBitset | null = null
 
@@ -64,14 +43,60 @@ export class Lookup {
       if (each.kind === 'any') await this.prepare(each.options.flat())
       if (each.kind === 'is' && each.what === 'open-task')
         this.openTasks ??= await this.#findByMark(marks.openTask)
-      if (each.kind !== 'words' || this.terms.has(each.term.text)) continue
-      const term = each.term.text
-      this.terms.set(term, {
-        text: await this.term('text', term),
-        isCertain: isDecidedBySignature(term),
-        fields: union(await this.term('names', term), await this.term('labels', term)),
-      })
+      if (each.kind !== 'words' || this.terms.has(each.term)) continue
+      const { possible, certain } = await this.withForms('text', each.term)
+      const names = await this.withForms('names', each.term)
+      const labels = await this.withForms('labels', each.term)
+      const fields = union(names.possible, labels.possible)
+      this.terms.set(each.term, { text: possible, certain, fields })
     }
+  }
+
+  /** For the term as it is typed, or in another form. */
+  async withForms(table: TableName, term: SearchTerm): Promise<TableMatches> {
+    const possible = await this.term(table, term.text)
+    const certain = isDecidedBySignature(term.text) ? possible : this.none()
+    const forms = await this.forms(table, term)
+    if (forms === null) return { possible, certain }
+    return { possible: union(possible, forms.possible), certain: union(certain, forms.certain) }
+  }
+
+  /** For the term's other forms; null: it has none. */
+  async forms(
+    table: TableName,
+    { text, forms, pattern }: SearchTerm,
+  ): Promise<TableMatches | null> {
+    if (forms === null) return null
+    const key = `${table} ${text}`
+    let found = this.#forms.get(key)
+    if (found === undefined) {
+      const { findForms } = await import('./form-lookup.ts')
+      found = await findForms(this, table, forms, pattern)
+      this.#forms.set(key, found)
+    }
+    return found
+  }
+
+  /** The notes that have one of the words, exactly as a signature spells it. */
+  async wholeWords(table: TableName, words: readonly string[]): Promise<NoteBitset> {
+    const set = this.none()
+    for (const [lane, segment] of this.#lanes.entries())
+      for (const word of words)
+        segment?.parts.tables[table].markWhole(word, set, lane * segmentNotesMax)
+    await this.#slice()
+    return set
+  }
+
+  /** The matches of a global pattern among the words that are not ASCII, which stand one to a line. */
+  async otherWords(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>> {
+    const words = new Set<string>()
+    for (const segment of this.#lanes) {
+      for (const word of segment?.parts.tables[table].stored.other.match(pattern) ?? [])
+        words.add(word)
+      const waiting = this.#slice()
+      if (waiting !== null) await waiting
+    }
+    return words
   }
 
   /** The notes that may meet the conditions. Call `prepare` first. */
@@ -79,7 +104,7 @@ export class Lookup {
     return this.#meetingAll(conditions, async (each) => {
       switch (each.kind) {
         case 'words': {
-          const { text, fields } = this.terms.get(each.term.text) as TermCandidates
+          const { text, fields } = this.terms.get(each.term) as TermCandidates
           return union(text, fields)
         }
         case 'title':
@@ -108,7 +133,7 @@ export class Lookup {
     const words = conditions.filter(({ isPositive, kind }) => isPositive && kind === 'words')
     if (words.length > 0)
       return this.#meetingAll(words, async (each) =>
-        'term' in each ? this.term('names', each.term.text) : null,
+        'term' in each ? (await this.withForms('names', each.term)).possible : null,
       )
     const options = conditions.flatMap((each) =>
       each.isPositive && each.kind === 'any' ? each.options : [],
@@ -132,7 +157,7 @@ export class Lookup {
     for (const word of wordsOfTerm(term).toSorted((a, b) => b.length - a.length)) {
       const { whole, start, inside } = await this.word(table, word, accepts)
       set = intersection(set, union(union(whole, start), inside))
-      if (set.every((bits) => bits === 0)) break
+      if (isEmpty(set)) break
     }
     return set
   }

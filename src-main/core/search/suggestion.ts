@@ -7,8 +7,9 @@ import { isInScope } from '../../../src-shared/notes/scope.ts'
 import { isDecidedBySignature } from '../../logic/text/signature.ts'
 import type { Candidates } from './candidates.ts'
 import { searchSliceMs } from './matching.ts'
+import { union } from './note-bitset.ts'
 import { type SearchRequest, search } from './search.ts'
-import { Lookup, union } from './signature-lookup.ts'
+import { Lookup } from './signature-lookup.ts'
 
 /** In letters. Too many words are near a shorter one. */
 export const suggestedLengthMin = 4
@@ -26,7 +27,10 @@ const letterRuns = /[\p{L}\p{M}]+/gu
 const wordStart = /[\p{L}\p{M}]*$/u
 const wordEnd = /^[\p{L}\p{M}]*/u
 
-export type SuggestionRequest = Pick<SearchRequest, 'query' | 'within' | 'dataNotes'>
+export type SuggestionRequest = Pick<
+  SearchRequest,
+  'query' | 'within' | 'dataNotes' | 'notebooks' | 'forms'
+>
 
 /** Null if no near query has results either. */
 export async function suggest(
@@ -41,7 +45,7 @@ export async function suggest(
   )
   const nearest = new Map<string, string>()
   for (const word of new Set(wanted)) {
-    if (await finds(`"${word}"`)) continue
+    if (await finds(request.forms ? word : `"${word}"`)) continue
     const isFull = nearest.size === suggestedWordsMax
     const near = isFull ? null : await nearestWord(candidates, word, request, clock)
     if (near === null) return null

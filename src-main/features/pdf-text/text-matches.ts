@@ -2,7 +2,7 @@
 
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { FileQuery, FoundPage, SearchedFile } from '../../core/search/file-matches.ts'
-import { countOf, hasBit, type NoteBitset } from '../../core/search/signature-lookup.ts'
+import { countOf, hasBit, type NoteBitset } from '../../core/search/note-bitset.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { readingsOf, withPlainLetters } from './page-text.ts'
 import type { StoredText } from './stored-text.ts'

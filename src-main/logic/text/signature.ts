@@ -6,10 +6,10 @@
  */
 import { patternOf } from '../../../src-shared/notes/letter-patterns.ts'
 
-const unspacedScripts = String.raw`\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Thai}\p{sc=Laoo}\p{sc=Khmr}\p{sc=Mymr}`
+export const unspacedScripts = String.raw`\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Thai}\p{sc=Laoo}\p{sc=Khmr}\p{sc=Mymr}`
 const unspaced = String.raw`(?!\p{M})[${unspacedScripts}]`
 /** `patternOf` takes ʼ for an apostrophe, and whole blocks of code points for accents. */
-const spaced = String.raw`(?![${unspacedScripts}ʼ])[\p{L}\p{N}]|[\p{M}\u1ab0-\u1aff\u20d0-\u20ff]`
+export const spaced = String.raw`(?![${unspacedScripts}ʼ])[\p{L}\p{N}]|[\p{M}\u1ab0-\u1aff\u20d0-\u20ff]`
 
 const unspacedCharacters = new RegExp(unspaced, 'gu')
 const runs = new RegExp(`((?:${unspaced})+)|(?:${spaced})+`, 'gu')

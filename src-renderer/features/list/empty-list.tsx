@@ -139,7 +139,7 @@ function FindDeletedButton() {
 function SearchSuggestion() {
   const browse = useBrowse()
   const { resultQuery: query, filter: within } = useStore(browse)
-  const { data: near } = useCall('notes/suggest', { query, within, dataNotes: true })
+  const { data: near } = useCall('notes/suggest', { query, within, dataNotes: true, forms: true })
   return near === null ? null : (
     <Button variant="quiet" onClick={() => browse.search(near)}>
       {t('Did you mean “{query}”?', { query: near })}

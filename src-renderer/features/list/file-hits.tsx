@@ -7,7 +7,6 @@ import { isCanvas } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchHit } from '../../../src-shared/ipc/contract.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
-import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import type { Highlight } from '../../../src-shared/notes/search-matches.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
@@ -116,7 +115,7 @@ export function RowFiles({ files, onClick, onShowAll }: RowFilesProps) {
   )
 }
 
-function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
+export function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
   const buttons = [...(event.currentTarget.parentElement?.querySelectorAll('button') ?? [])]
   const at = buttons.indexOf(event.currentTarget)
@@ -129,10 +128,9 @@ function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
 /** Below the list: the PDFs that no note links to, and how many were not searched. */
 export function OtherFiles() {
   const state = useStore(useBrowse())
-  const { found, resultQuery } = state
+  const { found, highlights } = state
   const { has } = useCommands()
   const open = useOpenPage()
-  const patterns = useMemo(() => highlightPatterns(readQuery(resultQuery)), [resultQuery])
   const { unlinkedFiles = [], unreadFiles = 0 } = found
   const title = unlinkedFiles.every(hasPages) ? t('PDFs not used in any note') : t('Other files')
   return (
@@ -152,7 +150,7 @@ export function OtherFiles() {
               </span>{' '}
               {isByName(hit) ? null : (
                 <span className="note-row-preview" dir="auto">
-                  {highlightMatches(escapeBidi(hit.excerpt), patterns)}
+                  {highlightMatches(escapeBidi(hit.excerpt), highlights)}
                 </span>
               )}
               {hit.picture === undefined ? null : <PictureThumbnail hash={hit.picture} />}

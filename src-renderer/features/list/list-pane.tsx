@@ -17,6 +17,7 @@ import { isHandheld, useLayout } from '../../workspace/layout-store.ts'
 import { useMenuItems } from './context-menu.tsx'
 import { OtherFiles } from './file-hits.tsx'
 import { NoteList } from './note-list.tsx'
+import { PartialHits } from './partial-hits.tsx'
 import { useSearches } from './saved-searches.ts'
 import { SearchField } from './search-field.tsx'
 import { SelectionBar } from './selection-bar.tsx'
@@ -54,6 +55,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
       ) : null}
       <NoteList />
       {isFloating ? <div className="list-corner">{newNote}</div> : null}
+      <PartialHits />
       <OtherFiles />
       <IndexingLine />
       <SelectionBar />

@@ -50,7 +50,7 @@ export function NoteEditor({ session, isWritable }: NoteEditorProps) {
   useEffect(() => {
     const view = isHere ? editor.get() : null
     if (view === null) return
-    const hit = shownHitOf(notes.get().byId, browse.get().found.hits, session.id)
+    const hit = shownHitOf(notes.get().byId, browse.get().found, session.id)
     // Scroll to the match only when the note opens, not while the user keeps typing the query.
     markFound(view, highlights, marked.current !== session, hit)
     marked.current = session

@@ -53,6 +53,20 @@ export function labelsIn(notes: readonly VaultNote[]): readonly Label[] {
   return [...labels.values()]
 }
 
+/** With its last word in the plural, or in the singular if it is one. The rules are a schoolbook's, and no stemmer's. Null: none applies. */
+export function inOtherForm(query: string): string | null {
+  if (!/(?:^| )[a-z]{4,}$/.test(query) || /(?:ing|ed|ly|is|us|ics)$/.test(query)) return null
+  const rules = [
+    [/ies$/, 'y'],
+    [/(ss|x|ch|sh)es$/, '$1'],
+    [/(ss|x|ch|sh)$/, '$1es'],
+    [/s$/, ''],
+    [/([^aeiou])y$/, '$1ies'],
+  ] as const
+  const rule = rules.find(([ending]) => ending.test(query))
+  return rule === undefined ? `${query}s` : query.replace(rule[0], rule[1])
+}
+
 /** Without signs, which a search would read as operators. */
 function wordsOf(text: string): string {
   return (text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).join(' ')

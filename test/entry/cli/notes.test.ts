@@ -113,6 +113,21 @@ test('add, append, list, search, today and tasks work through the private channe
     { id, excerpt: '- [ ] milk' },
   ])
   expect(await json('search', 'm.lk')).toEqual([])
+  expect(await json('search', 'Einkaeufe')).toEqual([])
+  expect(await json('search', '--forms', 'Einkaeufe')).toMatchObject([{ id }])
+  expect(await run(['search', 'mikl'])).toMatchObject({
+    code: 0,
+    stdout: '',
+    stderr: expect.stringMatching(/Did you mean .milk.\?/),
+  })
+  expect(await run(['search', '--forms', 'milk', 'zebra'])).toMatchObject({
+    stdout: '',
+    stderr: expect.stringMatching(/Without .zebra.: .*Einkäufe/),
+  })
+  const searched = (request: object) =>
+    runOperation(device, 'GET /v1/search', { limit: 5, ...request })
+  expect(await searched({ query: 'mikl' })).toEqual({ notes: [], hasMore: false })
+  expect(await searched({ query: 'mikl', forms: true })).toMatchObject({ suggestion: 'milk' })
   const listed = { query: 'm.lk', regex: true, tag: null, limit: 5, cursor: null }
   expect(await runOperation(device, 'GET /v1/notes', listed)).toMatchObject({ notes: [{ id }] })
   expect(await run(['search', '--regex', '(milk'])).toMatchObject({

@@ -59,6 +59,19 @@ test('without --write only the reading tools are listed or run', async () => {
   await reader.close()
 })
 
+test('a search finds other forms if asked to, and offers near matches', async () => {
+  expect(await column('title', 'search_notes', { query: 'roofers' })).toEqual([])
+  expect(await column('title', 'search_notes', { query: 'roofers', forms: true })).toEqual(['Ada'])
+  expect(await call('search_notes', { query: 'rofer' })).toEqual({
+    suggestion: 'roofer',
+    results: [],
+  })
+  expect(await call('search_notes', { query: 'roofer zebra', forms: true })).toMatchObject({
+    results: [],
+    partialMatches: [{ title: 'Ada', missing: ['zebra'] }],
+  })
+})
+
 test('tools carry hints, and each schema is a plain object that names its arguments', async () => {
   const { tools } = await assistant.client.listTools()
   expect(Object.fromEntries(tools.map((tool) => [tool.name, tool]))).toMatchObject({

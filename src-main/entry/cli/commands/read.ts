@@ -56,6 +56,7 @@ interface SearchOptions {
   files?: boolean
   pictures?: boolean
   regex?: boolean
+  forms?: boolean
   sort?: string
   reverse?: boolean
   dataNotes?: boolean
@@ -72,6 +73,7 @@ export const search: Command<SearchOptions> = {
     '--all': 'show every result',
     '--files': 'also search the PDFs that notes link to',
     '--pictures': 'like --files, and also search the text in pictures',
+    '--forms': 'also find plurals and other spellings, and list the best match first',
     '--regex': 'the query is one regular expression',
     '--sort <order>': 'relevance (default), best, edited, created or title',
     '--reverse': 'reverse the order',
@@ -81,12 +83,18 @@ export const search: Command<SearchOptions> = {
     const query = words.join(' ')
     if (query.trim() === '') throw usageError('Enter something to search for.')
     const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
-    const sort = searchSorts.find((each) => each === (options.sort ?? 'relevance'))
+    const { forms, sort: order = forms ? 'best' : 'relevance' } = options
+    const sort = searchSorts.find((each) => each === order)
     if (sort === undefined)
       throw usageError('--sort takes relevance, best, edited, created or title.')
     const { regex = false, reverse = false, dataNotes } = options
     // The device refuses a query that is too long. One far beyond that would not even fit the request.
-    const request = { query: query.slice(0, 1_200), limit: Math.min(limit, hitsMax) }
+    const request = {
+      query: query.slice(0, 1_200),
+      limit: Math.min(limit, hitsMax),
+      forms,
+      suggest: true,
+    }
     const { pictures, files: withFiles = pictures } = options
     const inFiles = withFiles ? { files: true, pictures, wait: filesWaitMs } : {}
     const found = await readOr(context, { notes: [], hasMore: false }, (api) =>
@@ -107,6 +115,11 @@ export const search: Command<SearchOptions> = {
     for (const file of unlinkedFiles) out.notice(`Not used in any note: ${fileLine(file)}`)
     if (notes.length + unlinkedFiles.length === 0)
       emptyNotice(context, `No results for ${quoteTitle(query)}.`)
+    if (found.suggestion !== undefined) out.notice(`Did you mean ${quoteTitle(found.suggestion)}?`)
+    for (const note of found.partialMatches ?? []) {
+      const missing = note.missing.map((word) => quoteTitle(word)).join(', ')
+      out.notice(`Without ${missing}: ${displayId(context, note.id)} ${pathOf(note)}`)
+    }
     if (pendingFiles > 0) out.notice(`Not searchable yet: ${formatCount(pendingFiles, 'PDF')}.`)
     if (pendingPictures > 0)
       out.notice(`Not searchable yet: ${formatCount(pendingPictures, 'picture')}.`)

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { searchLimitMax } from '../../../../src-shared/ipc/contract.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import { describeNote, fetchNotes } from '../notes.ts'
-import { pageOf, paging, rowsNeeded } from '../pages.ts'
+import { pageOf, paging, rowsNeeded, withShortValues } from '../pages.ts'
 import { notebookArgument, tagArgument, tool } from '../tool.ts'
 
 export const noteFilter = {
@@ -17,7 +17,7 @@ export const searchNotes = tool({
   name: 'search_notes',
   title: 'Search notes',
   description:
-    'Searches titles, texts, tags and notebook names outside Trash, and returns an excerpt of each note, the best match first. All words must occur, so use few. Case is ignored, and "plan" also finds "planning". To count or sort notes, use run_query.',
+    'Searches titles, texts, tags and notebook names outside Trash, and returns an excerpt of each note, the best match first. All words must occur, so use few. Case is ignored, and "plan" also finds "planning". Set forms to true, unless only the exact spelling will do. To count or sort notes, use run_query.',
   effect: 'reads',
   input: {
     query: z
@@ -28,20 +28,42 @@ export const searchNotes = tool({
       .describe(
         'Words, and any of: "a phrase", -without, (one OR other), tag:food, notebook:"Old notes", title:plum, task-todo:call, task-done:call, [status:draft] or [rating:>=6] for properties',
       ),
+    forms: z
+      .boolean()
+      .optional()
+      .describe(
+        'Recommended. Also finds plurals and other spellings. If no note has all words, `partialMatches` lists those with most',
+      ),
     ...paging,
   },
-  async run({ query, ...page }, device) {
+  async run({ query, forms, ...page }, device) {
     const limit = Math.min(rowsNeeded(page), searchLimitMax)
-    const { notes } = await device.read('GET /v1/search', {
+    const {
+      notes,
+      suggestion,
+      partialMatches = [],
+    } = await device.read('GET /v1/search', {
       query,
+      forms,
+      suggest: true,
       limit,
       sort: 'best',
       dataNotes: true,
     })
-    return pageOf(
-      notes.map((note) => ({ ...describeNote(note), excerpt: note.excerpt || null })),
-      page,
-    )
+    const rowOf = (note: (typeof notes)[number]) => ({
+      ...describeNote(note),
+      excerpt: note.excerpt || null,
+    })
+    const rows = notes.map(rowOf)
+    if (partialMatches.length === 0) return pageOf(rows, page, { suggestion })
+    // As one value of `pageOf`, the list would be cut short.
+    return JSON.stringify({
+      suggestion,
+      results: [],
+      partialMatches: partialMatches.map((note) =>
+        withShortValues({ ...rowOf(note), missing: note.missing }),
+      ),
+    })
   },
 })
 

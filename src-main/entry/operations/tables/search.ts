@@ -44,6 +44,10 @@ const search = z.strictObject({
   pictures: boolean.optional(),
   /** The query is one regular expression. */
   regex: boolean.optional(),
+  /** Plain words also find their other forms. */
+  forms: boolean.optional(),
+  /** If nothing is found, offer the notes with most of the rare words. */
+  partial: boolean.optional(),
   sort: z.enum(searchSorts).optional(),
   isReversed: boolean.optional(),
   ...dataNotesField,
@@ -99,7 +103,7 @@ export const searchOperations = [
   ),
   guest.call(
     'notes/suggest',
-    search.pick({ query: true, within: true, dataNotes: true }),
+    search.pick({ query: true, within: true, dataNotes: true, forms: true }),
     (request, { notes }) => notes.suggest(request),
   ),
   route('GET /v1/search', 'Search notes, title matches first', {
@@ -107,6 +111,8 @@ export const searchOperations = [
       query,
       limit: integer(1, searchLimitMax, 100),
       regex: flag,
+      forms: flag,
+      suggest: flag,
       sort: oneOf(...searchSorts),
       reverse: flag,
       files: flag,
@@ -121,24 +127,37 @@ export const searchOperations = [
       unlinkedFiles: fileHits.optional(),
       pendingFiles: int.optional(),
       pendingPictures: int.optional(),
+      partialMatches: z.array(z.object({ ...brief, excerpt: string, missing: strings })).optional(),
+      suggestion: string.optional(),
     })),
     run: async ({ query, limit, regex, sort, reverse, dataNotes, ...asked }, device, caller) => {
+      const forms = asked.forms ?? false
+      const suggest = asked.suggest ?? forms
       const pictures = asked.pictures ?? false
       const files = asked.files || pictures
       const { wait, within: notebooks } = caller
       if (files) requireNoLimit(notebooks, pictures ? '`pictures`' : '`files`')
       if (regex && files)
         throw new ProblemError('malformed', 'A regular expression can’t search PDFs.')
-      const request = { query, dataNotes, notebooks, limit: Math.min(limit + 1, searchLimitMax) }
+      const request = {
+        query,
+        forms,
+        dataNotes,
+        notebooks,
+        limit: Math.min(limit + 1, searchLimitMax),
+      }
       const {
         hits,
         isComplete,
         unlinkedFiles = [],
         unreadFiles = 0,
+        partialHits = [],
       } = await device.notes.search({
         ...request,
         regex: await regexOf({ query, regex }),
-        sort,
+        partial: forms,
+        // Only this order tells the typed word from its other forms.
+        sort: sort ?? (forms ? 'best' : 'relevance'),
         isReversed: reverse ?? false,
         within: { kind: 'all' },
         isPatient: true,
@@ -153,7 +172,21 @@ export const searchOperations = [
       const hasMore = hits.length > limit || !isComplete || unlinkedFiles.length > limit
       const aboutFiles = { unlinkedFiles: unlinkedFiles.slice(0, limit), pendingFiles: unreadFiles }
       const aboutPictures = pictures && { pendingPictures: (await pdfs.pictureStatus()).pending }
-      return { notes: found, hasMore, ...(files && aboutFiles), ...aboutPictures }
+      const partialMatches = partialHits.slice(0, limit).flatMap(({ id, excerpt, missing }) => {
+        const note = view.summary(id)
+        if (note === null || !allowsNotebook(notebooks, note.notebook)) return []
+        return [{ ...note, excerpt, missing: [...missing] }]
+      })
+      const isEmpty = hits.length + unlinkedFiles.length === 0
+      const suggestion = suggest && isEmpty && !regex ? await device.notes.suggest(request) : null
+      return {
+        notes: found,
+        hasMore,
+        ...(files && aboutFiles),
+        ...aboutPictures,
+        ...(partialMatches.length > 0 && { partialMatches }),
+        ...(suggestion !== null && { suggestion }),
+      }
     },
   }),
   route('GET /v1/lookup', 'Find the notes that a title or an id names', {

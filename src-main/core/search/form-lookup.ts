@@ -1,0 +1,79 @@
+/** Finds the notes that may have another form of a word, in the same tables as any word. */
+import { patternOf } from '../../../src-shared/notes/letter-patterns.ts'
+import type { WordForms } from '../../../src-shared/notes/text-memo.ts'
+import { isDecidedBySignature } from '../../logic/text/signature.ts'
+import type { TableName } from '../derived/segment.ts'
+import { withoutAccents } from './inflections.ts'
+import { intersection, isEmpty, type NoteBitset, type TableMatches, union } from './note-bitset.ts'
+
+/** What `Lookup` offers. */
+interface Lookup {
+  none(): NoteBitset
+  term(table: TableName, term: string): Promise<NoteBitset>
+  wholeWords(table: TableName, words: readonly string[]): Promise<NoteBitset>
+  otherWords(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>>
+}
+
+export async function findForms(
+  lookup: Lookup,
+  table: TableName,
+  forms: WordForms,
+  pattern: RegExp,
+): Promise<TableMatches> {
+  const { spellings, words, separable, parts } = forms
+  const accented = await accentedWords(lookup, table, [...words, separable ?? ''].join(''))
+  const spelled = (word: string): readonly string[] => [word, ...(accented.get(word) ?? [])]
+  const matching = words.flatMap(spelled).filter((word) => pattern.test(word))
+  let certain = await lookup.wholeWords(table, matching)
+  let possible = lookup.none()
+  for (const spelling of spellings) {
+    const set = await lookup.term(table, spelling)
+    if (isDecidedBySignature(spelling)) certain = union(certain, set)
+    else possible = union(possible, set)
+  }
+  if (parts !== null) possible = union(possible, await lookup.term(table, parts.join(' ')))
+  if (separable !== null) {
+    const notesWith = (pieces: readonly string[]) =>
+      lookup.wholeWords(table, pieces.flatMap(spelled))
+    possible = union(possible, await findInPieces(separable, lookup.none(), notesWith))
+  }
+  return { certain, possible: union(certain, possible) }
+}
+
+/** The notes with words that make up `word` or its plural. Only the first and the last may be a single letter. */
+async function findInPieces(
+  word: string,
+  none: NoteBitset,
+  notesWith: (anyOf: readonly string[]) => Promise<NoteBitset>,
+): Promise<NoteBitset> {
+  /** By length: the notes that have the pieces of that start of the word. */
+  const reached = [none.slice().fill(-1), ...Array.from(word, () => none)]
+  for (let from = 0; from < word.length; from++) {
+    const before = reached[from] as NoteBitset
+    if (isEmpty(before)) continue
+    for (let to = from + 1; to <= word.length; to++) {
+      const piece = word.slice(from, to)
+      const isLast = to === word.length
+      if (piece.length === 1 && from > 0 && !isLast) continue
+      const notes = await notesWith(isLast ? [piece, `${piece}s`] : [piece])
+      reached[to] = union(reached[to] as NoteBitset, intersection(before, notes))
+    }
+  }
+  return reached[word.length] as NoteBitset
+}
+
+/** The table's words that are not ASCII and have only these letters or an s, by their spelling without accents. */
+async function accentedWords(
+  lookup: Lookup,
+  table: TableName,
+  letters: string,
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const byPlain = new Map<string, string[]>()
+  if (letters === '') return byPlain
+  const letter = [...new Set(`${letters}sßæœ`)].sort().map(patternOf).join('|')
+  for (const word of await lookup.otherWords(table, new RegExp(`^(?:${letter})+$`, 'gimu'))) {
+    const plain = withoutAccents(word)
+    byPlain.set(plain, [...(byPlain.get(plain) ?? []), word])
+  }
+  return byPlain
+}

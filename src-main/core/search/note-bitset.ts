@@ -1,0 +1,35 @@
+/** A set of notes is a bitset indexed by doc number (see `SegmentSet`). */
+export type NoteBitset = Int32Array
+
+export function hasBit(set: NoteBitset, docNumber: number): boolean {
+  return ((set[docNumber >> 5] as number) & (1 << docNumber)) !== 0
+}
+
+export function countOf(set: NoteBitset): number {
+  let count = 0
+  for (const word of set) for (let bits = word; bits !== 0; bits &= bits - 1) count++
+  return count
+}
+
+export function union(one: NoteBitset, other: NoteBitset): NoteBitset {
+  const both = one.slice()
+  for (let at = 0; at < both.length; at++) both[at] = (both[at] as number) | (other[at] as number)
+  return both
+}
+
+export function intersection(one: NoteBitset, other: NoteBitset): NoteBitset {
+  const both = one.slice()
+  for (let at = 0; at < both.length; at++) both[at] = (both[at] as number) & (other[at] as number)
+  return both
+}
+
+export function isEmpty(set: NoteBitset): boolean {
+  return set.every((bits) => bits === 0)
+}
+
+/** What one table tells about a term. */
+export interface TableMatches {
+  readonly possible: NoteBitset
+  /** Those of them that have it for sure. */
+  readonly certain: NoteBitset
+}
