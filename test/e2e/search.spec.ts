@@ -48,13 +48,11 @@ test('other forms of a word are found and marked, and notes with some words are 
   await page.getByRole('option').click()
   await expect(marks).toHaveText(['Wi-Fi', 'password'])
   await expect(marks.first()).toBeInViewport()
-  await page.screenshot({ path: '/tmp/hf/a.png' })
   await field(page).fill('boilers service invoice')
   const offered = page.getByRole('region', { name: 'Notes with some of the words' })
   await offered.getByRole('button', { name: /^Heating.*Missing: invoice$/ }).click()
   await expect(marks).toHaveText(['Boiler', 'service'])
   await expect(marks.first()).toBeInViewport()
-  await page.screenshot({ path: '/tmp/hf/b.png' })
 })
 
 test('a misspelled search suggests the nearest word, and path: finds a note by its place', async ({

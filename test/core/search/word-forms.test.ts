@@ -114,6 +114,18 @@ test.each([
   expect(finds(query, text)).toBe(false)
 })
 
+test.each([
+  ['andre', 'André'],
+  ['λεξεις', 'Λέξεις'],
+  ['öhler', 'Wöhlerlinie'],
+  ['Woehler', 'Wöhlerlinie'],
+  ['好世界', '你好世界'],
+  ['你好 再见', '再见，你好'],
+  ['Abc中文', 'Abc中文'],
+])('%s still finds %s beside its other forms', async (query, text) => {
+  expect(idsOf((await found(query, [text, '你好'])).hits)).toEqual([0])
+})
+
 test('an exclusion stays exact, also beside the same word', async () => {
   const notes = ['visa passport', 'visa passports']
   expect(idsOf((await found('visa -passports', notes)).hits)).toEqual([0])

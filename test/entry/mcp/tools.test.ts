@@ -66,7 +66,7 @@ test('a search finds other forms if asked to, and offers near matches', async ()
     suggestion: 'roofer',
     results: [],
   })
-  expect(await call('search_notes', { query: 'roofer zebra', forms: true })).toMatchObject({
+  expect(await call('search_notes', { query: 'roofers zebra', forms: true })).toMatchObject({
     results: [],
     partialMatches: [{ title: 'Ada', missing: ['zebra'] }],
   })
