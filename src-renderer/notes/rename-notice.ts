@@ -1,7 +1,7 @@
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Renamed } from '../../src-shared/ipc/links.ts'
-import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
+import { type ErrorMessage, errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { changedSince } from './undo-edits.ts'
 
@@ -9,6 +9,9 @@ export function withUpdatedLinks(done: string, { length: count }: Renamed['updat
   if (count === 0) return done
   return `${done} ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count })}`
 }
+
+/** Runs the device's `undo`, with what the window must do before and after it. */
+type AroundUndo = (undo: () => Promise<ErrorMessage>) => Promise<ErrorMessage>
 
 /** Says what was done and in how many notes links were updated, with one Undo for all of it. `about` names the note, if `done` does not. `id` null: a file. */
 export function announceRename(
@@ -18,7 +21,7 @@ export function announceRename(
   done: string,
   { updated, undo }: Renamed,
   about: readonly NoteId[] = [],
-  onUndone?: () => Promise<void>,
+  around: AroundUndo = (run) => run(),
 ): void {
   const text = withUpdatedLinks(done, updated)
   if (undo === null) return notices.notify(text, null, about)
@@ -31,9 +34,11 @@ export function announceRename(
   // A title that was changed again, here or on another device, stays.
   const run = async (): Promise<string | null> => {
     if ((await given) !== (await titleNow())) return changedSince(1, 1)
-    const error = await errorMessageOf(bridge.call('links/undo', { undo }))
-    if (error === null) await onUndone?.()
-    return error
+    return errorMessageOf(bridge.call('links/undo', { undo }))
   }
-  notices.notify(text, undoAction(run), about)
+  notices.notify(
+    text,
+    undoAction(() => around(run)),
+    about,
+  )
 }

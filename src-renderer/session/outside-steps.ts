@@ -33,24 +33,37 @@ export function outsideStepOf(undoing: Transaction | undefined): OutsideStep | u
 
 /**
  * Call after the device has undone `step`. CodeMirror dropped the undo steps within the text that the action removed, so this
- * restores the history of `before`, the state before the action, and keeps the redo steps. Does nothing if there are newer steps.
+ * restores the history of `before`, the state before the action, and keeps the newer steps and the redo steps.
  */
 export function rewindHistory(
   state: EditorState,
   step: OutsideStep,
   before: EditorState,
 ): Transaction {
-  if (outsideStepOf(dryRun(undo, state)) !== step) return state.update()
-  let rewound = state.update({ effects: takeOver(state, before) }).state
+  const newer = earlierStates(state)
+  const base = newer.at(-1) ?? state
+  if (outsideStepOf(dryRun(undo, base)) !== step) return state.update()
+  let rewound = base.update({ effects: takeOver(base, before) }).state
   let redone = 0
-  for (let next = dryRun(redo, state); next !== undefined; next = dryRun(redo, next.state)) {
+  for (let next = dryRun(redo, base); next !== undefined; next = dryRun(redo, next.state)) {
     const { changes, effects } = next
     const annotations = isolateHistory.of('full')
     rewound = rewound.update({ changes, effects, annotations, filter: false }).state
     redone += 1
   }
-  for (; redone > 0; redone -= 1) rewound = dryRun(undo, rewound)?.state ?? rewound
+  for (; redone > newer.length; redone -= 1) rewound = dryRun(undo, rewound)?.state ?? rewound
   return state.update({ effects: takeOver(state, rewound) })
+}
+
+/** The states that Undo leads through, as far as the latest outside step. */
+export function earlierStates(state: EditorState): readonly EditorState[] {
+  const states: EditorState[] = []
+  let next = dryRun(undo, state)
+  while (next !== undefined && outsideStepOf(next) === undefined) {
+    states.push(next.state)
+    next = dryRun(undo, next.state)
+  }
+  return states
 }
 
 /** What the command would dispatch. */

@@ -7,10 +7,9 @@ import { paragraphLengthMax } from '../../../src-shared/ipc/links.ts'
 import { type HeadingName, namedHeadingsOf } from '../../../src-shared/links/heading-names.ts'
 import { offerItems } from '../../bridge/context-items.ts'
 import { nameDialog } from '../../notes/name-dialog.tsx'
-import { announceRename } from '../../notes/rename-notice.ts'
 import { noteOf } from '../../session/note-of.ts'
 import type { Services } from '../../workspace/services.ts'
-import { waitUntilSent } from './note-links.ts'
+import { prepareUndo } from './compose-undo.ts'
 
 export function headingRename({ bridge, dialogs, notices, sessions, workspace }: Services) {
   const rename = async (
@@ -18,10 +17,9 @@ export function headingRename({ bridge, dialogs, notices, sessions, workspace }:
     heading: HeadingName,
     words: string,
   ): Promise<string | null> => {
-    await waitUntilSent(sessions, id)
+    const announce = await prepareUndo({ bridge, notices, sessions }, id)
     const renamed = await bridge.call('links/rename-heading', { id, heading, words })
-    if (renamed.ok)
-      announceRename(bridge, notices, id, t('Renamed the heading.'), renamed.value, [id])
+    if (renamed.ok) announce(t('Renamed the heading.'), renamed.value, [id])
     else notices.notify(errorText(renamed.error), null, [id])
     return renamed.ok ? null : errorText(renamed.error)
   }

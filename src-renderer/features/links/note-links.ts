@@ -15,9 +15,10 @@ import { requestRedraw } from '../../editor/preview/revealing.ts'
 import { propertySuggester } from '../../editor/properties/property-suggester.ts'
 import { suggester } from '../../editor/properties/suggestions.tsx'
 import { draggedNotes, isNotes } from '../../notes/drag-out.ts'
-import { announceRename } from '../../notes/rename-notice.ts'
+import { announceRename, withUpdatedLinks } from '../../notes/rename-notice.ts'
 import { isInCard, noteOf } from '../../session/note-of.ts'
 import type { Sessions } from '../../session/sessions.ts'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { when } from '../../ui/store.ts'
 import type { LinkActions } from '../../workspace/link-actions.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
@@ -28,10 +29,11 @@ import { createLinkStore } from './link-store.ts'
 import type { ContentPorts } from './linked-content.ts'
 import { NoteEmbed } from './note-embed.ts'
 import { titleLine } from './title-line.ts'
+import { undoTypedTitle } from './title-undo.ts'
 import './links.css'
 
 export interface NoteLinksPorts extends FollowingPorts {
-  readonly sessions: Pick<Sessions, 'unsent' | 'unconfirmed'>
+  readonly sessions: Pick<Sessions, 'open' | 'unsent' | 'unconfirmed'>
   showTag(tag: string): void
 }
 
@@ -59,10 +61,20 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): NoteLink
     const { updated, undo } = renamed.value
     // A step is undone as a whole, and the links then follow again. So its own notice stays.
     if (updated.length === 0 || (isPartOfStep && notices.get()?.action)) return
+    // A note's first title is no rename.
+    if (undo === null) return notices.notify(withUpdatedLinks('', updated).trimStart())
     const result = { ...renamed.value, undo: isPartOfStep ? null : undo }
     const [note] = await bridge.call('notes/summaries', { ids: [id] })
     const title = displayTitle(note?.title ?? '')
-    announceRename(bridge, notices, id, t('Renamed to “{title}”.', { title }), result)
+    const done = t('Renamed to “{title}”.', { title })
+    announceRename(bridge, notices, id, done, result, [], (run) => {
+      const undoing = waitUntilSent(ports.sessions, id).then(() =>
+        undoTypedTitle(ports.sessions, id, run),
+      )
+      // The next Ctrl+Z needs the text that comes back.
+      keysWaitFor(undoing.then(() => true))
+      return undoing
+    })
   }
   /** What stands for the note between `[[` and `]]`. */
   const nameOf = async (id: NoteId, from: NoteId | null): Promise<string | undefined> => {

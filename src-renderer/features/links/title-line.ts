@@ -1,4 +1,4 @@
-import type { EditorState, Extension } from '@codemirror/state'
+import type { EditorState, Extension, Transaction } from '@codemirror/state'
 import { ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { derivedTitle, startBehindTitle } from '../../../src-shared/notes/title.ts'
 import { attempt } from '../../bridge/bridge.ts'
@@ -10,7 +10,7 @@ const headLengthMax = 48_000
 
 /**
  * Calls `left` when the cursor or the focus leaves a changed line that the note may take its title from. `isPartOfStep`: the title
- * changed with other text, as in restoring a version.
+ * changed with other text, as in restoring a version, or by Undo or Redo.
  */
 export function titleLine(left: (state: EditorState, isPartOfStep: boolean) => void): Extension {
   return ViewPlugin.define((view) => {
@@ -31,7 +31,7 @@ export function titleLine(left: (state: EditorState, isPartOfStep: boolean) => v
           const before = line ?? titleLineOf(update.startState)
           line = update.changes.touchesRange(0, before.end) ? titleLineOf(state) : before
           isChanged ||= line.title !== before.title
-          isPartOfStep ||= line.title !== before.title && update.transactions.some(isUndoGroup)
+          if (line.title !== before.title) isPartOfStep = update.transactions.some(isStep)
         }
         if (line === null || !isChanged) return
         const { head } = state.selection.main
@@ -43,6 +43,12 @@ export function titleLine(left: (state: EditorState, isPartOfStep: boolean) => v
       destroy: leave,
     }
   })
+}
+
+function isStep(transaction: Transaction): boolean {
+  return (
+    isUndoGroup(transaction) || transaction.isUserEvent('undo') || transaction.isUserEvent('redo')
+  )
 }
 
 /** A quit waits this long for the links. A rename that is stored by then resumes at the next start; else the former name serves them. */

@@ -50,7 +50,11 @@ export function useRename() {
           title === '' ? t('Title removed.') : t('Renamed to “{title}”.', { title }),
           renamed,
           title === '' ? [session.id] : [],
-          restoreLine,
+          async (undo) => {
+            const refusal = await undo()
+            if (refusal === null) await restoreLine()
+            return refusal
+          },
         )
       })
       if (error === null) return null

@@ -1,0 +1,109 @@
+/** The device undoes a rename, and the editor's own history goes on from there. */
+import { expect, type Page } from '@playwright/test'
+import { press, runCommand, test } from './support/open-note.ts'
+
+const undo = 'ControlOrMeta+z'
+const redo = 'ControlOrMeta+Shift+Z'
+
+const undoButton = (page: Page) => page.locator('.notice').getByRole('button', { name: 'Undo' })
+
+const renames: Record<string, (page: Page) => Promise<void>> = {
+  F2: async (page) => {
+    await press(page, 'F2')
+    await expect(page.getByRole('textbox', { name: 'Title' })).toBeFocused()
+    await page.keyboard.type('Tomato\n')
+  },
+  typing: async (page) => {
+    await press(page, 'ControlOrMeta+Home', 'Shift+End')
+    await page.keyboard.insertText('Tomato')
+    await press(page, 'ArrowDown')
+  },
+}
+
+for (const [way, rename] of Object.entries(renames)) {
+  test(`undo goes on to the edit before a rename by ${way}, and redo repeats both`, async ({
+    page,
+    device,
+    note,
+  }) => {
+    const index = await device.add({ body: 'Index\n[[Cherry]]', age: 5 })
+    await note.open('Cherry\nRed')
+    await press(page, 'ControlOrMeta+End', '!')
+    await rename(page)
+    await expect(undoButton(page)).toBeVisible()
+    await press(page, undo, undo)
+    await note.becomes('Cherry\nRed')
+    await expect.poll(() => device.text(index)).toBe('Index\n[[Cherry]]')
+    await press(page, redo, redo, 'ControlOrMeta+End')
+    await note.becomes('Tomato\nRed!')
+    await expect.poll(() => device.text(index)).toBe('Index\n[[Tomato]]')
+    await expect(page.locator('.notice')).toContainText(/^Renamed to “Tomato”/)
+    await press(page, undo, undo, 'ControlOrMeta+End')
+    await note.becomes('Cherry\nRed')
+    await expect.poll(() => device.text(index)).toBe('Index\n[[Cherry]]')
+  })
+}
+
+test('Undo in the notice of a rename, after more typing, is a step of its own', async ({
+  page,
+  device,
+  note,
+}) => {
+  const index = await device.add({ body: 'Index\n[[Cherry]]', age: 5 })
+  await note.open('Cherry\nRed')
+  await renames.F2(page)
+  await expect(undoButton(page)).toBeVisible()
+  await press(page, 'ControlOrMeta+End', '!')
+  await undoButton(page).click()
+  await expect(page.locator('.notice')).toContainText('Undone')
+  await note.becomes('Cherry\nRed!')
+  await page.locator('.cm-content').focus()
+  await press(page, undo)
+  await note.becomes('Tomato\nRed!')
+  await expect(page.locator('.notice')).toContainText(/^Renamed to “Tomato”/)
+  for (const text of ['Tomato\nRed', 'Cherry\nRed']) {
+    await press(page, undo)
+    await note.becomes(text)
+  }
+  // Links follow when the cursor leaves the title.
+  await press(page, 'ControlOrMeta+End')
+  await expect.poll(() => device.text(index)).toBe('Index\n[[Cherry]]')
+})
+
+for (const way of ['key', 'button']) {
+  test(`a heading that was typed and renamed is undone step by step, by ${way}`, async ({
+    page,
+    note,
+  }) => {
+    await note.open('Garden\n\n## Beds\nDig')
+    await press(page, 'ControlOrMeta+End', 'ArrowUp', 'End', 'ControlOrMeta+Shift+ArrowLeft')
+    await page.keyboard.insertText('Tools')
+    await note.becomes('Garden\n\n## Tools\nDig')
+    await runCommand(page, 'Rename this heading')
+    await expect(page.getByRole('textbox', { name: 'Heading' })).toHaveValue('Tools')
+    await page.keyboard.type('Shed\n')
+    await expect(undoButton(page)).toBeVisible()
+    await expect(page.locator('.cm-content')).toBeFocused()
+    await press(page, 'ControlOrMeta+End', '!')
+    await note.becomes('Garden\n\n## Shed\nDig!')
+    if (way === 'key') await press(page, undo, undo)
+    else await undoButton(page).click()
+    await expect(page.locator('.notice')).toContainText('Undone')
+    await page.locator('.cm-content').focus()
+    if (way === 'button') await press(page, undo)
+    await note.becomes('Garden\n\n## Tools\nDig')
+    await press(page, undo)
+    await note.becomes('Garden\n\n## Beds\nDig')
+    await press(page, redo, redo)
+    await note.becomes('Garden\n\n## Tools\nDig!')
+  })
+}
+
+test('a first title that changes links is not called a rename', async ({ page, device, note }) => {
+  await device.add({ body: 'Plan\nRoof', notebook: 'House', age: 6 })
+  const index = await device.add({ body: 'Index\n[[Plan]]', age: 5 })
+  await note.open('')
+  await page.keyboard.type('Plan\n')
+  await expect(page.locator('.notice')).toHaveText(/^Updated links in 1 note\./)
+  await expect.poll(() => device.text(index)).toBe('Index\n[[House/Plan]]')
+})
