@@ -17,9 +17,14 @@ export interface Verdict {
 }
 
 /** Runs the check that must detect the mutant planted in `directory`. */
-export function tryMutant(directory: string, mutant: Mutant, seeds: number): Promise<Verdict> {
+export function tryMutant(
+  directory: string,
+  mutant: Mutant,
+  seeds: number,
+  first = 1,
+): Promise<Verdict> {
   const { tests, world } = mutant
-  return tests === undefined ? trySeeds(directory, seeds, world) : tryTests(directory, tests)
+  return tests === undefined ? trySeeds(directory, seeds, world, first) : tryTests(directory, tests)
 }
 
 /** Runs seeds in order, up to the first that fails. */
@@ -27,10 +32,11 @@ export async function trySeeds(
   directory: string,
   seeds: number,
   world: WorldName = 'group',
+  first = 1,
 ): Promise<Verdict> {
   let begun = 0
   let violation = null as string | null
-  const which = [world, '--first', '--seed', '1', '--seeds', String(seeds)]
+  const which = [world, '--first', '--seed', String(first), '--seeds', String(seeds)]
   const args = ['--import', 'tsx', 'test/sim/main.ts', ...which]
   const limits = { directory, silenceMsMax: seedMsMax }
   const ended = await watched(limits, args, (line) => {
