@@ -194,7 +194,8 @@ export class Comparison {
       this.#ports.notes.note(id)?.trashed ||
       timeline.changesFor(placed).some((change) => isReturnOf(id, change))
     const rival = wasInTrash ? timeline.trashedMeaning(placed, undone) : undefined
-    return { site, target: rival === undefined || rival === id ? target : null }
+    const isRival = typeof rival === 'string' && rival !== id && rival !== target
+    return { site, target: isRival ? null : target }
   }
 
   /** Those of the note's links that it had in this spelling at a log index. One that was respelled since must not pass for a new one like it. */
