@@ -342,3 +342,24 @@ test('a namesake in another notebook takes no link between two neighbors', () =>
     expect(await on.textOf(agenda)).toBe('See [[Plan]].')
     expect(await openedBy(on, agenda)).toEqual([plan])
   }))
+
+test('a card keeps its file when that one’s former name is taken just after the canvas has returned from Trash', () =>
+  withGroup(1, async (cast, on) => {
+    for (const name of ['map.png', 'new.png'])
+      await on.done('the file', on.device.files.put(name, [Buffer.from(name)], { ms: 5_000 }))
+    await rest(cast)
+    const ids = [await createCanvas(on, 'Walk', fileCard('way', 'map.png'))]
+    await on.call('notes/trash', { ids })
+    const { attachments, links } = await cast.world.memberOf(on.machine)
+    await on.done('the rename', attachments.renames.rename('map.png', 'zoo.png'))
+    await rest(cast)
+    // No round runs during a batch, so the return is still remembered.
+    await links.keeper.inBatch(async () => {
+      await on.call('notes/restore', { ids })
+      await cast.world.run(100)
+      await on.done('the rename', attachments.renames.rename('new.png', 'map.png'))
+    })
+    await rest(cast)
+    expect(await on.textOf(ids[0])).toContain('zoo.png')
+    expect(await reportsOn(on)).toEqual([])
+  }))
