@@ -365,6 +365,7 @@ const gate = [
   'renderer/editor/table-edits.test.ts',
   'renderer/editor/typed-marks.test.ts',
   'renderer/features/card-tasks.test.ts',
+  'renderer/features/page-footnotes.test.ts',
   'renderer/features/group-state.test.ts',
   'renderer/features/task-dates.test.ts',
   'renderer/markdown/commonmark.test.ts',

@@ -150,6 +150,7 @@ export function footnoteList(rendering: Rendering): readonly HTMLElement[] {
     item.setAttribute('data-label', String(number ?? footnoteLabel(node, rendering.read)))
     const isFirst = number !== undefined && number !== numbered[index - 1]?.number
     if (isFirst && rendering.ports.isDocument === true) item.id = `footnote-${number}`
+    if (!isFirst && number !== undefined) item.className = 'is-repeated'
     return item
   })
   return items.length === 0 ? [] : [element('ol', 'rendered-footnotes', items)]

@@ -18,6 +18,7 @@ import { element } from '../../editor/preview/widgets.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
 import { foundLink } from '../../markdown/file-links.ts'
 import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
+import { pageFootnotes } from './page-footnotes.ts'
 
 export interface NoteText {
   readonly id: NoteId
@@ -52,6 +53,7 @@ const embeddedNotesMax = 200
 
 export async function notePage(note: NoteText, title: string, ports: PagePorts): Promise<NotePage> {
   const missing: string[] = []
+  const footnotes = pageFootnotes()
   let embedded = 0
 
   const picture = async (
@@ -127,6 +129,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     }
     const rendered = renderMarkdown(text, { embed, view: renderView, isDocument: true })
     await Promise.all([rendered.ready, ...views])
+    footnotes.add(rendered.element)
     if (above.length > 0) unlinkAnchors(rendered.element)
     return rendered.element
   }
@@ -143,10 +146,9 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       pictureAt,
       (part, from) => render({ id: from, text: part }, [text], true),
     )
-    return {
-      element: element('div', 'rendered', [element('h1', '', title), printed ?? '']),
-      missing,
-    }
+    const sheet = element('div', 'rendered', [element('h1', '', title), printed ?? ''])
+    footnotes.join(sheet)
+    return { element: sheet, missing }
   }
   const drawing = await drawingOf(note)
   if (drawing !== null)
@@ -157,6 +159,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   const heading = isTitled && first !== null ? first : element('h1', '', title)
   if (!isTitled) removeTitleLine(first, title)
   page.prepend(heading, ...propertyList(note.text))
+  footnotes.join(page)
   return { element: page, missing }
 }
 
@@ -174,7 +177,7 @@ function removeTitleLine(first: Element | null, title: string): void {
   for (const node of line) node.remove()
 }
 
-/** The ids of an embedded note's footnotes and headings are also those of the page's own. */
+/** The ids of an embedded note are also those of the page's own. Footnotes get new ones when they are joined. */
 function unlinkAnchors(root: HTMLElement): void {
   for (const each of root.querySelectorAll('[id]')) each.removeAttribute('id')
   for (const each of root.querySelectorAll('a[href^="#"]')) each.removeAttribute('href')

@@ -5,7 +5,7 @@ import { Lock } from '../../../src-shared/basics/lock.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { anchoredText } from '../../../src-shared/links/anchors.ts'
+import { embeddedText } from '../../../src-shared/links/embedded-text.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import { base64Of } from '../../bridge/upload.ts'
@@ -66,7 +66,7 @@ async function findNote(
   if (id === undefined || text === null) return null
   const part = meansDrawing(text, { heading, block })
     ? text
-    : anchoredText(text, { heading, block })
+    : embeddedText(text, { heading, block })
   return part === null ? null : { id, text: part }
 }
 

@@ -13,13 +13,17 @@ function append(this: Node, ...children: (Node | string)[]): void {
   }
 }
 
+function prepend(this: Node, ...children: Node[]): void {
+  for (const child of children.toReversed()) this.insertBefore(child, this.firstChild)
+}
+
 export function provideDom(): void {
   beforeAll(() => {
     vi.stubGlobal('document', domino.createDocument())
     for (const name of ['Node', 'HTMLOListElement', 'HTMLParagraphElement'])
       vi.stubGlobal(name, domino.impl[name])
     for (const name of ['Element', 'DocumentFragment'])
-      Object.assign(domino.impl[name]!.prototype, { append })
+      Object.assign(domino.impl[name]!.prototype, { append, prepend })
   })
   afterAll(() => void vi.unstubAllGlobals())
 }
