@@ -40,9 +40,16 @@ export class WordTable {
   readonly stored: StoredTable
   /** Made at the first search, so that reading a file is quick. */
   #guide: Guide | null = null
+  #otherLatinWords: string | null = null
 
   constructor(stored: StoredTable) {
     this.stored = stored
+  }
+
+  /** Those of `stored.other` that have a Latin letter. */
+  get otherLatinWords(): string {
+    this.#otherLatinWords ??= this.stored.other.replace(/^[^\p{sc=Latn}\n]*\n/gmu, '')
+    return this.#otherLatinWords
   }
 
   /** Sets the bit `first + slot` for each note with a word that holds `sought`, and that `accepts` agrees to. */
@@ -66,25 +73,26 @@ export class WordTable {
     const { ascii, other, lists } = this.stored
     this.#guide ??= this.#makeGuide()
     const { wordStarts, listStarts } = this.#guide
-    const words = isAscii(word) ? ascii : other
-    const offset = isAscii(word) ? 0 : ascii.length
+    const isPlain = isAscii(word)
+    const words = isPlain ? ascii : other
+    const offset = isPlain ? 0 : ascii.length
     if (words === '') return
     let low = stepAt(this.#guide, offset)
     let high = stepAt(this.#guide, offset + words.length - 1)
     while (low < high) {
       const middle = (low + high + 1) >> 1
       const start = (wordStarts[middle] as number) - offset
-      if (words.slice(start, endOfWord(words, start)) <= word) low = middle
+      if (compareAt(words, start, word) <= 0) low = middle
       else high = middle - 1
     }
     const reader = new VarintReader(lists)
     reader.at = listStarts[low] as number
     for (let start = (wordStarts[low] as number) - offset; start < words.length; ) {
-      const next = words.slice(start, endOfWord(words, start))
-      if (next === word) markList(reader, into, first)
-      if (next >= word) return
+      const order = compareAt(words, start, word)
+      if (order === 0) markList(reader, into, first)
+      if (order >= 0) return
       skipList(reader)
-      start += next.length + 1
+      start = endOfWord(words, start) + 1
     }
   }
 
@@ -174,6 +182,15 @@ function stepAt({ wordStarts }: Guide, offset: number): number {
     else high = middle - 1
   }
   return low
+}
+
+/** Compares the word at `start` without copying it. A line end sorts before every letter. */
+function compareAt(words: string, start: number, word: string): number {
+  for (let at = 0; at < word.length; at++) {
+    const difference = words.charCodeAt(start + at) - word.charCodeAt(at)
+    if (difference !== 0) return difference
+  }
+  return words[start + word.length] === '\n' ? 0 : 1
 }
 
 function endOfWord(words: string, start: number): number {

@@ -3,7 +3,7 @@ import { patternOf } from '../../../src-shared/notes/letter-patterns.ts'
 import type { WordForms } from '../../../src-shared/notes/text-memo.ts'
 import { isDecidedBySignature } from '../../logic/text/signature.ts'
 import type { TableName } from '../derived/segment.ts'
-import { withoutAccents } from './inflections.ts'
+import { patternOfLatinWord, withoutAccents } from './inflections.ts'
 import { intersection, isEmpty, type NoteBitset, type TableMatches, union } from './note-bitset.ts'
 
 /** What `Lookup` offers. */
@@ -11,7 +11,7 @@ interface Lookup {
   none(): NoteBitset
   term(table: TableName, term: string): Promise<NoteBitset>
   wholeWords(table: TableName, words: readonly string[]): Promise<NoteBitset>
-  otherWords(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>>
+  otherLatinWords(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>>
 }
 
 export async function findForms(
@@ -56,24 +56,25 @@ async function findInPieces(
       const isLast = to === word.length
       if (piece.length === 1 && from > 0 && !isLast) continue
       const notes = await notesWith(isLast ? [piece, `${piece}s`] : [piece])
+      if (isEmpty(notes)) continue
       reached[to] = union(reached[to] as NoteBitset, intersection(before, notes))
     }
   }
   return reached[word.length] as NoteBitset
 }
 
-/** The table's words that are not ASCII and have only these letters or an s, by their spelling without accents. */
+/** The table's words that are not ASCII, by each Latin word in them that has only these letters or an s, without its accents. */
 async function accentedWords(
   lookup: Lookup,
   table: TableName,
   letters: string,
-): Promise<ReadonlyMap<string, readonly string[]>> {
-  const byPlain = new Map<string, string[]>()
+): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
+  const byPlain = new Map<string, Set<string>>()
   if (letters === '') return byPlain
   const letter = [...new Set(`${letters}sßæœ`)].sort().map(patternOf).join('|')
-  for (const word of await lookup.otherWords(table, new RegExp(`^(?:${letter})+$`, 'gimu'))) {
-    const plain = withoutAccents(word)
-    byPlain.set(plain, [...(byPlain.get(plain) ?? []), word])
-  }
+  const pattern = new RegExp(patternOfLatinWord(`(?:${letter})+`), 'giu')
+  for (const word of await lookup.otherLatinWords(table, pattern))
+    for (const plain of (word.match(pattern) ?? []).map(withoutAccents))
+      byPlain.set(plain, (byPlain.get(plain) ?? new Set()).add(word))
   return byPlain
 }

@@ -58,7 +58,15 @@ export function umlautSpellingsOf(word: string): readonly string[] {
 }
 
 export function withoutAccents(word: string): string {
-  return word.split('').map(plainLetters).join('')
+  return word.replace(/[^a-z]/g, plainLetters)
+}
+
+/** Digits, and Latin letters with their accents. With all of Unicode's letters, a word's pattern takes five times as long to compile. */
+const latin = String.raw`[0-9a-z\u00c0-\u00d6\u00d8-\u00f6\u00f8-\u02af\u1e00-\u1eff\u0300-\u036f]`
+
+/** Matches only where no Latin word goes on. A letter of another script ends the word. */
+export function patternOfLatinWord(pattern: string): string {
+  return `(?<!${latin})(?:${pattern})(?!${latin})`
 }
 
 /** In the letters a to z, with the word itself. `word` is in lower case, and has only Latin letters. */

@@ -7,7 +7,8 @@ export function hasBit(set: NoteBitset, docNumber: number): boolean {
 
 export function countOf(set: NoteBitset): number {
   let count = 0
-  for (const word of set) for (let bits = word; bits !== 0; bits &= bits - 1) count++
+  for (let at = 0; at < set.length; at++)
+    for (let bits = set[at] as number; bits !== 0; bits &= bits - 1) count++
   return count
 }
 
@@ -24,7 +25,8 @@ export function intersection(one: NoteBitset, other: NoteBitset): NoteBitset {
 }
 
 export function isEmpty(set: NoteBitset): boolean {
-  return set.every((bits) => bits === 0)
+  for (let at = 0; at < set.length; at++) if (set[at] !== 0) return false
+  return true
 }
 
 /** What one table tells about a term. */

@@ -87,12 +87,13 @@ export class Lookup {
     return set
   }
 
-  /** The matches of a global pattern among the words that are not ASCII, which stand one to a line. */
-  async otherWords(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>> {
+  /** The words that are not ASCII, have a Latin letter, and hold a match of the global pattern. */
+  async otherLatinWords(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>> {
     const words = new Set<string>()
     for (const segment of this.#lanes) {
-      for (const word of segment?.parts.tables[table].stored.other.match(pattern) ?? [])
-        words.add(word)
+      const lines = segment?.parts.tables[table].otherLatinWords ?? ''
+      for (const { index } of lines.matchAll(pattern))
+        words.add(lines.slice(lines.lastIndexOf('\n', index) + 1, lines.indexOf('\n', index)))
       const waiting = this.#slice()
       if (waiting !== null) await waiting
     }

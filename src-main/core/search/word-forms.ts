@@ -3,7 +3,12 @@ import { patternOf } from '../../../src-shared/notes/letter-patterns.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
 import { SearchTerm, type WordForms } from '../../../src-shared/notes/text-memo.ts'
 import { spaced, unspacedScripts } from '../../logic/text/signature.ts'
-import { inflectionsOf, umlautSpellingsOf, withoutAccents } from './inflections.ts'
+import {
+  inflectionsOf,
+  patternOfLatinWord,
+  umlautSpellingsOf,
+  withoutAccents,
+} from './inflections.ts'
 
 /** Further words of a query, and longer ones, are sought as they are typed. */
 export const widenedWordsMax = 16
@@ -79,7 +84,7 @@ function formsOf(text: string): WordForms | null {
   ]
   const patterns = [
     ...spellings.map(patternOf),
-    ...(wholeWords.length > 0 ? [`(?<!${spaced})(?:${wholeWords.join('|')})(?!${spaced})`] : []),
+    ...(wholeWords.length > 0 ? [patternOfLatinWord(wholeWords.join('|'))] : []),
     ...(rejoined === null ? [] : [patternOfParts(rejoined)]),
   ]
   if (patterns.length === 0) return null
