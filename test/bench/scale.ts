@@ -21,13 +21,17 @@ const settlingMs = 30_000
 const searches = 15
 const commonWord = 'function'
 const absentWord = 'marmalade'
-/** For the first hits with their excerpts, as the window lists them. */
+/** Each is sought once, so no pattern is compiled yet. */
+const newWords =
+  'options callback returned values browser modules parsing streams errors license testing plugins version request defaults'
+/** For the first hits with their excerpts, as the window lists them. The queries of a list take turns. */
 const rankedQueries = {
-  rankedCommon: commonWord,
-  rankedShort: 'co',
-  rankedTitles: 'note',
-  rankedSeveral: 'install the package',
-  rankedRare: 'résumé',
+  rankedCommon: [commonWord],
+  rankedShort: ['co'],
+  rankedTitles: ['note'],
+  rankedSeveral: ['install the package'],
+  rankedRare: ['résumé'],
+  rankedNew: newWords.split(' '),
 }
 
 export async function benchScale(print: (line: object) => void): Promise<void> {
@@ -130,10 +134,11 @@ async function rankedSearches(device: HeadlessDevice): Promise<Named<number>> {
   for (const option of ['&sort=best', '&forms=true'])
     if ((await device.call('GET', path + option)).status === 200) path += option
   const figures: Record<string, number> = {}
-  for (const [name, query] of Object.entries(rankedQueries)) {
+  for (const [name, queries] of Object.entries(rankedQueries)) {
     const times: number[] = []
     const cpuBefore = cpuMsOf([device.pid])
     while (times.length < searches) {
+      const query = queries[times.length % queries.length] ?? ''
       const begun = performance.now()
       const answer = await device.call('GET', `${path}&query=${encodeURIComponent(query)}`)
       if (answer.status !== 200) throw new Error(`a search for ${query}: ${answer.status}`)

@@ -46,10 +46,13 @@ export class WordTable {
     this.stored = stored
   }
 
-  /** Those of `stored.other` that have a Latin letter. */
-  get otherLatinWords(): string {
+  /** The words that are not ASCII, have a Latin letter, and hold a match of the global pattern. */
+  latinWordsWith(pattern: RegExp): readonly string[] {
     this.#otherLatinWords ??= this.stored.other.replace(/^[^\p{sc=Latn}\n]*\n/gmu, '')
-    return this.#otherLatinWords
+    const lines = this.#otherLatinWords
+    return Array.from(lines.matchAll(pattern), ({ index }) =>
+      lines.slice(lines.lastIndexOf('\n', index) + 1, endOfWord(lines, index)),
+    )
   }
 
   /** Sets the bit `first + slot` for each note with a word that holds `sought`, and that `accepts` agrees to. */

@@ -20,8 +20,8 @@ export const filesPerHitMax = 20
 
 export interface FileQuery {
   /** The words and phrases that count in a file, and those of them that are wanted. */
-  readonly terms: ReadonlySet<string>
-  readonly wanted: ReadonlySet<string>
+  readonly terms: ReadonlySet<SearchTerm>
+  readonly wanted: ReadonlySet<SearchTerm>
   /** Whether the file's name meets the query. */
   isNamed(path: string): boolean
   readonly slice: Slice
@@ -43,7 +43,7 @@ export interface SearchedFile {
   /** Only for a picture: its hash. */
   readonly picture?: string
   /** Those of the query's terms that it has. */
-  terms(): Promise<ReadonlySet<string>>
+  terms(): Promise<ReadonlySet<SearchTerm>>
   bestPage(): Promise<FoundPage | null>
 }
 
@@ -64,7 +64,7 @@ export class FileMatches {
   readonly #conditions: readonly Condition[]
   readonly #query: FileQuery
   #found: ReadonlyMap<string, SearchedFile> = new Map()
-  readonly #terms = new Map<string, ReadonlySet<string>>()
+  readonly #terms = new Map<string, ReadonlySet<SearchTerm>>()
   /** The notes that link to one of `#found`, in list order. */
   readonly #linking = new Map<NoteId, { readonly row: Row; readonly paths: readonly string[] }>()
 
@@ -151,7 +151,7 @@ export class FileMatches {
     return isWanted ? assuming(this.#conditions, terms) : null
   }
 
-  async #termsIn(path: string): Promise<ReadonlySet<string>> {
+  async #termsIn(path: string): Promise<ReadonlySet<SearchTerm>> {
     let terms = this.#terms.get(path)
     if (terms === undefined) {
       terms = await (this.#found.get(path) as SearchedFile).terms()
@@ -166,7 +166,7 @@ export class FileMatches {
     const found = await this.#found.get(path)?.bestPage()
     if (!found) return []
     const { page, text, pattern, terms } = found
-    const match = terms
+    const match = [...new Set(terms)]
       .map((term) => term.replace(/[\s"]+/g, ' '))
       .map((term) => (term.includes(' ') ? `"${term}"` : term))
       .join(' ')
@@ -192,28 +192,23 @@ function isFoundByName(path: string, conditions: readonly Condition[]): boolean 
 }
 
 /** Not those in `line:`, `task:` or `content:`, which are about the note's own text. */
-function termsOf(conditions: readonly Condition[], onlyWanted: boolean): readonly string[] {
+function termsOf(conditions: readonly Condition[], onlyWanted: boolean): readonly SearchTerm[] {
   return conditions.flatMap((each) => {
     if (onlyWanted && !each.isPositive) return []
-    if (each.kind === 'words') return spellingsOf(each.term)
+    if (each.kind === 'words') return [each.term]
     if (each.kind !== 'any' || each.within !== undefined) return []
     return each.options.flatMap((option) => termsOf(option, onlyWanted))
   })
 }
 
-/** A file is asked only for what may stand inside a word, so it is not searched for the forms that must be whole words. */
-function spellingsOf({ text, forms }: SearchTerm): readonly string[] {
-  return [text, ...(forms?.spellings ?? [])]
-}
-
 /** The conditions that are left if the note has these terms. Null: they cannot be met. */
 function assuming(
   conditions: readonly Condition[],
-  terms: ReadonlySet<string>,
+  terms: ReadonlySet<SearchTerm>,
 ): readonly Condition[] | null {
   const rest: Condition[] = []
   for (const each of conditions) {
-    if (each.kind === 'words' && spellingsOf(each.term).some((text) => terms.has(text))) {
+    if (each.kind === 'words' && terms.has(each.term)) {
       if (!each.isPositive) return null
     } else if (each.kind === 'any' && each.within === undefined) {
       const options = each.options.map((option) => assuming(option, terms))

@@ -2,40 +2,37 @@
 import { patternOf } from '../../../src-shared/notes/letter-patterns.ts'
 import type { WordForms } from '../../../src-shared/notes/text-memo.ts'
 import { isDecidedBySignature } from '../../logic/text/signature.ts'
-import type { TableName } from '../derived/segment.ts'
 import { patternOfLatinWord, withoutAccents } from './inflections.ts'
 import { intersection, isEmpty, type NoteBitset, type TableMatches, union } from './note-bitset.ts'
 
-/** What `Lookup` offers. */
-interface Lookup {
+/** One table of words, of the notes or of a PDF's pages. */
+interface Table {
   none(): NoteBitset
-  term(table: TableName, term: string): Promise<NoteBitset>
-  wholeWords(table: TableName, words: readonly string[]): Promise<NoteBitset>
-  otherLatinWords(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>>
+  term(term: string): Promise<NoteBitset>
+  wholeWords(words: readonly string[]): Promise<NoteBitset>
+  latinWordsWith(pattern: RegExp): Promise<Iterable<string>>
 }
 
 export async function findForms(
-  lookup: Lookup,
-  table: TableName,
+  table: Table,
   forms: WordForms,
   pattern: RegExp,
 ): Promise<TableMatches> {
   const { spellings, words, separable, parts } = forms
-  const accented = await accentedWords(lookup, table, [...words, separable ?? ''].join(''))
+  const accented = await accentedWords(table, [...words, separable ?? ''].join(''))
   const spelled = (word: string): readonly string[] => [word, ...(accented.get(word) ?? [])]
   const matching = words.flatMap(spelled).filter((word) => pattern.test(word))
-  let certain = await lookup.wholeWords(table, matching)
-  let possible = lookup.none()
+  let certain = await table.wholeWords(matching)
+  let possible = table.none()
   for (const spelling of spellings) {
-    const set = await lookup.term(table, spelling)
+    const set = await table.term(spelling)
     if (isDecidedBySignature(spelling)) certain = union(certain, set)
     else possible = union(possible, set)
   }
-  if (parts !== null) possible = union(possible, await lookup.term(table, parts.join(' ')))
+  if (parts !== null) possible = union(possible, await table.term(parts.join(' ')))
   if (separable !== null) {
-    const notesWith = (pieces: readonly string[]) =>
-      lookup.wholeWords(table, pieces.flatMap(spelled))
-    possible = union(possible, await findInPieces(separable, lookup.none(), notesWith))
+    const notesWith = (pieces: readonly string[]) => table.wholeWords(pieces.flatMap(spelled))
+    possible = union(possible, await findInPieces(separable, table.none(), notesWith))
   }
   return { certain, possible: union(certain, possible) }
 }
@@ -65,15 +62,14 @@ async function findInPieces(
 
 /** The table's words that are not ASCII, by each Latin word in them that has only these letters or an s, without its accents. */
 async function accentedWords(
-  lookup: Lookup,
-  table: TableName,
+  table: Table,
   letters: string,
 ): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const byPlain = new Map<string, Set<string>>()
   if (letters === '') return byPlain
   const letter = [...new Set(`${letters}sßæœ`)].sort().map(patternOf).join('|')
   const pattern = new RegExp(patternOfLatinWord(`(?:${letter})+`), 'giu')
-  for (const word of await lookup.otherLatinWords(table, pattern))
+  for (const word of await table.latinWordsWith(pattern))
     for (const plain of (word.match(pattern) ?? []).map(withoutAccents))
       byPlain.set(plain, (byPlain.get(plain) ?? new Set()).add(word))
   return byPlain

@@ -71,14 +71,23 @@ export class Lookup {
     let found = this.#forms.get(key)
     if (found === undefined) {
       const { findForms } = await import('./form-lookup.ts')
-      found = await findForms(this, table, forms, pattern)
+      found = await findForms(
+        {
+          none: () => this.none(),
+          term: (term) => this.term(table, term),
+          wholeWords: (words) => this.#wholeWords(table, words),
+          latinWordsWith: (letters) => this.#latinWordsWith(table, letters),
+        },
+        forms,
+        pattern,
+      )
       this.#forms.set(key, found)
     }
     return found
   }
 
   /** The notes that have one of the words, exactly as a signature spells it. */
-  async wholeWords(table: TableName, words: readonly string[]): Promise<NoteBitset> {
+  async #wholeWords(table: TableName, words: readonly string[]): Promise<NoteBitset> {
     const set = this.none()
     for (const [lane, segment] of this.#lanes.entries())
       for (const word of words)
@@ -87,13 +96,10 @@ export class Lookup {
     return set
   }
 
-  /** The words that are not ASCII, have a Latin letter, and hold a match of the global pattern. */
-  async otherLatinWords(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>> {
+  async #latinWordsWith(table: TableName, pattern: RegExp): Promise<ReadonlySet<string>> {
     const words = new Set<string>()
     for (const segment of this.#lanes) {
-      const lines = segment?.parts.tables[table].otherLatinWords ?? ''
-      for (const { index } of lines.matchAll(pattern))
-        words.add(lines.slice(lines.lastIndexOf('\n', index) + 1, lines.indexOf('\n', index)))
+      for (const word of segment?.parts.tables[table].latinWordsWith(pattern) ?? []) words.add(word)
       const waiting = this.#slice()
       if (waiting !== null) await waiting
     }

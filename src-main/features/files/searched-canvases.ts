@@ -1,7 +1,7 @@
 import type { DataNotesOption } from '../../../src-shared/basics/data-kind.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
-import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
+import type { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { filesOf, type LinkPorts } from '../../core/attachments/linked-files.ts'
 import type { FileQuery, SearchedFile, SearchedFiles } from '../../core/search/file-matches.ts'
@@ -32,12 +32,11 @@ export async function withCanvases(
     linkedFrom: (id, origin) => filesOf(parts, id, origin).map(addressOf),
     find: async (query) => {
       const found = new Map(await others?.find(query))
-      const terms = [...query.terms].map((text) => new SearchTerm(text))
       for (const { record, texts } of canvases) {
         const path = addressOf(record)
         const text = await plainText(texts, query)
-        const present = terms.filter(({ pattern }) => pattern.test(text))
-        const wanted = present.filter((term) => query.wanted.has(term.text))
+        const present = [...query.terms].filter(({ pattern }) => pattern.test(text))
+        const wanted = present.filter((term) => query.wanted.has(term))
         if (wanted.length > 0 || query.isNamed(path))
           found.set(path, matchOf(text, present, wanted))
         await query.slice()
@@ -69,7 +68,7 @@ function matchOf(
   const terms = wanted.map(({ pattern }) => pattern.exec(text)?.[0] ?? '')
   const pattern = wanted[0]?.pattern
   return {
-    terms: async () => new Set(present.map((term) => term.text)),
+    terms: async () => new Set(present),
     bestPage: async () => (pattern === undefined ? null : { page: 1, text, pattern, terms }),
   }
 }

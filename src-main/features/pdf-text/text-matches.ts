@@ -2,7 +2,14 @@
 
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { FileQuery, FoundPage, SearchedFile } from '../../core/search/file-matches.ts'
-import { countOf, hasBit, type NoteBitset } from '../../core/search/note-bitset.ts'
+import {
+  countOf,
+  hasBit,
+  intersection,
+  isEmpty,
+  type NoteBitset,
+  union,
+} from '../../core/search/note-bitset.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
 import { readingsOf, withPlainLetters } from './page-text.ts'
 import type { StoredText } from './stored-text.ts'
@@ -10,50 +17,93 @@ import type { PageIndex, Span } from './text-codec.ts'
 
 interface Term {
   /** As in the query. */
-  readonly text: string
-  readonly pattern: RegExp
+  readonly asked: SearchTerm
+  /** In the letters that pages are stored in. */
+  readonly plain: SearchTerm
   readonly words: readonly SoughtWord[]
-  readonly isCertain: boolean
+  readonly isDecided: boolean
   readonly isWanted: boolean
+}
+
+/** The pages that may have a term. */
+interface Pages {
+  readonly set: NoteBitset
+  /** Each of them has it. */
+  readonly isCertain: boolean
 }
 
 /** Returns a function that gives null for a PDF that has none of the wanted terms, unless it `isNamed`: its other terms may still rule it out. */
 export function matcherFor(
   query: FileQuery,
 ): (text: StoredText, isNamed: boolean) => Promise<SearchedFile | null> {
-  const terms = [...query.terms].map((text): Term => {
-    const plain = withPlainLetters(text)
+  const terms = [...query.terms].map((asked): Term => {
+    const text = withPlainLetters(asked.text)
     return {
-      text,
-      pattern: new SearchTerm(plain).pattern,
-      // A long word is rare, and saves looking for the others where it is missing.
-      words: wordsOfTerm(plain)
-        .toSorted((a, b) => b.length - a.length)
-        .map((word) => new SoughtWord(word)),
-      isCertain: isDecidedBySignature(plain),
-      isWanted: query.wanted.has(text),
+      asked,
+      plain: new SearchTerm(text, asked.forms),
+      words: soughtWordsOf(text),
+      isDecided: isDecidedBySignature(text),
+      isWanted: query.wanted.has(asked),
     }
   })
   return async (text, isNamed) => {
     if (!isNamed && query.wanted.size === 0) return null
     const index = await text.index()
     if (index === null) return null
-    const sets = new Map(terms.map((term) => [term, pagesWith(index, term)]))
-    for (const [term, set] of sets) if (countOf(set) === 0) sets.delete(term)
-    const mayMatch = [...sets.keys()].some(({ isWanted }) => isWanted)
-    return mayMatch || isNamed ? new TextMatch(text, index, sets, query) : null
+    const found = new Map<Term, Pages>()
+    for (const term of terms) {
+      const pages = await pagesWith(index, term)
+      if (!isEmpty(pages.set)) found.set(term, pages)
+    }
+    const mayMatch = [...found.keys()].some(({ isWanted }) => isWanted)
+    return mayMatch || isNamed ? new TextMatch(text, index, found, query) : null
   }
 }
 
-/** The pages that may have the term. */
-function pagesWith({ pages, words }: PageIndex, term: Term): NoteBitset {
-  const set = new Int32Array(Math.ceil(pages.length / 32)).fill(-1)
-  for (const word of term.words) {
-    const found = new Int32Array(set.length)
-    words.mark(word, found, 0)
-    for (const [at, bits] of found.entries()) set[at] = (set[at] as number) & bits
-    if (set.every((bits) => bits === 0)) break
+/** A long word is rare, and saves looking for the others where it is missing. */
+function soughtWordsOf(term: string): readonly SoughtWord[] {
+  return wordsOfTerm(term)
+    .toSorted((a, b) => b.length - a.length)
+    .map((word) => new SoughtWord(word))
+}
+
+/** Other forms are sought only if no page is known to have the typed one. */
+async function pagesWith(index: PageIndex, { plain, words, isDecided }: Term): Promise<Pages> {
+  const typed = { set: pagesWithAll(index, words), isCertain: isDecided }
+  if (plain.forms === null || (isDecided && !isEmpty(typed.set))) return typed
+  const { findForms } = await import('../../core/search/form-lookup.ts')
+  const { certain, possible } = await findForms(
+    {
+      none: () => noPages(index),
+      term: async (term) => pagesWithAll(index, soughtWordsOf(term)),
+      wholeWords: async (anyOf) => pagesWithWhole(index, anyOf),
+      latinWordsWith: async (pattern) => index.words.latinWordsWith(pattern),
+    },
+    plain.forms,
+    plain.pattern,
+  )
+  if (!isEmpty(certain)) return { set: certain, isCertain: true }
+  return { set: union(typed.set, possible), isCertain: false }
+}
+
+function noPages({ pages }: PageIndex): NoteBitset {
+  return new Int32Array(Math.ceil(pages.length / 32))
+}
+
+function pagesWithAll(index: PageIndex, words: readonly SoughtWord[]): NoteBitset {
+  let set = noPages(index).fill(-1)
+  for (const word of words) {
+    const found = noPages(index)
+    index.words.mark(word, found, 0)
+    set = intersection(set, found)
+    if (isEmpty(set)) break
   }
+  return set
+}
+
+function pagesWithWhole(index: PageIndex, anyOf: readonly string[]): NoteBitset {
+  const set = noPages(index)
+  for (const word of anyOf) index.words.markWhole(word, set, 0)
   return set
 }
 
@@ -62,19 +112,19 @@ class TextMatch implements SearchedFile {
   readonly #text: StoredText
   readonly #index: PageIndex
   /** After `#verify`, each term is on all of its pages. */
-  readonly #sets: Map<Term, NoteBitset>
+  readonly #sets: Map<Term, Pages>
   readonly #query: FileQuery
-  #verified: Promise<ReadonlySet<string>> | undefined
+  #verified: Promise<ReadonlySet<SearchTerm>> | undefined
   #page: Promise<FoundPage | null> | undefined
 
-  constructor(text: StoredText, index: PageIndex, sets: Map<Term, NoteBitset>, query: FileQuery) {
+  constructor(text: StoredText, index: PageIndex, sets: Map<Term, Pages>, query: FileQuery) {
     this.#text = text
     this.#index = index
     this.#sets = sets
     this.#query = query
   }
 
-  terms(): Promise<ReadonlySet<string>> {
+  terms(): Promise<ReadonlySet<SearchTerm>> {
     this.#verified ??= this.#verify()
     return this.#verified
   }
@@ -93,10 +143,10 @@ class TextMatch implements SearchedFile {
       if (text === null) continue
       const terms = [...this.#sets.keys()]
         .filter(({ isWanted }) => isWanted)
-        .map((each) => each.pattern.exec(text)?.[0] ?? each.text)
+        .map(({ asked, plain }) => plain.pattern.exec(text)?.[0] ?? asked.text)
       // Only a picture has lines.
       const line = stored.includes('\n') ? this.#bestLine(stored, term) : undefined
-      return { page: page + 1, text: line ?? text, pattern: term.pattern, terms }
+      return { page: page + 1, text: line ?? text, pattern: term.plain.pattern, terms }
     }
     return null
   }
@@ -104,20 +154,21 @@ class TextMatch implements SearchedFile {
   /** Of the lines with the term, the first that has the most wanted terms. */
   #bestLine(text: string, term: Term): string | undefined {
     const wanted = this.#wantedTerms()
-    const countIn = (line: string) => wanted.filter(([{ pattern }]) => pattern.test(line)).length
-    const lines = text.split('\n').filter((line) => term.pattern.test(line))
+    const countIn = (line: string) =>
+      wanted.filter(([{ plain }]) => plain.pattern.test(line)).length
+    const lines = text.split('\n').filter((line) => term.plain.pattern.test(line))
     return lines.sort((a, b) => countIn(b) - countIn(a))[0]
   }
 
   /** Of the pages that may have a phrase, it keeps the best one that has it. */
-  async #verify(): Promise<ReadonlySet<string>> {
-    for (const [term, set] of this.#sets) {
-      if (term.isCertain) continue
+  async #verify(): Promise<ReadonlySet<SearchTerm>> {
+    for (const [term, { set, isCertain }] of this.#sets) {
+      if (isCertain) continue
       const page = await this.#firstWith(term, set)
       if (page === null) this.#sets.delete(term)
       else set.fill(0)[page >> 5] = 1 << page
     }
-    return new Set(Array.from(this.#sets.keys(), ({ text }) => text))
+    return new Set(Array.from(this.#sets.keys(), ({ asked }) => asked))
   }
 
   async #firstWith(term: Term, set: NoteBitset): Promise<number | null> {
@@ -133,8 +184,10 @@ class TextMatch implements SearchedFile {
   #wantedTerms(): readonly (readonly [Term, NoteBitset])[] {
     return [...this.#sets]
       .filter(([term]) => term.isWanted)
+      .map(([term, { set }]) => [term, set] as const)
       .sort(
-        ([a, one], [b, other]) => countOf(one) - countOf(other) || b.text.length - a.text.length,
+        ([a, one], [b, other]) =>
+          countOf(one) - countOf(other) || b.asked.text.length - a.asked.text.length,
       )
   }
 
@@ -154,6 +207,6 @@ class TextMatch implements SearchedFile {
   }
 }
 
-function readingWith({ pattern }: Term, text: string): string | null {
-  return readingsOf(text).find((reading) => pattern.test(reading)) ?? null
+function readingWith({ plain }: Term, text: string): string | null {
+  return readingsOf(text).find((reading) => plain.pattern.test(reading)) ?? null
 }

@@ -41,6 +41,8 @@ const figures: Named<Figure> = {
   rankedSeveralCpuMs: { label: 'their processor time, ms' },
   rankedRareMs: { label: 'the best 50 hits for a rare word, ms' },
   rankedRareCpuMs: { label: 'their processor time, ms' },
+  rankedNewMs: { label: 'the best 50 hits for a word that was not sought before, ms' },
+  rankedNewCpuMs: { label: 'their processor time, ms' },
   cacheMiB: { label: 'the search cache, MiB' },
   importSeconds: { label: 'import, s', base: 'timesSmallest', target: '12 times the smallest' },
   importCpuSeconds: { label: 'its processor time, s' },

@@ -126,6 +126,12 @@ test.each([
   expect(idsOf((await found(query, [text, '你好'])).hits)).toEqual([0])
 })
 
+test('a letter of another script ends a word, but a Latin one does not', async () => {
+  const notes = ['домcity', 'Ωwi-fi', 'écity', 'citył', 'əwi-fi']
+  expect(idsOf((await found('cities', notes)).hits)).toEqual([0])
+  expect(idsOf((await found('wifi', notes)).hits)).toEqual([1])
+})
+
 test('an exclusion stays exact, also beside the same word', async () => {
   const notes = ['visa passport', 'visa passports']
   expect(idsOf((await found('visa -passports', notes)).hits)).toEqual([0])
@@ -174,6 +180,7 @@ const words = [
   'Häuser'.normalize('NFD'),
   'service?',
   'дом',
+  'Ω',
 ]
 const word = fc.constantFrom(...words)
 const marked = fc.tuple(
@@ -192,7 +199,7 @@ const exactTerm = fc
   .map(([each, form]) => form.replace('$', each))
 const queryOf = (term) => fc.array(term, { minLength: 1, maxLength: 2 }).map((all) => all.join(' '))
 
-test('forms only add hits, exact queries keep theirs, and signatures change nothing [F1, F2, F3]', async () => {
+test('forms only add hits, exact queries keep theirs, and signatures change nothing [WF1, WF2, WF3]', async () => {
   const mixed = queryOf(fc.oneof(word, word, exactTerm, fc.constant('(wifi OR Häuser)')))
   await fc.assert(
     fc.asyncProperty(notes, mixed, queryOf(exactTerm), async (all, query, exact) => {
@@ -220,7 +227,7 @@ test('any query can be widened, and still finds its own text', () => {
   )
 })
 
-test('without a hit, the notes with most of the rare words are offered apart [F4]', async () => {
+test('without a hit, the notes with most of the rare words are offered apart [WF4]', async () => {
   const all = [...Array(30).fill('when the rain stops'), 'boiler', 'Boiler service in May']
   const { hits, total, partialHits } = await found('when boilers service due?', all)
   expect([hits, total]).toEqual([[], 0])
@@ -231,7 +238,7 @@ test('without a hit, the notes with most of the rare words are offered apart [F4
   expect((await found('boiler service', all)).partialHits).toBeUndefined()
 })
 
-test('a partial hit lacks only plain words, and is in the searched notes [F4]', async () => {
+test('a partial hit lacks only plain words, and is in the searched notes [WF4]', async () => {
   const all = [
     'boiler old',
     { text: 'boiler', tags: ['home'] },

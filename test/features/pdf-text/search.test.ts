@@ -45,6 +45,26 @@ beforeAll(async () => {
 })
 
 test.each([
+  ['boilers', ['Flat manual.pdf:1 boiler', 'Cellar manual.pdf:1 boiler']],
+  ['cafés', ['Flat lease.pdf:2 Café']],
+  ['banks?', ['Bank', 'Flat lease.pdf:3 bank']],
+  ['rents banking', ['Flat lease.pdf:3 Rent bank']],
+  ['wellknowns', ['Flat lease.pdf:3 wellknown']],
+  ['wal-rus OR month-ly', ['Flat lease.pdf:1 monthly']],
+  ['salts -salts -door', ['Cellar manual.pdf:1 salt']],
+  ['salts -salt', []],
+  ['"boilers"', []],
+  ['depots', []],
+])('%s, with other forms', async (query, expected) => {
+  const { notes } = await search(query, { forms: true })
+  const rows = notes.map(({ title, files }) =>
+    [title, ...files.map(({ path, page, match }) => `${path}:${page} ${match}`)].join(' '),
+  )
+  expect(rows).toEqual(expected)
+  expect(await found(query)).toEqual([])
+})
+
+test.each([
   ['deposit', ['Bank', 'Flat lease.pdf:2 manual.pdf:1', 'Cellar manual.pdf:1']],
   ['MONTH', ['Flat lease.pdf:1']],
   ['cafe', ['Flat lease.pdf:2']],
