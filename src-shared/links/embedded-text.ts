@@ -16,7 +16,6 @@ export function embeddedText(text: string, anchor: Anchor): string | null {
   if (!part.includes('[') || !text.includes(']:')) return part
   const labels = labelsOf(text)
   const inside = new Set(labels.filter((each) => isWithin(each, span)))
-  const nested = new Set(labels.flatMap(({ inner }) => inner))
   const outside = labels.filter((each) => !inside.has(each))
   const theirs = new Set(definitionsFor(labels, outside))
   const foreign = new Set([...theirs].flatMap(({ inner }) => inner))
@@ -24,9 +23,11 @@ export function embeddedText(text: string, anchor: Anchor): string | null {
   // Where a note defines a label in each section, the section's own definition counts.
   const needed = new Set(definitionsFor([...inside, ...outside], uses))
   const removals = [...inside]
-    .filter((each) => theirs.has(each) && !needed.has(each) && !nested.has(each))
+    .filter((each) => theirs.has(each) && ![each, ...each.inner].some((label) => needed.has(label)))
     .map(({ from, to }) => ({ from: from - span.from, to: to - span.from, insert: '' }))
   const kept = applyEdits(part, removals)
+  // An indented definition lies within the one above it, and comes with that if both are needed.
+  const nested = new Set([...needed].flatMap(({ inner }) => inner))
   const brought = [...needed].filter((each) => !inside.has(each) && !nested.has(each))
   const definitions = brought.map((each) => definitionText(text, each))
   return applyEdits(kept, addingEdits(kept, definitions, []))

@@ -69,6 +69,7 @@ export function pageFootnotes(): PageFootnotes {
     }
     for (const root of [page, ...items]) if (!numbers.has(root)) numberFrom(root)
     const uncited = items.filter((item) => !numbers.has(item))
+    for (const item of uncited) item.className = 'is-uncited'
     if (items.length > 0)
       page.append(element('ol', 'rendered-footnotes', [...numbers.keys(), ...uncited]))
   }

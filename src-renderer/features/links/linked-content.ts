@@ -7,9 +7,10 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import type { LinkedNote } from '../../../src-shared/ipc/links.ts'
-import { type Anchor, anchoredText } from '../../../src-shared/links/anchors.ts'
+import { type Anchor, anchoredSpan, anchoredText } from '../../../src-shared/links/anchors.ts'
 import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { definitionsOf, withDefinitions } from '../../../src-shared/markdown/moved-definitions.ts'
 import { unlessLost } from '../../bridge/bridge.ts'
 import { offerItems } from '../../bridge/context-items.ts'
 import {
@@ -77,6 +78,7 @@ export function linkedContent(
   const body = element('div', 'linked-body')
   const chain = [...outer, keyOf(target.id, anchor)]
   let visible: string | null | undefined
+  let visibleSource: string | null = null
   let latest = ''
   let inner: Inner | null = null
   const unfollow = ports.store.followText(target.id, (stored) => {
@@ -85,8 +87,10 @@ export function linkedContent(
     const paint = text !== null && meansDrawing(text, anchor) && view.state.facet(drawingPainter)
     const part = text === null || paint ? text : partOf(text, { target, anchor })
     latest = text ?? ''
-    if (part === visible) return
+    const source = part === null || paint ? part : shownSource(part, latest, anchor)
+    if (part === visible && source === visibleSource) return
     visible = part
+    visibleSource = source
     inner?.destroy()
     if (paint && part !== null) {
       return void paint(part, target.id, false).then((picture) => {
@@ -101,9 +105,10 @@ export function linkedContent(
       body.replaceChildren(remark(emptyMessage(latest, part, anchor)))
     else {
       const embedded = () => ({ note: target.id, text: latest, anchor, source: part })
-      const { element: rendered, ready } = renderMarkdown(part.slice(0, visibleLengthMax), {
+      const { element: rendered, ready } = renderMarkdown(source ?? '', {
         ...inner,
-        task: (box, at) => ports.task?.(box, at, embedded),
+        task: (box, at) =>
+          at < Math.min(part.length, visibleLengthMax) && ports.task?.(box, at, embedded),
       })
       const rest = part.length > visibleLengthMax ? [remark(t('Open the note to read more.'))] : []
       body.replaceChildren(rendered, ...rest)
@@ -118,6 +123,16 @@ export function linkedContent(
       inner?.destroy()
     },
   }
+}
+
+/** The start of the part, followed by the definitions that a section or a block needs from the rest of its note. */
+function shownSource(part: string, text: string, anchor: Anchor): string {
+  const shown = part.slice(0, visibleLengthMax)
+  const isPart = anchor.heading !== null || anchor.block !== null
+  const span = isPart && shown.includes('[') ? anchoredSpan(text, anchor) : null
+  const source = withDefinitions(shown, (span && definitionsOf(text, [span])) ?? '')
+  // Tasks are checked by their offsets.
+  return source.startsWith(shown) ? source : shown
 }
 
 /** Without a first line that only repeats the title above it. */

@@ -42,9 +42,10 @@ function citations(page: HTMLElement): string[] {
 }
 
 function listed(page: HTMLElement): string[] {
-  return all(page, '.rendered-footnotes > li').map(
-    (item) => `${item.getAttribute('data-label')} ${item.textContent}`,
-  )
+  return all(page, '.rendered-footnotes > li').map((item) => {
+    const marker = item.className === 'is-uncited' ? '•' : item.getAttribute('data-label')
+    return `${marker} ${item.textContent}`
+  })
 }
 
 const notes: Notes = {
@@ -53,6 +54,7 @@ const notes: Notes = {
   Nested: 'Mill[^a] race[^c]\n\n[^a]: See[^b]\n[^b]: Back[^a]\n[^c]: Race',
   Parts:
     '## A\n\nFirst[^a]\n\nBlock[^b] ^here\n\n## B\n\nSecond[^c]\n\n[^a]: A\n[^b]: B[^d]\n[^c]: C\n[^d]: D\n[^spare]: Spare',
+  Indented: '## A\n\nFirst[^b]\n\n## B\n\nSecond[^a]\n\n[^a]: A\n\n    [^b]: B',
   Reused: '## A\n\nFirst[^1]\n\n[^1]: A\n\n## B\n\nSecond[^1]\n\n[^1]: B',
 }
 
@@ -70,6 +72,7 @@ test.each([
   ],
   ['a chapter in a footnote', 'A[^1]\n\n[^1]: ![[Parts#B]]', ['1 BSecond2', '2 C']],
   ['a section above its definitions', '![[Parts#A]]', ['1 A', '2 B3', '3 D']],
+  ['a definition within another', '![[Indented#A]]', ['1 B']],
   ['a block', '![[Parts#^here]]', ['1 B2', '2 D']],
   ['sections that each define a label', '![[Reused#B]]\n\n![[Reused#A]]', ['1 B', '2 A']],
   ['a label that is defined twice', '![[Reused]]', ['1 AB', '1 AB']],
@@ -87,13 +90,13 @@ test.each([
 })
 
 test('a section leaves out the footnotes of other sections, and keeps one that nothing cites', async () => {
-  expect(listed(await pageOf('![[Parts#B]]', notes))).toEqual(['1 C', 'spare Spare'])
+  expect(listed(await pageOf('![[Parts#B]]', notes))).toEqual(['1 C', '• Spare'])
 })
 
 test('a chapter does not take a definition from the note that embeds it', async () => {
   const page = await pageOf('![[Bare]]\n\n[^1]: Mine', { Bare: 'Theirs[^1]' })
   expect(page.textContent).toContain('Theirs[^1]')
-  expect(listed(page)).toEqual(['1 Mine'])
+  expect(listed(page)).toEqual(['• Mine'])
   expect(citations(page)).toEqual([])
 })
 
