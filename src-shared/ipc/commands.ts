@@ -169,6 +169,7 @@ export const commands = [
   ofText('format', 'format.callout', msg('Callout')),
   ofText('format', 'format.code-block', msg('Code block')),
   ofText('format', 'format.table', msg('Insert table')),
+  ofText('format', 'format.footnote', msg('Insert footnote'), 'CmdOrCtrl+Alt+F'),
   ofText('format', 'format.sort-ascending', msg('Sort table ascending')),
   ofText('format', 'format.sort-descending', msg('Sort table descending')),
   ofText('format', 'format.table-view', msg('Insert table view')),

@@ -362,6 +362,7 @@ const gate = [
   'renderer/editor/commands-in-tables.test.ts',
   'renderer/editor/definitions/random-pastes.test.ts',
   'renderer/editor/inline-builder.test.ts',
+  'renderer/editor/insert-footnote.test.ts',
   'renderer/editor/table-edits.test.ts',
   'renderer/editor/typed-marks.test.ts',
   'renderer/features/card-tasks.test.ts',

@@ -204,7 +204,7 @@ function insertMenu(): Submenu {
   return menu(
     'insert',
     tIn('menu', 'Insert'),
-    ['format.table', 'format.divider', 'template.insert'],
+    ['format.table', 'format.footnote', 'format.divider', 'template.insert'],
     ['format.table-view', 'format.cards-view', 'format.board-view', 'format.calendar-view'],
   )
 }

@@ -18,6 +18,7 @@ import { element } from '../../editor/preview/widgets.ts'
 import { propertyList } from '../../editor/properties/property-list.ts'
 import { foundLink } from '../../markdown/file-links.ts'
 import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
+import { embedDepthMax, embeddedNotesMax } from '../../notes/embedded-notes.ts'
 import { pageFootnotes } from './page-footnotes.ts'
 
 export interface NoteText {
@@ -46,10 +47,6 @@ export interface NotePage {
   /** The names of the pictures that could not be included. */
   readonly missing: readonly string[]
 }
-
-/** Deeper embeds, and those beyond the count, are shown as links. */
-const embedDepthMax = 4
-const embeddedNotesMax = 200
 
 export async function notePage(note: NoteText, title: string, ports: PagePorts): Promise<NotePage> {
   const missing: string[] = []

@@ -1,15 +1,12 @@
 /** Prints the open note, or saves it as PDF or as one HTML file. This module loads when that is first asked for. */
 
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { embeddedText } from '../../../src-shared/links/embedded-text.ts'
-import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import { base64Of } from '../../bridge/upload.ts'
-import { meansDrawing } from '../../editor/preview/drawings.ts'
+import { findNote } from '../../notes/embedded-notes.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
@@ -53,21 +50,6 @@ function pagePorts(
     findNote: (from, link) => findNote(bridge, from, link),
     pictureSource: async (file) => (format === 'html' ? inline(file) : bridge.filesAt + file.hash),
   }
-}
-
-async function findNote(
-  bridge: PaperPorts['bridge'],
-  from: NoteId,
-  { kind, path, heading, block }: MarkdownLink,
-): Promise<NoteText | null> {
-  const links = [{ form: kind === 'wiki' ? 'wiki' : 'markdown', name: path }] as const
-  const id = path === '' ? from : (await bridge.call('links/resolve', { from, links }))[0]?.id
-  const text = id === undefined ? null : await bridge.call('links/text', { id })
-  if (id === undefined || text === null) return null
-  const part = meansDrawing(text, { heading, block })
-    ? text
-    : embeddedText(text, { heading, block })
-  return part === null ? null : { id, text: part }
 }
 
 const lock = new Lock()

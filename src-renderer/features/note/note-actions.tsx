@@ -34,6 +34,7 @@ const formats: Groups = [
   ['format.h1', 'format.h2', 'format.h3'],
   ['format.bullets', 'format.numbers', 'format.checklist'],
   ['format.quote', 'format.callout', 'format.code-block', 'format.table', 'format.divider'],
+  ['format.footnote'],
 ]
 
 const fileFormats: Groups = [['note.export', 'note.pdf', 'note.html']]

@@ -4,7 +4,10 @@ import { timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { drawingStartLengthMax, isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { markupOf, plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
+import { isInside } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { withoutViewFences } from '../../../src-shared/markdown/view-fences.ts'
 import { textOf } from '../../session/difference.ts'
 
@@ -12,6 +15,11 @@ export interface Counts {
   readonly words: number
   /** Without line breaks. */
   readonly characters: number
+}
+
+export interface DocumentCounts extends Counts {
+  /** What the text embeds. Their positions mean nothing. */
+  readonly embeds: readonly MarkdownLink[]
 }
 
 /** A longer text is counted in chunks, so a comment or a code block that spans two may be miscounted. UTF-16 units. */
@@ -32,28 +40,48 @@ function countPlain(text: string): Counts {
   return { words: text.match(word)?.length ?? 0, characters }
 }
 
+function embedsOf(markdown: string): readonly MarkdownLink[] {
+  if (!markdown.includes('![')) return []
+  const parse = parseOnce()
+  return linksOf(markdown, parse).filter(
+    ({ isEmbed, isExternal, isInFrontMatter, isLoose, from }) =>
+      isEmbed &&
+      !(isExternal || isInFrontMatter || isLoose) &&
+      !isInside(parse(markdown).resolveInner(from, 1), /^PercentComment/),
+  )
+}
+
 /** An edit leaves most leaves of a document's tree as they are, so only the changed ones are counted again. */
-const counted = new WeakMap<Text, Counts>()
+const counted = new WeakMap<Text, DocumentCounts>()
 
 function sum(one: Counts, other: Counts): Counts {
   return { words: one.words + other.words, characters: one.characters + other.characters }
 }
 
+function joined(one: DocumentCounts, other: DocumentCounts): DocumentCounts {
+  return { ...sum(one, other), embeds: one.embeds.concat(other.embeds) }
+}
+
 /** Counts in short turns. Resolves to null once `signal` is aborted. */
-export async function countDocument(doc: Text, signal: AbortSignal): Promise<Counts | null> {
+export async function countDocument(
+  doc: Text,
+  signal: AbortSignal,
+): Promise<DocumentCounts | null> {
   const slice = timeSlices(performance, sliceMs, () => new Promise((go) => setTimeout(go)))
-  const count = async (part: Text): Promise<Counts> => {
+  const count = async (part: Text): Promise<DocumentCounts> => {
     let total = counted.get(part)
     if (total !== undefined) return total
-    total = { words: 0, characters: 0 }
+    total = { words: 0, characters: 0, embeds: [] }
     if (part.children !== null && part.length > chunkLengthMax) {
-      for (const child of part.children) if (!signal.aborted) total = sum(total, await count(child))
+      for (const child of part.children)
+        if (!signal.aborted) total = joined(total, await count(child))
     } else {
       for (let from = 0; from < part.length && !signal.aborted; ) {
         const chunk = part.sliceString(from, from + chunkLengthMax)
         const isLast = from + chunk.length === part.length
         const end = isLast ? chunk.length : chunk.lastIndexOf(' ') + 1 || chunk.length
-        total = sum(total, countWords(chunk.slice(0, end)))
+        const text = chunk.slice(0, end)
+        total = joined(total, { ...countWords(text), embeds: embedsOf(text) })
         from += end
         await slice()
       }

@@ -2,7 +2,8 @@ import type { EditorView, ViewUpdate } from '@codemirror/view'
 import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { whenSettled } from '../../editor/view-updates.ts'
-import { type Counts, countDocument, countSelection } from './count-words.ts'
+import { type Counts, countDocument, countSelection, type DocumentCounts } from './count-words.ts'
+import { useEmbeddedWords } from './use-embedded-words.ts'
 
 function changesCount({ docChanged, selectionSet, state, startState }: ViewUpdate): boolean {
   return (
@@ -10,11 +11,11 @@ function changesCount({ docChanged, selectionSet, state, startState }: ViewUpdat
   )
 }
 
-/** The words of the note and of the selection, counted when typing pauses. */
+/** The words of the note, of the selection and with embedded notes, counted when typing pauses. */
 export function WordCount({ view }: { readonly view: EditorView }) {
   const [displayed, setDisplayed] = useState<{
     view: EditorView
-    all: Counts
+    all: DocumentCounts
     selected: Counts | null
   }>()
   useEffect(
@@ -27,6 +28,7 @@ export function WordCount({ view }: { readonly view: EditorView }) {
       }),
     [view],
   )
+  const embedded = useEmbeddedWords(view, displayed?.view === view ? displayed.all.embeds : [])
   if (displayed?.view !== view) return null
   const { all, selected } = displayed
   const words =
@@ -45,7 +47,12 @@ export function WordCount({ view }: { readonly view: EditorView }) {
         })
   return (
     <span className="word-count" title={characters}>
-      {words}
+      {embedded === 0 || selected !== null
+        ? words
+        : t('{count, plural, one {# word} other {# words}}, {total, number} with embedded notes', {
+            count: all.words,
+            total: all.words + embedded,
+          })}
     </span>
   )
 }

@@ -13,6 +13,7 @@ import {
   insertTable,
   setLineKind,
 } from '../../editor/formatting/block-commands.ts'
+import { insertFootnote } from '../../editor/formatting/insert-footnote.ts'
 import { startLineBelowTitle } from '../../editor/fresh-line.ts'
 import { makeLink, toggleMark, toggleTask } from '../../editor/markdown-keys.ts'
 import { moveDown, moveUp } from '../../editor/move-lines.ts'
@@ -105,6 +106,7 @@ export function commands({ workspace, notices }: Services): CommandTable {
     'format.code-block': atCursor(insertCodeBlock),
     'format.divider': atCursor(insertDivider),
     'format.table': atCursor(insertTable),
+    'format.footnote': atCursor(insertFootnote((text) => notices.notify(text))),
     'format.sort-ascending': sortTable(1),
     'format.sort-descending': sortTable(-1),
     'fold.toggle': inEditor(toggleFold),
