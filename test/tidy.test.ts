@@ -140,6 +140,7 @@ const windowRules = Object.fromEntries([
   windowRule('features/views/cells', [...editorPackages, 'virtual:icon-shapes']),
   windowRule('features/devices/phones', [...windowPackages, 'uqr']),
   windowRule('features/drawings', [...editorPackages, '@excalidraw/excalidraw']),
+  windowRule('features/export/word', ['react', 'docx', 'docx/*']),
   windowRule('features/manual', [...windowPackages, 'virtual:manual']),
   windowRule('features/pdf', [...editorPackages, 'pdfjs-dist']),
   windowRule('features/canvas', [...editorPackages, '@xyflow/react']),

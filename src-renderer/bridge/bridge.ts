@@ -39,6 +39,8 @@ import {
   unlessLost,
 } from './socket-bridge.ts'
 
+const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
+
 export { type Connection, LostConnection, unlessLost } from './socket-bridge.ts'
 
 /** Where the window runs. A phone has the engine in a worker of its own; see ../phone/README.md. */
@@ -68,6 +70,8 @@ export interface WindowBridge extends Bridge {
   readFile(hash: string): Promise<Uint8Array<ArrayBuffer> | null>
   /** Saves a note's page as a file that is named by the title. */
   saveHtml(title: string, html: string): Promise<Exported>
+  /** The same for the bytes of a Word document. */
+  saveWord(title: string, bytes: Uint8Array<ArrayBuffer>): Promise<Exported>
   /** Saves what the window would print. Null in a browser, whose print dialog does that. */
   readonly savePdf: ((title: string) => Promise<Exported>) | null
   /** Null in a browser, where the page prints itself. */
@@ -142,6 +146,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     saveFile: async (file) => toExported(await desktop.saveFile(file)),
     readFile: (hash) => desktop.readFile(hash),
     saveHtml: async (title, html) => toExported(await desktop.saveHtml(title, html)),
+    saveWord: async (title, bytes) => toExported(await desktop.saveWord(title, bytes)),
     savePdf: async (title) => toExported(await desktop.savePdf(title)),
     print: (title) => desktop.print(title),
     chooseFolder: () => desktop.chooseFolder(),
@@ -226,6 +231,8 @@ function browserBridge(): WindowBridge {
     },
     saveHtml: async (title, html) =>
       saveBlob(new Blob([html], { type: 'text/html' }), portableFileName(`${title}.html`)),
+    saveWord: async (title, bytes) =>
+      saveBlob(new Blob([bytes], { type: wordType }), portableFileName(`${title}.docx`)),
     savePdf: null,
     print: null,
     chooseFolder: null,

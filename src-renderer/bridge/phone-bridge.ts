@@ -51,6 +51,7 @@ export function phoneBridge(nextWorker: () => EngineWorker, shareFile: ShareFile
     saveFile: ({ hash, name }) => saveBytes(readFile(hash), name, shareFile),
     readFile,
     saveHtml: (title, html) => shareFile(html, portableFileName(`${title}.html`)),
+    saveWord: async () => ({ kind: 'failed', message: notHere }),
     savePdf: null,
     print: null,
     chooseFolder: null,

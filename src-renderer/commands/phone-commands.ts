@@ -20,6 +20,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'list.export',
   'note.export',
   'note.pdf',
+  'note.word',
   'note.html',
   'note.print',
   'backups.open',

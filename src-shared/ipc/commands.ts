@@ -87,6 +87,7 @@ export const commands = [
   entry('file', 'list.export', msg('Export notes in this list…')),
   ofNote('file', 'note.export', msg('Export as Markdown…')),
   ofNote('file', 'note.pdf', msg('Save as PDF…')),
+  ofNote('file', 'note.word', msg('Save as Word…')),
   ofNote('file', 'note.html', msg('Save as HTML…')),
   ofNote('file', 'note.print', msg('Print…'), 'CmdOrCtrl+Alt+P'),
   entry('file', 'collections.open', msg('Open a collection…')),

@@ -142,6 +142,8 @@ export interface DesktopBridge extends Bridge {
   readFile(hash: string): Promise<Uint8Array<ArrayBuffer> | null>
   /** Shows a save dialog and writes a note's page. Returns the file name, or null if canceled. */
   saveHtml(title: string, html: string): Promise<Outcome<string | null, CallError>>
+  /** The same for the bytes of a Word document. */
+  saveWord(title: string, bytes: Uint8Array): Promise<Outcome<string | null, CallError>>
   /** The same with a PDF of what the window would print. */
   savePdf(title: string): Promise<Outcome<string | null, CallError>>
   /** Prints the window. `title` names the PDF that is opened if no dialog can be. */

@@ -188,7 +188,7 @@ test('a note has four icons, and one Export… that offers each format', async (
   await page.getByRole('button', { name: 'More actions' }).press('Enter')
   await expect(page.getByRole('menuitem', { name: /Export|Save as/ })).toHaveText(['Export…'])
   await menuItem(page, 'Export…').press('Enter')
-  await expect(page.getByRole('menuitem')).toHaveText([/Markdown/, /PDF/, /HTML/])
+  await expect(page.getByRole('menuitem')).toHaveText([/Markdown/, /PDF/, /Word/, /HTML/])
   await expect(menuItem(page, 'Export as Markdown…')).toBeFocused()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: 'More actions' })).toBeFocused()

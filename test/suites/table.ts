@@ -172,6 +172,7 @@ const gate = [
   'e2e/script-budget.spec.ts',
   'e2e/transfer.spec.ts',
   'e2e/typing.spec.ts',
+  'e2e/word.spec.ts',
   'entry/cli/alone.test.ts',
   'entry/cli/backup.test.ts',
   'entry/cli/collections.test.ts',

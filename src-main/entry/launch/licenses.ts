@@ -80,6 +80,27 @@ function ocrNotices(mitTerms: string): readonly string[] {
   ]
 }
 
+/** Vite does not list the packages of a worker. The scripts of this one also contain code of other projects. */
+function docxNotices(mitTerms: string): readonly string[] {
+  const read = (name: string) =>
+    readFileSync(join(root, 'node_modules', name, 'LICENSE'), 'utf8').trim()
+  const mitHolders = [
+    'Copyright (c) 2013-2019 Ivan Nikulin (parse5, parse5-htmlparser2-tree-adapter)',
+    'Copyright (c) The Cheerio contributors (dom-serializer)',
+    'Copyright (c) Arjun Barrett (fflate)',
+    'Copyright 2017 Andrey Sitnik (nanoid)',
+  ]
+  const isc = read('yaml')
+  const byBoehm =
+    'css-select, css-what, domelementtype, domhandler, domutils, entities and nth-check'
+  return [
+    `docx\n\n${read('docx')}`,
+    `Libraries, in docx\n\n${mitHolders.join('\n')}\n\n${mitTerms}`,
+    `boolbase, in docx\n\nCopyright (c) 2014-2015, Felix Boehm\n\n${isc.slice(isc.indexOf('Permission to use'))}`,
+    `${byBoehm}, in docx\n\n${read('entities')}`,
+  ]
+}
+
 /** Collects the licenses of all bundled third-party code and fonts, each text once. */
 export async function writeLicenses(into: string): Promise<void> {
   const lists = ['', 'cli', 'headless', 'desktop', 'renderer'].map((part) =>
@@ -100,6 +121,7 @@ export async function writeLicenses(into: string): Promise<void> {
   // Mermaid's prebuilt script contains code of other projects.
   others.push(readFileSync(join(root, 'node_modules/mermaid/THIRD_PARTY_NOTICES'), 'utf8').trim())
   others.push(...pdfNotices(mitTerms), ...ocrNotices(mitTerms), ...drawingFontNotices(mitTerms))
+  others.push(...docxNotices(mitTerms))
   const line = `\n\n${'-'.repeat(80)}\n\n`
   writeFileSync(join(into, 'licences.txt'), `${[`Quire\n\n${license}`, ...others].join(line)}\n`)
   await Promise.all(lists.map((file) => rm(file)))

@@ -19,6 +19,7 @@ export const channels = {
   saveFile: 'desktop/save-file',
   readFile: 'desktop/read-file',
   saveHtml: 'desktop/save-html',
+  saveWord: 'desktop/save-word',
   savePdf: 'desktop/save-pdf',
   print: 'desktop/print',
   chooseFolder: 'desktop/choose-folder',

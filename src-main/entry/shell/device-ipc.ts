@@ -13,7 +13,7 @@ import { askForFolder, type DialogOwner } from './file-dialogs.ts'
 import { pickFiles, readPicked } from './files-in.ts'
 import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
 import { type DeviceHandlers, windowName } from './ipc.ts'
-import { print, readFile, saveHtml, savePdf } from './note-out.ts'
+import { print, readFile, saveHtml, savePdf, saveWord } from './note-out.ts'
 import { forgetPages } from './pages.ts'
 
 /** The handlers validate their arguments. */
@@ -31,6 +31,7 @@ export function deviceHandlers(device: Device, settings: SettingsFile): DeviceHa
     [channels.saveFile]: (event, file) => saveFile(ownerOf(event), device.files, file),
     [channels.readFile]: (_event, hash) => readFile(device.files, hash),
     [channels.saveHtml]: (event, title, html) => saveHtml(ownerOf(event), title, html),
+    [channels.saveWord]: (event, title, bytes) => saveWord(ownerOf(event), title, bytes),
     [channels.savePdf]: (event, title) => savePdf(ownerOf(event), title),
     [channels.print]: (event, title) => print(event.sender, title),
     [channels.chooseFolder]: (event) => askForFolder(ownerOf(event)),

@@ -19,6 +19,7 @@ const deviceChannels = [
   channels.saveFile,
   channels.readFile,
   channels.saveHtml,
+  channels.saveWord,
   channels.savePdf,
   channels.print,
   channels.chooseFolder,

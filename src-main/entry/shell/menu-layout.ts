@@ -94,7 +94,7 @@ function fileMenu(isMac: boolean): Submenu {
       menu(
         'export',
         tIn('menu', 'Export'),
-        ['note.export', 'note.pdf', 'note.html'],
+        ['note.export', 'note.pdf', 'note.word', 'note.html'],
         ['list.export', 'files.export'],
       ),
       'note.print',

@@ -1,15 +1,13 @@
-/** Prints one note, or saves it as PDF or HTML. The window renders it; this process asks where, and writes. */
+/** Prints one note, or saves it as PDF, Word or HTML. The window renders it; this process asks where, and writes. */
 import { buffer } from 'node:stream/consumers'
 import { app, type WebContents } from 'electron'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { isHash } from '../../../src-shared/files/file.ts'
+import { letterCountries } from '../../../src-shared/files/paper-size.ts'
 import type { Printed } from '../../../src-shared/ipc/desktop.ts'
 import type { FileApi } from '../../features/files/file-api.ts'
 import type { DialogOwner } from './file-dialogs.ts'
 import { openCopy, type Saved, saveAs } from './files-out.ts'
-
-/** Elsewhere paper is A4. */
-const letterCountries = ['US', 'CA', 'MX', 'PH', 'CL', 'CO']
 
 async function save(
   owner: DialogOwner,
@@ -34,6 +32,12 @@ export async function saveHtml(owner: DialogOwner, title: unknown, html: unknown
   if (typeof html !== 'string')
     return fail({ kind: 'malformed', message: 'html: expected a string' })
   return save(owner, title, 'html', async () => Buffer.from(html))
+}
+
+export async function saveWord(owner: DialogOwner, title: unknown, bytes: unknown): Promise<Saved> {
+  if (!(bytes instanceof Uint8Array))
+    return fail({ kind: 'malformed', message: 'bytes: expected bytes' })
+  return save(owner, title, 'docx', async () => bytes)
 }
 
 export function savePdf(owner: DialogOwner, title: unknown): Promise<Saved> {

@@ -62,6 +62,7 @@ const desktop: DesktopBridge = {
   saveFile: (file) => ipcRenderer.invoke(channels.saveFile, file),
   readFile: (hash) => ipcRenderer.invoke(channels.readFile, hash),
   saveHtml: (title, html) => ipcRenderer.invoke(channels.saveHtml, title, html),
+  saveWord: (title, bytes) => ipcRenderer.invoke(channels.saveWord, title, bytes),
   savePdf: (title) => ipcRenderer.invoke(channels.savePdf, title),
   print: (title) => ipcRenderer.invoke(channels.print, title),
   chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),

@@ -13,6 +13,8 @@ import { footnoteList } from './footnotes.ts'
 export interface Rendered {
   /** A `div` of the class `rendered`. */
   readonly element: HTMLElement
+  /** The links to notes and files, unless the `link` port takes them. */
+  readonly links: ReadonlyMap<HTMLElement, MarkdownLink>
   /** Resolves when formulas, diagrams, HTML and embeds have filled in. It never rejects. */
   readonly ready: Promise<void>
 }
@@ -42,7 +44,7 @@ export function renderMarkdown(source: string, ports: RenderPorts = {}): Rendere
   const blocks = renderBlocks(rendering, tree.topNode)
   const root = element('div', 'rendered', blocks, footnoteList(rendering))
   if (ports.isDocument === true && links.size > 0) linkWithinPage(root, links)
-  return { element: root, ready: waitForParts(rendering.pending) }
+  return { element: root, links, ready: waitForParts(rendering.pending) }
 }
 
 /** A part may add further parts while it fills in. */

@@ -10,10 +10,11 @@ import { formatList } from '../../ui/number-format.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
 import { activePage } from '../../workspace/tabs.ts'
-import type { PaperFormat } from './paper.ts'
+import type { NoteText } from './note-page.ts'
+import type { PaperFormat, PaperPorts } from './paper.ts'
 
 export function commands(services: Services): CommandTable {
-  const { bridge, notices, selection, router, workspace, browse } = services
+  const { bridge, notices, selection, router, workspace, browse, dialogs } = services
   const exportList = async (): Promise<void> => {
     if (!(await selection.ensureListed())) return
     await exportNotes(services, selection.listed(), titleOf(browse.get().filter))
@@ -27,19 +28,20 @@ export function commands(services: Services): CommandTable {
         : t('{count, plural, one {# note} other {# notes}}', { count })
     return exportNotes(services, ids, title)
   }
-  const onPaper = (format: PaperFormat) => (): void => {
+  /** Runs `use` with the open note as it is now, once its module has loaded. */
+  const withNote = <Module>(
+    load: () => Promise<Module>,
+    use: (module: Module, note: NoteText, title: string, ports: PaperPorts) => unknown,
+  ): void => {
     const session = workspace.editors.session.get()
     const note = router.current()
     if (session === null || note === undefined) return
     const source = { id: note.id, text: session.state.doc.toString() }
     const page = activePage(workspace.get())
     const view = page.kind === 'note' ? page.view : undefined
-    Promise.all([
-      import('./paper.ts'),
-      note.dataKind && bridge.call('files/of-note', { id: note.id }),
-    ])
-      .then(([{ putOnPaper }, data]) =>
-        putOnPaper({ ...source, file: data?.file, view }, note.title || t('Untitled'), format, {
+    Promise.all([load(), note.dataKind && bridge.call('files/of-note', { id: note.id })])
+      .then(([module, data]) =>
+        use(module, { ...source, file: data?.file, view }, note.title || t('Untitled'), {
           bridge,
           notices,
           embedderOf: (file) => embedderOf(session.state, file),
@@ -49,6 +51,16 @@ export function commands(services: Services): CommandTable {
       )
       .catch((error) => notices.notify(errorMessage(error)))
   }
+  const onPaper = (format: PaperFormat) => (): void =>
+    withNote(
+      () => import('./paper.ts'),
+      ({ putOnPaper }, note, title, ports) => putOnPaper(note, title, format, ports),
+    )
+  const asWord = (): void =>
+    withNote(
+      () => import('./word/word-dialog.tsx'),
+      ({ wordDialog }, note, title, ports) => dialogs.open(wordDialog({ note, title, ports })),
+    )
   return {
     'files.export': () => void exportNotes(services, null),
     'note.export': {
@@ -64,6 +76,7 @@ export function commands(services: Services): CommandTable {
       needsNothing: isInPdf,
     },
     'note.pdf': onPaper('pdf'),
+    'note.word': asWord,
     'note.html': onPaper('html'),
   }
 }

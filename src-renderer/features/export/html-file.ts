@@ -5,6 +5,9 @@ import tokens from '../../styles/tokens.css?inline'
 import page from './page.css?inline'
 import views from './page-views.css?inline'
 
+/** All that a page needs to look as it does in the window. */
+export const pageStyles = tokens + markdown + page + views + canvas
+
 const policy = "default-src 'none'; img-src data:; style-src 'unsafe-inline'"
 const body =
   'body{max-width:70ch;margin:0 auto;padding:48px 24px;background:var(--paper);color:var(--ink);font:18px/1.6 var(--face-text)}'
@@ -27,7 +30,7 @@ export function htmlFile(title: string, content: HTMLElement): string {
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
     element('title', '', title).outerHTML,
-    `<style>${tokens}${markdown}${page}${views}${canvas}${body}</style>`,
+    `<style>${pageStyles}${body}</style>`,
     '</head>',
     `<body>${element('main', '', content).outerHTML}</body>`,
     '</html>',

@@ -19,6 +19,7 @@ import { propertyList } from '../../editor/properties/property-list.ts'
 import { foundLink } from '../../markdown/file-links.ts'
 import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
 import { embedDepthMax, embeddedNotesMax } from '../../notes/embedded-notes.ts'
+import { type Chapter, linkChapters } from './chapter-links.ts'
 import { pageFootnotes } from './page-footnotes.ts'
 
 export interface NoteText {
@@ -42,15 +43,24 @@ export interface PagePorts {
   pictureSource(file: FileInfo): Promise<string | null>
 }
 
+/** An embed that the page shows as a link. */
+export interface UnshownEmbed {
+  readonly name: string
+  readonly reason: 'limit' | 'external' | 'absent'
+}
+
 export interface NotePage {
   readonly element: HTMLElement
   /** The names of the pictures that could not be included. */
   readonly missing: readonly string[]
+  readonly unshown: readonly UnshownEmbed[]
 }
 
 export async function notePage(note: NoteText, title: string, ports: PagePorts): Promise<NotePage> {
   const missing: string[] = []
   const footnotes = pageFootnotes()
+  const unshown: UnshownEmbed[] = []
+  const chapters: Chapter[] = []
   let embedded = 0
 
   const picture = async (
@@ -92,24 +102,23 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       const { link, destination, alt } = requested
       if (/^data:image\//i.test(destination))
         return Object.assign(element('img'), { src: destination, alt })
-      if (link?.isExternal === true) return null
+      const asLink = (reason: UnshownEmbed['reason']): null => {
+        unshown.push({ name: destination, reason })
+        return null
+      }
+      if (link?.isExternal ?? /^https?:/i.test(destination)) return asLink('external')
       const written = link === null ? destination : foundLink(link).link
       const file = await ports.findFile(id, written)
       if (file?.type.startsWith('image/')) return picture(file, requested)
       if (file !== null) {
         const embedder = file.isHere && !file.isTrashed ? ports.embedderOf(file) : undefined
-        return (
-          embedder?.print?.(
-            { file, fragment: fragmentOf(written), note: id },
-            pictureAt,
-            markdown,
-          ) ?? null
-        )
+        const part = { file, fragment: fragmentOf(written), note: id }
+        return (await embedder?.print?.(part, pictureAt, markdown)) ?? asLink('absent')
       }
-      if (link === null || above.length >= embedDepthMax || ++embedded > embeddedNotesMax)
-        return null
+      if (link === null) return asLink('absent')
+      if (above.length >= embedDepthMax || ++embedded > embeddedNotesMax) return asLink('limit')
       const other = await ports.findNote(id, link)
-      if (other === null || [...above, text].includes(other.text)) return null
+      if (other === null || [...above, text].includes(other.text)) return asLink('absent')
       const drawing = await drawingOf(other)
       if (drawing !== null) return placeDrawing(drawing, link.label ?? '')
       const inner = await render(other, [...above, text], isInFile)
@@ -127,6 +136,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     const rendered = renderMarkdown(text, { embed, view: renderView, isDocument: true })
     await Promise.all([rendered.ready, ...views])
     footnotes.add(rendered.element)
+    if (!isInFile) chapters.push({ id, ...rendered })
     if (above.length > 0) unlinkAnchors(rendered.element)
     return rendered.element
   }
@@ -145,11 +155,15 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     )
     const sheet = element('div', 'rendered', [element('h1', '', title), printed ?? ''])
     footnotes.join(sheet)
-    return { element: sheet, missing }
+    return { element: sheet, missing, unshown }
   }
   const drawing = await drawingOf(note)
   if (drawing !== null)
-    return { element: element('div', 'rendered', [element('h1', '', title), drawing]), missing }
+    return {
+      element: element('div', 'rendered', [element('h1', '', title), drawing]),
+      missing,
+      unshown,
+    }
   const page = await render(note, [])
   const first = page.firstElementChild
   const isTitled = first?.tagName === 'H1' || first?.textContent?.trim() === title
@@ -157,7 +171,11 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   if (!isTitled) removeTitleLine(first, title)
   page.prepend(heading, ...propertyList(note.text))
   footnotes.join(page)
-  return { element: page, missing }
+  await linkChapters(
+    chapters,
+    async (from, link) => (await ports.findNote(from, { ...link, heading: null }))?.id,
+  )
+  return { element: page, missing, unshown }
 }
 
 /** A title that is the first line of a longer paragraph would stand there twice. */

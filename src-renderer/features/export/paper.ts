@@ -17,10 +17,10 @@ import './page-views.css'
 
 export type PaperFormat = 'print' | 'pdf' | 'html'
 
-interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printView' | 'paintDrawing'> {
+export interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printView' | 'paintDrawing'> {
   readonly bridge: Pick<
     WindowBridge,
-    'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'savePdf' | 'print'
+    'call' | 'filesAt' | 'readFile' | 'saveHtml' | 'saveWord' | 'savePdf' | 'print'
   >
   readonly notices: Notices
 }
@@ -29,7 +29,7 @@ interface PaperPorts extends Pick<PagePorts, 'embedderOf' | 'printView' | 'paint
 const inlinedBytesMax = 100 * 1024 * 1024
 const namedMax = 3
 
-function pagePorts(
+export function pagePorts(
   { bridge, embedderOf, printView, paintDrawing }: PaperPorts,
   format: PaperFormat,
 ): PagePorts {

@@ -129,7 +129,7 @@ function Progress({ state }: { readonly state: Extract<ImportState, { kind: 'run
       <div className="dialog-body">
         <p role="status">{message[step]}</p>
         <progress
-          className="import-bar"
+          className="dialog-progress"
           aria-label={titles[step]}
           {...(total > 0 ? { value: done, max: total } : {})}
         />

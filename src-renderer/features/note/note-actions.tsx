@@ -37,7 +37,7 @@ const formats: Groups = [
   ['format.footnote'],
 ]
 
-const fileFormats: Groups = [['note.export', 'note.pdf', 'note.html']]
+const fileFormats: Groups = [['note.export', 'note.pdf', 'note.word', 'note.html']]
 
 const ofNote: Groups = [
   ['note.pin', 'note.title', 'note.notebook', 'note.property'],

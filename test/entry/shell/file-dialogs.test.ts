@@ -6,7 +6,7 @@ import { afterAll, expect, test, vi } from 'vitest'
 import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { askForFolder } from '../../../src-main/entry/shell/file-dialogs.ts'
 import { saveFile } from '../../../src-main/entry/shell/files-out.ts'
-import { print, saveHtml, savePdf } from '../../../src-main/entry/shell/note-out.ts'
+import { print, saveHtml, savePdf, saveWord } from '../../../src-main/entry/shell/note-out.ts'
 import { app, BrowserWindow, dialog, system } from './support/mock-electron.ts'
 
 vi.mock('electron', () => import('./support/mock-electron.ts'))
@@ -33,6 +33,12 @@ test('every file dialog belongs to the window that asked', async () => {
     ...Array(3).fill(having('createDirectory')),
     having('openDirectory'),
   ])
+})
+
+test('a Word file is written from bytes, and from nothing else', async () => {
+  await saveWord(owner, 'Thesis', Buffer.from('PK'))
+  expect((await saveWord(owner, 'Thesis', 'text')).error.kind).toBe('malformed')
+  expect(readFileSync(join(documents, 'Thesis.docx'), 'utf8')).toBe('PK')
 })
 
 test('a PDF holds what the page showed when it was asked for', async () => {

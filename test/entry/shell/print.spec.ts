@@ -10,7 +10,9 @@ import { Shell } from './support/shell.ts'
 const documents = (shell: Shell): Promise<string> =>
   shell.run(({ app }) => app.getPath('documents'))
 
-test('the desktop app saves a note as PDF, and as HTML with its picture', async ({ machine }) => {
+test('the desktop app saves a note as PDF, and as HTML and Word with its picture', async ({
+  machine,
+}) => {
   const shell = Shell.start(machine)
   const page = await shell.opened()
   await type(page, 'Papers\n')
@@ -18,7 +20,8 @@ test('the desktop app saves a note as PDF, and as HTML with its picture', async 
   await page.getByRole('img', { name: 'plan.svg' }).waitFor()
   await listed(page, 'Papers')
   const save = async (ending: string): Promise<string> => {
-    await shell.choose('app', `note.${ending}`)
+    await shell.choose('app', ending === 'docx' ? 'note.word' : `note.${ending}`)
+    if (ending === 'docx') await page.getByRole('button', { name: 'Save', exact: true }).click()
     await machine.display.acceptFileDialog()
     const path = join(await documents(shell), `Papers.${ending}`)
     await shell.app.until(path, () => existsSync(path))
@@ -28,6 +31,8 @@ test('the desktop app saves a note as PDF, and as HTML with its picture', async 
   expect(await save('html')).toMatch(
     /<title>Papers<\/title>.*<img [^>]*src="data:image\/svg\+xml;base64,/s,
   )
+  expect(await save('docx')).toMatch(/^PK.*word\/media\/\w+\.png/s)
+  await expect(page.locator('.notice')).toContainText('Saved as Papers.docx.')
   expect(await shell.quit()).toBe(0)
 })
 

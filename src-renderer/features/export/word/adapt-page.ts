@@ -1,0 +1,96 @@
+/** Changes a note's page into the HTML from which the library makes the right Word paragraphs. */
+import { element } from '../../../markdown/element.ts'
+import type { AddRemark } from './remarks.ts'
+import { xmlText } from './xml-text.ts'
+
+/** What a note's paragraph may contain, and Word's may not. */
+const blockSelector = 'div, pre, table, .page-figure'
+
+/** Does all that needs no pictures and no measures. */
+export function adaptPage(page: HTMLElement, title: string, remark: AddRemark): void {
+  const all = (selector: string) => page.querySelectorAll<HTMLElement>(selector)
+  markTitle(page, title)
+  for (const chip of all('.task-chip')) chip.replaceWith(`(${chip.ariaLabel})`)
+  for (const box of all('input')) box.replaceWith(box.hasAttribute('checked') ? '☒ ' : '☐ ')
+  for (const name of all('.page-view-name b')) name.after(' ')
+  for (const notice of all('.md-script-notice'))
+    remark('source', notice.previousElementSibling?.textContent ?? '')
+  for (const note of all('.drawing-remark')) remark('picture', note.textContent ?? '')
+  for (const source of all('.md-error-source')) {
+    remark('source', source.textContent ?? '')
+    if (source.parentElement?.matches('.rendered-diagram, .rendered-formula'))
+      source.replaceWith(element('pre', '', source.textContent ?? ''))
+  }
+  for (const each of all('.page-properties, .md-error, .md-script-notice, .katex-html, svg'))
+    each.remove()
+  for (const formula of all('.rendered-formula:has(math)')) {
+    formula.querySelector('math')?.removeAttribute('display')
+    formula.replaceWith(element('div', 'word-equation', [...formula.childNodes]))
+  }
+  for (const tex of all('annotation')) tex.textContent = alignedAsArray(tex.textContent ?? '')
+  for (const each of all('[dir="auto"]')) each.dir = each.matches(':dir(rtl)') ? 'rtl' : 'ltr'
+  for (const block of all(blockSelector)) removeBreaksAround(block)
+  // A parser of HTML ends a paragraph at the first block in it, and leaves empty ones behind.
+  for (const paragraph of all('p')) {
+    if (paragraph.querySelector(blockSelector) === null) continue
+    const { dir, childNodes } = paragraph
+    paragraph.replaceWith(Object.assign(element('div', '', [...childNodes]), { dir }))
+  }
+}
+
+/** A page begins with its title, or with a heading in its place. One of several such headings is a chapter's. */
+function markTitle(page: HTMLElement, title: string): void {
+  const first = page.firstElementChild
+  const isChapter = first?.textContent?.trim() !== title && page.querySelector(':scope > h1 ~ h1')
+  if (isChapter) page.prepend(element('h1', '', title))
+  const heading = page.firstElementChild
+  const line = element('div', '', [...(heading?.childNodes ?? [])])
+  line.dir = 'auto'
+  line.id = 'word-title'
+  if (heading?.id) line.prepend(Object.assign(element('span'), { id: heading.id }))
+  heading?.replaceWith(line)
+}
+
+/**
+ * LibreOffice reads the `&` of Word's aligned equations as “and”. Both align an array, whose cells must not be empty or begin with an
+ * operator. Only aligned equations can have numbers.
+ */
+function alignedAsArray(tex: string): string {
+  const aligned = /\\(begin|end)\{(?:aligned|align\*?|split)\}/g
+  if (tex.search(aligned) < 0 || tex.includes('\\tag')) return tex
+  const nothing = '\\text{\u200b}'
+  return tex
+    .replace(aligned, (_, edge) => (edge === 'end' ? '\\end{array}' : '\\begin{array}{rlrlrl}'))
+    .replace(/(?<!\\)&/g, `${nothing}&${nothing}`)
+}
+
+/** A line break beside a block would be an empty paragraph. */
+function removeBreaksAround(block: Element): void {
+  for (const side of ['previousSibling', 'nextSibling'] as const) {
+    let node = block[side]
+    while (node instanceof Text && node.data.trim() === '') node = node[side]
+    if (node?.nodeName === 'BR') node.remove()
+  }
+}
+
+/** The library replaces its own placeholders wherever they stand, unless a run ends within them. */
+const placeholder = /\{(?=default-bullet-numbering-|docx-html-list-|[\da-f]{40}\.)/
+
+/** Makes sure that every text arrives as text. */
+export function protectTexts(page: HTMLElement, remark: AddRemark): void {
+  const texts = document.createTreeWalker(page, NodeFilter.SHOW_TEXT)
+  while (texts.nextNode() !== null) {
+    const node = texts.currentNode as Text
+    const given = node.data
+    const written = xmlText(given)
+    if (written !== given) {
+      const at = written.split('').findIndex((unit, index) => unit !== given[index])
+      remark('characters', written.slice(written.lastIndexOf(' ', at - 1) + 1))
+      node.data = written
+    }
+    const brace = written.search(placeholder)
+    if (brace < 0 || node.parentElement?.closest('math')) continue
+    node.splitText(brace).deleteData(0, 1)
+    node.after(Object.assign(element('span', '', '{'), { lang: 'zxx' }))
+  }
+}

@@ -1,0 +1,38 @@
+/** What the window and the worker that writes a Word document say to each other. */
+
+export type PaperSize = 'a4' | 'letter'
+
+export interface Size {
+  readonly width: number
+  readonly height: number
+}
+
+/** In twentieths of a point, as Word measures. */
+export const paperSizes: Readonly<Record<PaperSize, Size>> = {
+  a4: { width: 11_906, height: 16_838 },
+  letter: { width: 12_240, height: 15_840 },
+}
+export const marginTwips = 1_440
+const twipsPerPixel = 15
+
+/** The room between the margins, in CSS pixels. */
+export function textAreaOf(paper: PaperSize): Size {
+  const pixels = (twips: number): number => Math.floor((twips - 2 * marginTwips) / twipsPerPixel)
+  return { width: pixels(paperSizes[paper].width), height: pixels(paperSizes[paper].height) }
+}
+
+export interface WordRequest {
+  readonly title: string
+  /** It begins with the title's paragraph. */
+  readonly html: string
+  /** PNG, JPEG or GIF, by the `src` in the HTML. */
+  readonly pictures: Readonly<Record<string, Uint8Array>>
+  readonly paper: PaperSize
+  /** The heading of the table of contents; null: there is none. */
+  readonly contents: string | null
+}
+
+export type WordResponse =
+  | { readonly kind: 'converted' }
+  | { readonly kind: 'written'; readonly bytes: Uint8Array<ArrayBuffer> }
+  | { readonly kind: 'failed'; readonly message: string }
