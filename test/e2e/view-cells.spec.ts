@@ -87,6 +87,7 @@ test('a card’s Rename selects the title in a note that has it as its first lin
   await page.getByRole('menuitem', { name: 'Rename…' }).click()
   await expect.poll(() => page.evaluate(() => String(getSelection()))).toBe('Kindred')
   await page.keyboard.type('Dawn')
+  await page.keyboard.press('Enter')
   await expect.poll(() => device.text(id)).toBe('Dawn\n\nA #book')
 })
 

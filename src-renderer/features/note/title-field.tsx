@@ -125,6 +125,11 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     },
     save: ({ text }) => save(text.trim()),
   })
+  // Rename may come before the note's text, and so before the title that typing is to replace.
+  const isUntouched = isRenaming && title !== '' && draft.text === null
+  useLayoutEffect(() => {
+    if (isUntouched && document.activeElement === field.current) field.current?.select()
+  }, [isUntouched])
   const finish = (): void => {
     void draft.commit()
     setFocused(false)
