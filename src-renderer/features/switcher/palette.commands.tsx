@@ -32,6 +32,9 @@ const keywords: Partial<Record<CommandId, string>> = {
   'task.date': msg('task time repeat recurring deadline remind me'),
 }
 
+/** Names that rank as a label does, so that `daily` finds today's note before "Previous daily note". */
+const aliases: Partial<Record<CommandId, string>> = { 'go.today': msg('Daily note') }
+
 /** The commands that were last chosen here. Those that run by their keys would crowd them out. */
 const recent = createStoredList(
   'quire.recent-commands',
@@ -58,7 +61,7 @@ function Palette({ onClose }: DialogProps) {
         id,
         label: labelOf(id),
         // The manual names commands in English, so those names find them in every language.
-        otherNames: inBothLanguages(label),
+        otherNames: [label, aliases[id]].flatMap(inBothLanguages),
         keywords: inBothLanguages(keywords[id]),
         blocked: disabledReason(id),
       }))
