@@ -8,6 +8,8 @@ export const seedsMax = 2_000
 /** Real-time limits. A seed or a set of test files that takes longer counts as hanging. */
 const seedMsMax = 90_000
 const testsMsMax = 300_000
+/** Until the first seed begins. Compiling the source is slow on a busy machine. */
+const startMsMax = 600_000
 
 export interface Verdict {
   /** What noticed it, in a few words; null: nothing did. */
@@ -38,11 +40,12 @@ export async function trySeeds(
   let violation = null as string | null
   const which = [world, '--first', '--seed', String(first), '--seeds', String(seeds)]
   const args = ['--import', 'tsx', 'test/sim/main.ts', ...which]
-  const limits = { directory, silenceMsMax: seedMsMax }
+  const limits = { directory, startMsMax, silenceMsMax: seedMsMax }
   const ended = await watched(limits, args, (line) => {
     if (/^seed \d+$/.test(line)) begun = Number(line.slice(5))
     else if (line.startsWith('seed ')) violation ??= line
   })
+  if (ended.isSilent && begun === 0) throw new Error('the simulation did not start in time')
   if (ended.isSilent) return { killedBy: `seed ${begun} has no end`, seeds: begun }
   if (ended.code !== 0 && violation === null) throw new Error(`no seed was run:\n${ended.errors}`)
   return { killedBy: violation, seeds: begun }
@@ -58,7 +61,7 @@ export async function tryTests(directory: string, files: readonly string[]): Pro
   const vitest = join('node_modules', 'vitest', 'vitest.mjs')
   const args = [vitest, 'run', '--reporter=json', '--maxWorkers=1', '--bail=1', ...files]
   const lines: string[] = []
-  const limits = { directory, silenceMsMax: testsMsMax }
+  const limits = { directory, startMsMax: testsMsMax, silenceMsMax: testsMsMax }
   const ended = await watched(limits, args, (line) => lines.push(line))
   if (ended.isSilent) return { killedBy: `${files[0]} has no end`, seeds: 0 }
   const json = lines.findLast((line) => line.startsWith('{'))
@@ -77,8 +80,14 @@ interface Ended {
   readonly errors: string
 }
 
+interface Limits {
+  readonly directory: string
+  readonly startMsMax: number
+  readonly silenceMsMax: number
+}
+
 function watched(
-  { directory, silenceMsMax }: { readonly directory: string; readonly silenceMsMax: number },
+  { directory, startMsMax, silenceMsMax }: Limits,
   args: readonly string[],
   onLine: (line: string) => void,
 ): Promise<Ended> {
@@ -91,12 +100,14 @@ function watched(
     })
     let errors = ''
     let isSilent = false
-    const silence = setTimeout(() => {
+    const stop = (): void => {
       isSilent = true
       child.kill('SIGKILL')
-    }, silenceMsMax)
+    }
+    let silence = setTimeout(stop, startMsMax)
     lines(child, (line) => {
-      silence.refresh()
+      clearTimeout(silence)
+      silence = setTimeout(stop, silenceMsMax)
       onLine(line)
     })
     child.stderr?.on('data', (chunk: Buffer) => {
