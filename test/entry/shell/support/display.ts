@@ -42,7 +42,8 @@ export class Display {
     const screen = `${screenSize.width}x${screenSize.height}x24`
     // Without -noreset, the server starts anew whenever its last client leaves.
     const args = ['-displayfd', '3', '-screen', '0', screen, '-nolisten', 'tcp', '-noreset']
-    const server = spawn('Xvfb', args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] })
+    // With -r no key repeats, as it would whenever a busy machine is late to release it.
+    const server = spawn('Xvfb', [...args, '-r'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] })
     const [number] = await once(server.stdio[3] as Readable, 'data')
     const display = new Display(`:${String(number).trim()}`, server, home)
     await until('the window manager', async () =>
