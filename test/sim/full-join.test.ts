@@ -10,6 +10,7 @@ test.each([
   ['the log does not fit', { free: 200_000 }, 'refused'],
   ['the snapshot does not fit', { free: 200_000, isBySnapshot: true }, 'refused'],
   ['the log fits, but not the note files', { free: 520_000 }, 'refused'],
+  ['the note files fit, but not their history', { free: 1_523_130 }, 'refused'],
   ['the free space is unknown', { free: 200_000, isUnmeasured: true }, 'refused'],
   ['the code was typed on it', { free: 200_000, isReverse: true }, 'refused'],
   ['all fits', { free: 2_000_000 }, 'joined'],

@@ -8,6 +8,8 @@ import type { MeasureSpace } from '../../storage/disk/room.ts'
 export const joinMarginBytes = 256 * 1024
 /** What a note takes besides its text. */
 export const noteOverheadBytes = 4 * 1024
+/** A note of the group goes into a note file, its history and the next snapshot. */
+const groupCopies = 3
 /** An own note goes into the outbox, the log, a note file and its history. */
 const ownCopies = 4
 
@@ -17,10 +19,10 @@ export function isDiskFull(error: unknown): boolean {
   return error instanceof DiskFailed && error.failure === 'full'
 }
 
-/** What a join writes after the group's log has arrived: its note files, the next snapshot, and this device's own notes. */
+/** What a join writes after the group's log has arrived: the copies of its notes, and of this device's own notes. */
 export function bytesNeeded(group: Notes, own: Notes): number {
   let bytes = joinMarginBytes
-  for (const { body } of group.values()) bytes += 2 * body.length + noteOverheadBytes
+  for (const { body } of group.values()) bytes += groupCopies * body.length + noteOverheadBytes
   for (const [id, { body }] of own)
     if (!group.has(id)) bytes += ownCopies * body.length + noteOverheadBytes
   return bytes

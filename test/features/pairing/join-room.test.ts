@@ -21,7 +21,7 @@ const notes = (lengths: Record<string, number>) =>
 test('[E36] the estimate counts an own note only if the group lacks it', () => {
   expect(bytesNeeded(notes({}), notes({}))).toBe(joinMarginBytes)
   expect(bytesNeeded(notes({ a: 1_000 }), notes({ a: 1_000, b: 10 }))).toBe(
-    joinMarginBytes + 2 * noteOverheadBytes + 2_000 + 40,
+    joinMarginBytes + 2 * noteOverheadBytes + 3_000 + 40,
   )
 })
 

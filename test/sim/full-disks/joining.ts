@@ -29,7 +29,7 @@ export function drawJoinStory(seed: number): JoinStory {
   const { dice } = new JoiningWorld(seed)
   const how = { isBySnapshot: dice.chance(50), isReverse: dice.chance(30) }
   if (seed % 2 === 0) return { ...how, filledAtWrite: dice.below(joinWrites) }
-  return { ...how, free: dice.below(5 * groupNotes * noteBytes) }
+  return { ...how, free: dice.below(8 * groupNotes * noteBytes) }
 }
 
 /** Throws unless the device has joined with all its notes, or is as before and both users were told why. */
