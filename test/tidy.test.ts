@@ -31,7 +31,6 @@ const windowPackages = [
   '@tanstack/react-query',
   '@tanstack/react-virtual',
   '@base-ui/react',
-  'chrono-node',
 ]
 
 /** The groups of src-main, from the bottom up. */
@@ -285,6 +284,7 @@ const rules: Readonly<Record<string, Rule>> = {
     modules: ['src-shared/markdown', 'src-shared/ipc', 'src-shared/views'],
     packages: ['yaml'],
   },
+  'src-shared/time/chrono.ts': { modules: ['src-shared/time'], packages: ['chrono-node/en'] },
   'src-shared/time': { modules: [], packages: [] },
   'src-shared/daily/substitute-values.ts': {
     modules: ['src-shared/markdown', 'src-shared/html', 'src-shared/views/editing'],
@@ -358,7 +358,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/tasks',
       'src-shared/views',
     ],
-    packages: ['jsep', '@jsep-plugin/regex', 're2js', 'yaml', 'chrono-node/en'],
+    packages: ['jsep', '@jsep-plugin/regex', 're2js', 'yaml'],
   },
   'src-main/consensus/raft': { modules: basics, packages: [] },
   'src-main/consensus/raft/wire': { modules: raftLayer, packages: ['@bufbuild/protobuf'] },

@@ -116,6 +116,12 @@ test.each([
   ['next monday', '2025-03-17'],
   ['friday', '2025-03-14'],
   ['25th May 2023', '2023-05-25'],
+  ['May 5, 12 noon', '2025-05-05'],
+  ['5 May 10 in the morning', '2025-05-05'],
+  ['May 12 noon', '2025-05-12'],
+  ['May 5, 23', '2023-05-05'],
+  ['1 month after 2025-01-31', '2025-02-28'],
+  ['1 year before 29 February 2024', '2023-02-28'],
 ])('the days of %s', (text, first, last = first) => {
   expect(readDayRange(text, now)).toEqual({ first, last })
 })

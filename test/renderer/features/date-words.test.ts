@@ -27,6 +27,11 @@ test.each([
   ['may 14', '2027-05-14'],
   ['may 13', '2028-05-13'],
   ['feb 29', '2028-02-29'],
+  ['may 5, 12 noon', '2028-05-05 12:00'],
+  ['5 june 10 in the morning', '2027-06-05 10:00'],
+  ['may 12 noon', '2028-05-12 12:00'],
+  ['5 june 27 noon', '2027-06-05 12:00'],
+  ['2012 may 12', '2012-05-12'],
   ['2026-01-02 09:30', '2026-01-02 09:30'],
 ])('“%s” on a Friday evening is %s', (words, date) => {
   expect(read(words)).toBe(date)
@@ -36,6 +41,7 @@ test.each([
   '',
   'soon',
   'feb 30',
+  'may 5 12',
   'today+21',
   'this week',
   'mon-fri',

@@ -1,5 +1,5 @@
 /** Reads the days that a filter names. */
-import { casual } from 'chrono-node/en'
+import { casual } from '../../../../src-shared/time/chrono.ts'
 import { parseMoment } from '../../../../src-shared/time/parse-moment.ts'
 import { formatDate } from '../date-format.ts'
 import {
@@ -75,7 +75,12 @@ export function readDayRange(written: string, now: DateValue): DayRange | null {
   return one < other ? { first: one, last: other } : { first: other, last: one }
 }
 
-function dayInWords(text: string, now: DateValue): DayRange | null {
+/** The library would take it for the year of "May 5, 12 noon". */
+const hourBehindDay =
+  /(?<=\d(?:st|nd|rd|th)?(?: +(?:of +)?[a-z]{3,9})?),? +[012]\d +(?:noon|midnight|o'?clock|(?:in the|at) [a-z]+)$/i
+
+function dayInWords(written: string, now: DateValue): DayRange | null {
+  const text = written.replace(hourBehindDay, '')
   const [found] = casual.parse(text, new Date(toEpoch(now)))
   if (found?.text !== text || found.end || bareMonth.test(text)) return null
   const day = dateText(dayOf(fromEpoch(found.date().getTime())))

@@ -1,6 +1,6 @@
 /** The day in a phrase. Chrono reads dates and lengths of time; weeks, months and rules are read here, where it guesses or gives up. */
-import { casual, GB } from 'chrono-node/en'
 import { isRuleUnderstood, nextDay } from '../../../../../src-shared/tasks/recurrence.ts'
+import { casual, GB } from '../../../../../src-shared/time/chrono.ts'
 import {
   addDays,
   addMonths,
@@ -104,12 +104,20 @@ function calendarDay(words: string, { now, today, isMonthFirst }: Context): read
     const { start } = found
     const isMonthAndYear = /^[a-z]+ \d\d$/.test(words) && !start.isCertain('day')
     const hasDay = start.isCertain('day') || start.isCertain('month') || start.isCertain('year')
-    return hasDay && !isMonthAndYear ? (dateOf(start.date())?.date ?? null) : null
+    const date = hasDay && !isMonthAndYear ? (dateOf(start.date())?.date ?? null) : null
+    return date === null || endsInPastYear(words, date, today) ? null : date
   }
   const nearest = parse(false) ?? parse(true)
   const hasPassed = nearest !== null && nearest < today && !/\b(?:last|past)\b/.test(words)
   const day = hasPassed ? parse(true) : nearest
   return day === null ? [] : [{ day }]
+}
+
+/** Chrono takes any two digits behind a date for its year, as the hour of "may 5 12 noon". The years to come are no hours. */
+function endsInPastYear(words: string, date: string, today: string): boolean {
+  const year = date.slice(0, 4)
+  const [, start, digits] = /^(.*\d.*) (\d\d)$/.exec(words) ?? []
+  return digits === year.slice(2) && !start?.includes(year) && year < today.slice(0, 4)
 }
 
 /** Today counts. */
