@@ -11,6 +11,7 @@ import { describeMissing } from '../../../src-shared/ipc/backup-missing.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
+import { isOutOfSpace } from '../../storage/host/system-error.ts'
 
 /** A backup that cannot be made or read. The message is for the user. */
 export class BackupError extends TextError {
@@ -119,7 +120,7 @@ function reasonOf(error: unknown, folder: string): Text {
       '{folder} isn’t available, or a part of it is missing. Is its disk connected?',
       { folder },
     )
-  if (code === 'ENOSPC' || failure === 'full')
+  if (isOutOfSpace(error) || failure === 'full')
     return message(
       'backup.no-space',
       'There isn’t enough space for a backup in {folder}, or for its test restore on this device.',

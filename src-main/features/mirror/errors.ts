@@ -1,9 +1,11 @@
 /** Which errors concern one file and which the whole folder, and what the user reads about them. */
+
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { NewerFile } from '../../storage/disk/json-file.ts'
+import { isOutOfSpace } from '../../storage/host/system-error.ts'
 
 /** Its message is for the user. */
 export class MirrorError extends TextError {
@@ -81,8 +83,7 @@ export function messageOf(error: unknown, folder: Text): Text {
       'Mirroring is paused, because a newer version of Quire wrote {file}. Update Quire on this device.',
       { file: error.file },
     )
-  const { code } = error as NodeJS.ErrnoException
-  if (code === 'ENOSPC' || code === 'EDQUOT')
+  if (isOutOfSpace(error))
     return message(
       'mirror.disk-full',
       'The disk containing {folder} is full. Free up some space.',

@@ -3,6 +3,7 @@ import { type Disk, type DiskEntry, DiskFailed, type DiskFailure } from '../disk
 import { isBusy, retryWhileBusy } from './busy-retry.ts'
 import * as calls from './file-calls.ts'
 import { OpenFiles, type Purpose } from './open-files.ts'
+import { codeOf } from './system-error.ts'
 
 const privateDirectory = 0o700
 /** A sync waits in the same thread pool, and each request takes memory that the process never gives back. */
@@ -209,7 +210,7 @@ const failureByCode: Readonly<Record<string, DiskFailure>> = {
 
 /** Maps an operating system error to a DiskFailed. Unknown codes become `broken`. */
 export function diskFailure(name: string, cause: unknown, platform = process.platform): DiskFailed {
-  const code = (cause as NodeJS.ErrnoException).code ?? 'unknown'
+  const code = codeOf(cause) ?? 'unknown'
   const syscall = (cause as NodeJS.ErrnoException).syscall ?? 'call'
   // A file that may not be removed harms nothing, so the clean-up is put off on every system.
   const isHeld =

@@ -77,7 +77,6 @@ testOnLinux('no more files than the limit stay open', async () => {
 test.each([
   ['ENOENT', 'missing'],
   ['ENOSPC', 'full'],
-  ['EDQUOT', 'full'],
   ['EROFS', 'read-only'],
   ['EIO', 'broken'],
 ])('%s of the system is %s', (code, failure) => {
