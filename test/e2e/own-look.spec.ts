@@ -71,6 +71,34 @@ test('a snippet loads nothing, and has a limit', async ({ page }) => {
   expect(JSON.parse(stored ?? '').css).toBe(longest)
 })
 
+test('a variable in a nested rule wins as it would in a style sheet', async ({ page }) => {
+  const paper = (blue: number) => `--paper: rgb(0, 0, ${blue});`
+  const body = page.locator('body')
+  await setSnippet(page, `:root { ${paper(1)} @media (min-width: 1px) { ${paper(2)} } }`)
+  await expect(body).toHaveCSS('background-color', 'rgb(0, 0, 2)')
+  await setSnippet(page, `:root { ${paper(1)} a { color: red } ${paper(3)} }`)
+  await expect(body).toHaveCSS('background-color', 'rgb(0, 0, 3)')
+  await setSnippet(page, `body { animation: a 1ms forwards } @keyframes a { to { ${paper(4)} } }`)
+  await expect(body).toHaveCSS('--paper', 'rgb(0, 0, 4)')
+})
+
+test('an embedded picture stays whole, and an embedded font is used', async ({ page }) => {
+  const svg = `<svg xmlns='http://www.w3.org/2000/svg'><linearGradient id='g'/><rect fill='url(%23g)'/></svg>`
+  const picture = `url("data:image/svg+xml,${svg}")`
+  const file = 'node_modules/@fontsource-variable/inter/files/inter-greek-wght-normal.woff2'
+  const font = `url(data:font/woff2;base64,${readFileSync(file, 'base64')})`
+  await setSnippet(
+    page,
+    `@font-face { font-family: Own; src: ${font} } body { background-image: ${picture} }`,
+  )
+  await expect(page.locator('body')).toHaveCSS('background-image', picture)
+  const load = async () => (await document.fonts.load('1em Own')).map(({ status }) => status)
+  expect(await page.evaluate(load)).toEqual(['loaded'])
+  await openSettings(page)
+  await expect(field(page)).toBeVisible()
+  await expect(page.getByText('A snippet can’t load files')).toBeHidden()
+})
+
 test('a snippet cannot hide Settings or the way there', async ({ page }) => {
   await setSnippet(page, 'dialog, .snippet { display: none !important } body { color: red }')
   await expect(page.locator('body')).toHaveCSS('color', 'rgb(255, 0, 0)')

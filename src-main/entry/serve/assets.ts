@@ -51,7 +51,7 @@ export function pageOf(
     `style-src 'self' 'nonce-${nonce}'`,
     `img-src 'self' data: ${files}`,
     `media-src ${files}`,
-    "font-src 'self'",
+    "font-src 'self' data:",
     `connect-src ${connect}`,
     "base-uri 'none'",
     "form-action 'none'",

@@ -45,8 +45,9 @@ export function applySnippet(onTurnedOff: () => void): void {
 /** A variable that is set on `:root` would else lose to the more specific rules of a theme, an accent or a font. */
 function preferVariables(rules: CSSRuleList): void {
   for (const rule of rules) {
-    if (rule instanceof CSSStyleRule) {
-      const { style } = rule
+    // Declarations inside a nested `@media`, or behind a nested rule, are a rule of their own. A keyframe ignores important ones.
+    if ('style' in rule && !(rule instanceof CSSKeyframeRule)) {
+      const style = rule.style as CSSStyleDeclaration
       for (const name of [...style].filter((each) => each.startsWith('--')))
         style.setProperty(name, style.getPropertyValue(name), 'important')
     }
