@@ -364,6 +364,7 @@ const gate = [
   'renderer/editor/definitions/random-pastes.test.ts',
   'renderer/editor/inline-builder.test.ts',
   'renderer/editor/insert-footnote.test.ts',
+  'renderer/features/date-calendar.test.ts',
   'renderer/editor/table-edits.test.ts',
   'renderer/editor/typed-marks.test.ts',
   'renderer/features/card-tasks.test.ts',
