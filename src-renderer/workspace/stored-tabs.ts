@@ -126,8 +126,10 @@ export function serializeTabs({ panes, active }: Tabs): string {
       tabs: pane.tabs.map(({ back, page, forward }) => ({ back, page: storedPage(page), forward })),
     })),
   }
-  // The stored form of a position has no `textFrom`.
-  return JSON.stringify(stored, (key, value) => (key === 'textFrom' ? undefined : value))
+  // The stored form of a position has no `textFrom`, and that of a file's page no `passage`.
+  return JSON.stringify(stored, (key, value) =>
+    key === 'textFrom' || key === 'passage' ? undefined : value,
+  )
 }
 
 /** A tentative note has another name in the stored form, and is read back as an empty page. */

@@ -11,6 +11,8 @@ export interface FileLocation {
   readonly zoom?: number | 'page-width' | undefined
   /** Words to highlight on arrival. */
   readonly find?: string | undefined
+  /** A passage of the page to scroll to on arrival, as a link's `selection` names it. */
+  readonly passage?: string | undefined
   /** The name of one of a view spec's views. */
   readonly view?: string | undefined
 }

@@ -1,5 +1,6 @@
 /** Attachments, as windows and the local API see them. */
 import type { NoteId } from '../basics/ids.ts'
+import type { LinkedNote } from './links.ts'
 
 /** A picture or an attachment, and which devices hold it. */
 export interface FileInfo {
@@ -89,3 +90,14 @@ export interface AddedFile {
 export type FileText =
   | { readonly kind: 'text'; readonly hash: string; readonly text: string }
   | { readonly kind: 'missing' | 'trashed' | 'not-here' | 'too-large' | 'not-text' }
+
+/** A note's link to a passage of a PDF. */
+export interface FileQuote {
+  readonly note: LinkedNote
+  /** Of the link, in the note's text. */
+  readonly offset: number
+  /** What follows the link's `#`. */
+  readonly fragment: string
+  /** What the note quotes beside the link; empty if nothing. */
+  readonly words: string
+}

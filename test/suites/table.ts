@@ -370,6 +370,7 @@ const gate = [
   'renderer/features/card-tasks.test.ts',
   'renderer/features/page-footnotes.test.ts',
   'renderer/features/group-state.test.ts',
+  'renderer/features/pdf-quotes.test.ts',
   'renderer/features/task-dates.test.ts',
   'renderer/markdown/commonmark.test.ts',
   'renderer/session/repeating.test.ts',

@@ -3,6 +3,7 @@
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
 import { writeJson } from '../../../src-shared/basics/json.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { quotesIn } from '../../../src-shared/markdown/pdf-quotes.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
 import { decodeMarkdown } from '../../core/note-files/markdown-file.ts'
@@ -43,6 +44,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   encodeRecord,
   linksOf,
   mentionsIn,
+  quotesIn,
   mergeVersion,
   rebaseEdit,
   rebaseFile,

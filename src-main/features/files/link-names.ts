@@ -5,6 +5,7 @@ import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { type FileNames, homeOf, type LinkHome, linkTo } from '../../../src-shared/files/links.ts'
 import { fileOfOrigin, type LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
+import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { nameRanker, pathRank, searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { wikiSpelling } from '../../../src-shared/markdown/wiki-spelling.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
@@ -63,14 +64,27 @@ export function suggestFiles(
   })
 }
 
-/** A link to a page, for a note that was written in the app. Null if the file is gone, or another import has the same path. */
-export function linkToPage({ attachments }: Parts, path: string, page: number): string | null {
+export interface PageLinkRequest {
+  readonly path: string
+  readonly page: number
+  /** The four numbers of a passage. */
+  readonly selection?: readonly number[] | undefined
+  readonly label?: string | undefined
+  /** Where the link will stand. Absent: in a note that was written in the app. */
+  readonly from?: LinkOrigin | undefined
+}
+
+/** Null if the file is gone, or another import has the same path. */
+export function linkToPage(parts: Parts, request: PageLinkRequest): string | null {
+  const { path, page, selection, label, from } = request
+  const { attachments } = parts
   const file = attachments.at(path)
-  const home = homeOfNote(null)
+  const home = from === undefined ? homeOfNote(null) : homeIn(parts, from)
   if (file === null) return null
+  const fragment = `#page=${page}${selection ? `&selection=${selection.join(',')}` : ''}`
   const name = wikiNameOf(attachments.names, file, home)
-  if (name !== null) return `[[${name}#page=${page}]]`
-  const target = `${linkTo(file.path)}#page=${page}`
-  const label = fileNameOf(file.path).replace(/[[\]\\`<]/g, '\\$&')
-  return isFound(attachments.names, target, file, home) ? `[${label}](${target})` : null
+  if (name !== null) return `[[${name}${fragment}${label ? `|${labelSource('wiki', label)}` : ''}]]`
+  const target = linkTo(file.path) + fragment
+  const words = (label ?? fileNameOf(file.path)).replace(/[[\]\\`<$%]/g, '\\$&')
+  return isFound(attachments.names, target, file, home) ? `[${words}](${target})` : null
 }

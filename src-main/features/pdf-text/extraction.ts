@@ -1,9 +1,9 @@
 /** Makes the cache's file for one PDF or picture. */
 import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
+import { readingsOf } from '../../../src-shared/files/page-text.ts'
 import { WordTableBuilder } from '../../core/derived/word-table.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
-import { readingsOf } from './page-text.ts'
 import type { PdfReader, ReaderPorts, Reading, Recognition } from './reader.ts'
 import type { PdfText } from './text-codec.ts'
 

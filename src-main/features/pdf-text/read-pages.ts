@@ -1,6 +1,7 @@
 /** What runs in the process that reads PDFs and pictures: it gets a file from the device, and reports the text of each page. */
 import { constants, getPriority, setPriority } from 'node:os'
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist'
+import { pageTextOf, pictureTextOf, readingsOf } from '../../../src-shared/files/page-text.ts'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import {
   chunkBytesMax,
@@ -13,7 +14,6 @@ import { limitStreams, loadLibrary, type OpenPdf } from './library.ts'
 import type { PdfLimits } from './limits.ts'
 import { linesOf, type TextPiece } from './page-lines.ts'
 import { picturesOn } from './page-pictures.ts'
-import { pageTextOf, pictureTextOf, readingsOf } from './page-text.ts'
 import type { Recognizer } from './pictures/recognizer.ts'
 import { isScanned, type Print, printOf } from './scan-detection.ts'
 

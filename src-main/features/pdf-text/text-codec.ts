@@ -6,10 +6,10 @@
  *   the pages, in UTF-8
  */
 import { crc32 } from 'node:zlib'
+import { formerRulesVersion, rulesVersion } from '../../../src-shared/files/page-text.ts'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { VarintReader, VarintWriter } from '../../core/derived/varints.ts'
 import { WordTable } from '../../core/derived/word-table.ts'
-import { formerRulesVersion, rulesVersion } from './page-text.ts'
 
 const formatVersion = 1
 export const headBytesMax = 512

@@ -1,5 +1,6 @@
 /** Looks a query's words up in the PDFs. The index decides a single word; a page is read only for a phrase or an excerpt [P15]. */
 
+import { readingsOf, withPlainLetters } from '../../../src-shared/files/page-text.ts'
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import type { FileQuery, FoundPage, SearchedFile } from '../../core/search/file-matches.ts'
 import {
@@ -11,7 +12,6 @@ import {
   union,
 } from '../../core/search/note-bitset.ts'
 import { isDecidedBySignature, SoughtWord, wordsOfTerm } from '../../logic/text/signature.ts'
-import { readingsOf, withPlainLetters } from './page-text.ts'
 import type { StoredText } from './stored-text.ts'
 import type { PageIndex, Span } from './text-codec.ts'
 

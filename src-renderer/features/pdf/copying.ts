@@ -45,19 +45,28 @@ export function copyAcrossPages(
   document.addEventListener('copy', onCopy, { capture: true, signal })
 }
 
-function selectedParts(scroller: HTMLElement): readonly Part[] {
+/** Null unless the user has selected something in these pages. */
+export function selectedRange(scroller: HTMLElement): Range | null {
   const selection = getSelection()
-  if (selection === null || selection.isCollapsed) return []
+  if (selection === null || selection.isCollapsed) return null
   const { anchorNode, focusNode } = selection
   if (![anchorNode, focusNode, document.activeElement].some((node) => scroller.contains(node)))
-    return []
+    return null
   // Firefox splits a selection around what cannot be selected.
   const range = selection.getRangeAt(0).cloneRange()
   const last = selection.getRangeAt(selection.rangeCount - 1)
   range.setEnd(last.endContainer, last.endOffset)
-  return [...scroller.querySelectorAll<HTMLElement>('.page')]
-    .filter((page) => range.intersectsNode(page))
-    .map((page) => partOf(page, range))
+  return range
+}
+
+export function pagesIn(scroller: HTMLElement, range: Range): readonly HTMLElement[] {
+  const pages = [...scroller.querySelectorAll<HTMLElement>('.page')]
+  return pages.filter((page) => range.intersectsNode(page))
+}
+
+function selectedParts(scroller: HTMLElement): readonly Part[] {
+  const range = selectedRange(scroller)
+  return range === null ? [] : pagesIn(scroller, range).map((page) => partOf(page, range))
 }
 
 /** A page whose text has left the window since the selection began on it counts whole. */

@@ -3,13 +3,14 @@ import { Download, Link, Pencil } from 'lucide-react'
 import { type MouseEvent, useEffect, useRef } from 'react'
 import { createRoot } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { provideBridge } from '../../bridge/bridge.ts'
 import { showAsLink } from '../../editor/media/embed-switch.ts'
 import type { FileEmbed } from '../../editor/media/file-embedder.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { enterSource } from '../../editor/preview/widgets.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { middleButton, whereForLink } from '../../workspace/open-options.ts'
-import { parseFragment } from './pdf-link.ts'
+import { parseFragment, selectionIn } from './pdf-link.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 import { PdfView, type PdfViewHandle } from './pdf-view.tsx'
 import type { Position } from './reader.ts'
@@ -28,7 +29,7 @@ const positionsMax = 200
 /** Returns a function that unmounts it. */
 export function mountEmbed(props: EmbedProps): () => void {
   const root = createRoot(props.box)
-  root.render(<PdfEmbed {...props} />)
+  root.render(provideBridge(props.ports.bridge)(<PdfEmbed {...props} />))
   return () => root.unmount()
 }
 
@@ -43,6 +44,10 @@ function PdfEmbed({ box, view, embed, ports }: EmbedProps) {
     box.addEventListener('reconnect', restore)
     return () => box.removeEventListener('reconnect', restore)
   }, [box])
+  useEffect(() => {
+    const selection = selectionIn(fragment)
+    if (selection && !positions.has(key)) handle.current?.reveal({ page: linked ?? 1, selection })
+  }, [fragment, key, linked])
   const remember = (position: Position): void => {
     positions.delete(key)
     positions.set(key, position)
@@ -58,6 +63,8 @@ function PdfEmbed({ box, view, embed, ports }: EmbedProps) {
       file={file}
       ref={handle}
       usualZoom="page-width"
+      notesOpen="here"
+      quoteTarget={found.from === found.to ? undefined : async () => view}
       start={() => positions.get(key) ?? { page: linked ?? 1 }}
       onMove={remember}
       onJump={() => undefined}

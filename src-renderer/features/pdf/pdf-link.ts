@@ -18,6 +18,11 @@ export function parseFragment(fragment: string): PdfLink {
   }
 }
 
+/** What the link's `selection` says, such as `4,0,5,20`. */
+export function selectionIn(fragment: string): string | undefined {
+  return /(?:^|&)selection=(\d{1,9}(?:,\d{1,9}){3})\s*(?:$|&)/.exec(fragment)?.[1]
+}
+
 /** The words and quoted phrases of a search. Each is highlighted by itself. */
 export function termsOf(search: string): string[] {
   return Array.from(search.matchAll(/"([^"]*)"|[^\s"]+/g), ([word, phrase]) =>

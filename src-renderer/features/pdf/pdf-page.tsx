@@ -13,6 +13,7 @@ import { usePane, useWorkspace } from '../../workspace/workspace.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 import { PdfView, type PdfViewHandle } from './pdf-view.tsx'
 import { printPdf } from './print-pdf.ts'
+import { editorBeside } from './quotes/quoting.ts'
 import type { Position } from './reader.ts'
 
 /** A tab stores its page and zoom. The exact spot lasts as long as the window. */
@@ -42,6 +43,8 @@ export function PdfPage({
     const isArriving = !positions.has(page)
     view.current?.reader?.goTo(positionOf(page))
     if (isArriving && page.find) view.current?.highlight(page.find)
+    if (isArriving && page.passage)
+      view.current?.reveal({ page: page.page ?? 1, selection: page.passage })
   }, [page])
   const bridge = useBridge()
   const { keysOf } = useCommands()
@@ -75,7 +78,8 @@ export function PdfPage({
   const onMove = (position: Position, number: number): void => {
     const old = shown.current ?? page
     const zoom = position.zoom === 'auto' ? undefined : position.zoom
-    const isSame = (old.page ?? 1) === number && old.zoom === zoom && old.find === undefined
+    const isSame =
+      (old.page ?? 1) === number && old.zoom === zoom && (old.find ?? old.passage) === undefined
     const next: FilePage = isSame ? old : { kind: 'file', path: old.path, page: number, zoom }
     shown.current = next
     positions.set(next, position)
@@ -93,6 +97,8 @@ export function PdfPage({
       onJump={onJump}
       ref={view}
       usualZoom="auto"
+      notesOpen="beside"
+      quoteTarget={bridge.shell === 'phone' ? undefined : () => editorBeside(workspace, file)}
       start={() => positionOf(shown.current ?? page)}
       onShown={workspace.focusIfRequested}
       bar={(controls) => (

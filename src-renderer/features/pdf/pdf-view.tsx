@@ -15,11 +15,15 @@ import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { matches } from '../../ui/keys.ts'
+import type { Where } from '../../workspace/open-options.ts'
 import { PageField, ZoomButtons } from './controls.tsx'
 import { FindBar, type Search } from './find-bar.tsx'
 import { Outline, type OutlineEntry } from './outline.tsx'
 import { findFor } from './pdf-link.ts'
 import type { PdfPorts } from './pdf-ports.ts'
+import type { LinkedPassage } from './quotes/passages.ts'
+import type { QuoteTarget } from './quotes/quoting.ts'
+import { useQuotes } from './quotes/use-quotes.tsx'
 import { createReader, type Position, type Reader, type ReaderPorts, type Zoom } from './reader.ts'
 import { runKey, zoomByWheel } from './reader-input.ts'
 import { Unopened } from './unopened.tsx'
@@ -33,6 +37,8 @@ export interface PdfViewHandle {
   openFind(): void
   /** Highlights the words of a search, and leaves the focus where it is. */
   highlight(words: string): void
+  /** Scrolls to the passage that a link names, once its page is drawn. */
+  reveal(passage: LinkedPassage): void
 }
 
 interface PdfViewProps extends Pick<ReaderPorts, 'onMove' | 'onJump'> {
@@ -40,6 +46,10 @@ interface PdfViewProps extends Pick<ReaderPorts, 'onMove' | 'onJump'> {
   readonly ports: PdfPorts
   readonly file: FileInfo
   readonly usualZoom: Zoom
+  /** Gives the editor that takes a quote. Absent: quotes can only be copied. */
+  readonly quoteTarget: QuoteTarget | undefined
+  /** Where the note of a highlight opens. */
+  readonly notesOpen: Where
   /** Where to open the document; asked again when the file is replaced. */
   start(): Position
   /** The bar, around the view's controls. */
@@ -52,7 +62,7 @@ interface PdfViewProps extends Pick<ReaderPorts, 'onMove' | 'onJump'> {
 
 /** A PDF with its controls, in a tab or in a note. */
 export function PdfView(props: PdfViewProps) {
-  const { ref, ports, file, usualZoom } = props
+  const { ref, ports, file, usualZoom, quoteTarget: target, notesOpen: where } = props
   const [state, retry] = useDocument(ports, file)
   const pdf = state.kind === 'open' ? state.pdf : null
   const scroller = useRef<HTMLDivElement>(null)
@@ -75,7 +85,8 @@ export function PdfView(props: PdfViewProps) {
     focusPages()
   }
   const highlight = (text: string): void => setSearch({ ...findFor(text), focusRequests: 0 })
-  useImperativeHandle(ref, () => ({ reader, pdf, openFind, highlight }))
+  const quotes = useQuotes({ ports, file, pdf, reader, scroller, target, where })
+  useImperativeHandle(ref, () => ({ reader, pdf, openFind, highlight, reveal: quotes.reveal }))
 
   const start = useEffectEvent(() => ({ zoom: usualZoom, ...props.start() }))
   const onMove = useEffectEvent(props.onMove)
@@ -136,6 +147,7 @@ export function PdfView(props: PdfViewProps) {
           <TableOfContents size={16} aria-hidden />
         </IconButton>
       )}
+      {quotes.buttons}
       <PageField reader={reader} pages={pdf.numPages} onDone={focusPages} />
       <ZoomButtons reader={reader} />
       <IconButton
@@ -179,10 +191,12 @@ export function PdfView(props: PdfViewProps) {
             >
               <div className="pdfViewer" />
             </div>
+            {quotes.selectionBar}
           </div>
         ) : (
           <Unopened state={state} retry={retry} />
         )}
+        {quotes.list}
       </div>
     </div>
   )

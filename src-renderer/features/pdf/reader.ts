@@ -6,6 +6,8 @@ import { type ComponentPorts, createComponents, isMissed, isSearching } from './
 import { copyAcrossPages } from './copying.ts'
 import { fittedWidthOf } from './page-widths.ts'
 import type { PdfPorts } from './pdf-ports.ts'
+import { drawHighlights, type Highlights } from './quotes/highlights.ts'
+import { type SelectedPart, selectedParts } from './quotes/text-layer.ts'
 
 /** `auto` fits the width, but enlarges no more than is comfortable to read. */
 export type Zoom = number | 'auto' | 'page-width'
@@ -39,6 +41,9 @@ export interface ReaderState {
 export type Query = string | readonly string[]
 
 export interface Reader extends Readable<ReaderState> {
+  readonly highlights: Highlights
+  /** What is selected, for each of its pages. */
+  selected(): readonly SelectedPart[]
   goTo(position: Position): void
   /** Follows an entry of the outline. */
   follow(destination: string | unknown[]): void
@@ -172,6 +177,8 @@ export function createReader(
   return {
     get: state.get,
     subscribe: state.subscribe,
+    highlights: drawHighlights({ scroller, pdf, viewer, events }, ending.signal),
+    selected: () => selectedParts(scroller, viewer),
     goTo,
     setZoom,
     restore: () => goTo(position),

@@ -3,7 +3,7 @@ import { unknownType } from '../../../src-shared/files/media.ts'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
 import { PdfWidget } from './embed-widget.ts'
-import { parseFragment } from './pdf-link.ts'
+import { parseFragment, selectionIn } from './pdf-link.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 
 const PdfPage = lazy(async () => ({ default: (await import('./pdf-page.tsx')).PdfPage }))
@@ -14,8 +14,10 @@ export function pdfViewer(
   openAddress: PdfPorts['openAddress'],
 ): FileViewer {
   const ports: PdfPorts = {
+    bridge,
     readFile: bridge.readFile,
     openFile: router.openFile,
+    openAt: router.openAt,
     openAddress,
     notify: notices.notify,
     clear: notices.clear,
@@ -25,7 +27,10 @@ export function pdfViewer(
     shows: ({ type, path }) =>
       type === 'application/pdf' || (type === unknownType && /\.pdf$/i.test(path)),
     isDocument: true,
-    locationOf: (fragment) => ({ page: parseFragment(fragment).page }),
+    locationOf: (fragment) => ({
+      page: parseFragment(fragment).page,
+      passage: selectionIn(fragment),
+    }),
     Page: (props) => <PdfPage {...props} ports={ports} />,
     embed: (embed) => new PdfWidget(embed, ports),
     print: async ({ file, fragment }) =>

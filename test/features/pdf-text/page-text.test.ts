@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { linesOf } from '../../../src-main/features/pdf-text/page-lines.ts'
-import { pageTextOf, readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
+import { pageTextOf, readingsOf } from '../../../src-shared/files/page-text.ts'
 
 test.each([
   [['The oﬃce ﬂoor'], ['The office floor']],

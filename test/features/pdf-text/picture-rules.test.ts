@@ -1,6 +1,5 @@
 /** What is done to a picture before and after Tesseract reads it. */
 import { expect, test } from 'vitest'
-import { pictureTextOf, readingsOf } from '../../../src-main/features/pdf-text/page-text.ts'
 import {
   confidentLines,
   documentLettersMin,
@@ -21,6 +20,7 @@ import {
   sheetPixelsMax,
   sheetSideMax,
 } from '../../../src-main/features/pdf-text/pictures/sheet.ts'
+import { pictureTextOf, readingsOf } from '../../../src-shared/files/page-text.ts'
 import { samplePicture, withOrientation } from '../../support/sample-pictures.ts'
 
 const jpeg = samplePicture('sideways.jpg')

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { canvasLengthMax, emptyCanvas, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
-import { fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
+import { addressOf, fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import { type FileInfo, unreadReasons } from '../../../../src-shared/ipc/files.ts'
 import { linksPerRequestMax } from '../../../../src-shared/ipc/links.ts'
 import { int, object, string, strings } from '../../../../src-shared/ipc/public-schema.ts'
@@ -25,7 +25,8 @@ import {
 import type { Result } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import type { ListFiles } from '../../../features/files/file-api.ts'
-import { linkToPage, suggestFiles } from '../../../features/files/link-names.ts'
+import { homeIn, linkToPage, suggestFiles } from '../../../features/files/link-names.ts'
+import { findQuotes } from '../../../features/links/file-quotes.ts'
 import { stateFrom } from '../../../logic/replicated/files/codec.ts'
 import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { call, fallible, guest, nothing, route } from '../operation.ts'
@@ -67,7 +68,12 @@ const queue = z.boolean().optional()
 const strict = z.boolean().optional()
 const newName = namedFile.extend({ to: newPath, queue, strict })
 const mark = namedFile.extend({ as: z.enum(['kept', 'trashed', 'purged']), queue })
-const filePage = namedFile.extend({ page: int.min(1) })
+const filePage = namedFile.extend({
+  page: int.min(1),
+  selection: z.array(int.min(0)).length(4).optional(),
+  label: address.optional(),
+  from: originSchema.optional(),
+})
 const typedName = z.strictObject({ query: string.max(filePathLengthMax), from: note.nullable() })
 const newText = namedFile.extend({
   text: string.max(canvasLengthMax),
@@ -156,9 +162,19 @@ export const fileOperations = [
   guest.call('files/names', typedName, async ({ query, from }, device) =>
     suggestFiles(await device.member(), query, from),
   ),
-  guest.call('files/page-link', filePage, async ({ path, page }, device) => ({
-    link: linkToPage(await device.member(), path, page),
+  guest.call('files/page-link', filePage, async (request, device) => ({
+    link: linkToPage(await device.member(), request),
   })),
+  // The links to passages of a PDF, in the notes outside Trash.
+  guest.call('files/quotes', namedFile, async ({ path }, device) => {
+    const member = await device.member()
+    const file = member.attachments.at(path)
+    if (file === null) return []
+    return findQuotes(member.links, file, (link, from) => {
+      const found = member.attachments.names.resolve(link, homeIn(member, from))
+      return found !== null && addressOf(found) === addressOf(file)
+    })
+  }),
   guest.call('files/text', namedFile, async ({ path }, device) =>
     readText(await device.member(), path),
   ),

@@ -1,5 +1,5 @@
 /** Turns a page's lines into the text that a reader would type. Raise `rulesVersion` if a page may give another text. */
-import { withAccentsJoined, withoutFillers } from '../../../src-shared/files/pdf-accents.ts'
+import { withAccentsJoined, withoutFillers } from './pdf-accents.ts'
 
 export const rulesVersion = 4
 /** Its texts lack words but have no wrong ones, so they are searched until they are read again. */

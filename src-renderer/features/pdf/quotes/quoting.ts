@@ -1,0 +1,133 @@
+/** Quote in note and Copy quote. */
+import type { EditorView } from '@codemirror/view'
+import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
+import type { LinkOrigin } from '../../../../src-shared/ipc/link-origin.ts'
+import { stemOf } from '../../../../src-shared/notes/file-path.ts'
+import { copyText } from '../../../bridge/clipboard.ts'
+import { dataKindOfState, noteOf } from '../../../session/note-of.ts'
+import { activePane, activeTab } from '../../../workspace/tabs.ts'
+import type { Workspace } from '../../../workspace/workspace.ts'
+import type { PdfPorts } from '../pdf-ports.ts'
+import type { Reader } from '../reader.ts'
+import {
+  brokenWordsIn,
+  type Passage,
+  textOf,
+  trimmed,
+  wholePage,
+  wholeWordsIn,
+  withHyphensSettled,
+} from './passages.ts'
+import { type QuotePart, quoteEdit, quotePagesMax, quoteText } from './quote-edit.ts'
+import { itemsOf } from './text-layer.ts'
+
+export type QuoteTarget = () => Promise<EditorView>
+
+export interface Source {
+  readonly ports: PdfPorts
+  readonly file: FileInfo
+  readonly pdf: PDFDocumentProxy
+  readonly reader: Reader
+}
+
+interface Excerpt {
+  readonly page: number
+  readonly selection?: Passage
+  readonly words: string
+}
+
+/** Returns what to tell the user. Without a target, the quote goes to the clipboard. */
+export async function quote(source: Source, target?: QuoteTarget): Promise<string | null> {
+  const excerpts = await selectedExcerpts(source)
+  if (excerpts === null)
+    return t('A quote can have up to {count, number} pages.', { count: quotePagesMax })
+  const view = await target?.()
+  const parts = await withLinks(source, excerpts, (view && noteOf(view.state)) ?? undefined)
+  if (parts === null) return t('No link can name this file, because another one has its path.')
+  if (view !== undefined) return insert(view, parts) ? null : t('This note can’t take a quote now.')
+  await copyText(quoteText(parts))
+  return t('Copied the quote.')
+}
+
+function insert(view: EditorView, parts: readonly QuotePart[]): boolean {
+  const { state } = view
+  // The user may have closed the note meanwhile.
+  if (state.readOnly || dataKindOfState(state) !== null || !view.dom.isConnected) return false
+  const edit = quoteEdit(state.doc.toString(), state.selection.main.head, parts)
+  if (edit === null) return false
+  view.dispatch({
+    changes: { from: edit.from, insert: edit.insert },
+    selection: { anchor: edit.cursor },
+    scrollIntoView: true,
+    userEvent: 'input.paste.block',
+  })
+  getSelection()?.removeAllRanges()
+  view.focus()
+  return true
+}
+
+/** Without selected text, as in a scan, the page that is shown. Null: too many pages are selected. */
+async function selectedExcerpts({ pdf, reader }: Source): Promise<readonly Excerpt[] | null> {
+  const shown = reader.get().page
+  const selected = reader.selected()
+  if (selected.length > quotePagesMax) return null
+  const excerpts: Excerpt[] = []
+  for (const { page, passage } of selected) {
+    const items = await itemsOf(pdf, page)
+    const selection = trimmed(items, passage ?? wholePage(items))
+    if (selection === null) continue
+    const text = textOf(items, selection)
+    const known = await wordsOf(pdf, brokenWordsIn(text))
+    excerpts.push({ page, selection, words: withHyphensSettled(text, known) })
+  }
+  return excerpts.length > 0 ? excerpts : [{ page: shown, words: '' }]
+}
+
+const vocabularies = new WeakMap<PDFDocumentProxy, { words: Set<string>; pagesRead: number }>()
+
+/** The PDF's words. Its pages are read once, and only until all the wanted words are found. */
+async function wordsOf(pdf: PDFDocumentProxy, wanted: readonly string[]): Promise<Set<string>> {
+  const known = vocabularies.get(pdf) ?? { words: new Set(), pagesRead: 0 }
+  vocabularies.set(pdf, known)
+  while (known.pagesRead < pdf.numPages && !wanted.every((word) => known.words.has(word))) {
+    known.pagesRead += 1
+    // A damaged page elsewhere must not prevent the quote.
+    const items = await itemsOf(pdf, known.pagesRead).catch(() => [])
+    for (const word of wholeWordsIn(textOf(items, wholePage(items)))) known.words.add(word)
+  }
+  return known.words
+}
+
+async function withLinks(
+  { ports, file: { path } }: Source,
+  excerpts: readonly Excerpt[],
+  from: LinkOrigin | undefined,
+): Promise<readonly QuotePart[] | null> {
+  const parts: QuotePart[] = []
+  for (const { page, selection, words } of excerpts) {
+    const label = t('{name}, p. {page}', { name: stemOf(path), page })
+    const request = { path, page, selection: selection && [...selection], label, from }
+    const { link } = await ports.bridge.call('files/page-link', request)
+    if (link === null) return null
+    parts.push({ words, link })
+  }
+  return parts
+}
+
+/** The editor of the note beside the PDF. If there is none, a new note opens there. */
+export async function editorBeside(workspace: Workspace, file: FileInfo): Promise<EditorView> {
+  const { editors } = workspace
+  const withNote = workspace.get().panes.find(({ key }) => editors.of(key).session.get() !== null)
+  if (withNote !== undefined) workspace.select(activeTab(withNote).key)
+  else workspace.openTentative(null, 'beside')
+  const { key } = activePane(workspace.get())
+  const view = await new Promise<EditorView>((resolve) => editors.whenVisible(key, resolve))
+  if (withNote !== undefined) return view
+  // Otherwise the quote would be the note's title.
+  const title = `# ${escapeMarkdown(t('Notes on {name}', { name: stemOf(file.path) }))}`
+  view.dispatch({ changes: { from: 0, insert: title }, selection: { anchor: title.length } })
+  return view
+}
