@@ -16,7 +16,8 @@ const paper = pdfOf([
   'Responsibility ends with the lease.',
   `${'A line of filler.\n'.repeat(48)}The deposit is returned.`,
 ])
-const pages = (count: number) => pdfOf(Array.from({ length: count }, (_, at) => `Leaf ${at + 1}`))
+/** Its pages are numbered from 59, as in a journal. */
+const pages = (count: number) => pdfOf(Array.from({ length: count }, (_, at) => `Leaf ${at + 1}`), '/PageLabels << /Nums [0 << /S /D /St 59 >>] >>')
 const clipboard = (page: Page) => page.evaluate(() => navigator.clipboard.readText())
 const offered = (page: Page, name: string) =>
   page.getByRole('toolbar', { name: 'Selected text' }).getByRole('button', { name })
@@ -71,7 +72,7 @@ test('a copied passage over two pages has two links, and one at the limit is sti
   await expect
     .poll(() => clipboard(page))
     .toBe(
-      '> Leaf 1 [[a.pdf#page=1&selection=0,0,0,6|a, p. 1]] Leaf 2 [[a.pdf#page=2&selection=0,0,0,6|a, p. 2]]',
+      '> Leaf 1 [[a.pdf#page=1&selection=0,0,0,6|a, p. 59]] Leaf 2 [[a.pdf#page=2&selection=0,0,0,6|a, p. 60]]',
     )
   await editor.press('ControlOrMeta+a')
   await offered(page, 'Copy quote').click()

@@ -101,14 +101,20 @@ async function wordsOf(pdf: PDFDocumentProxy, wanted: readonly string[]): Promis
   return known.words
 }
 
+/** Such as `59`, `xiv` or `A-3`. */
+const pageNumber = /^[\p{L}\p{N}.-]{1,12}$/u
+
 async function withLinks(
-  { ports, file: { path } }: Source,
+  { ports, pdf, file: { path } }: Source,
   excerpts: readonly Excerpt[],
   from: LinkOrigin | undefined,
 ): Promise<readonly QuotePart[] | null> {
   const parts: QuotePart[] = []
+  // A citation names the number that is printed on the page.
+  const printed = await pdf.getPageLabels().catch(() => null)
   for (const { page, selection, words } of excerpts) {
-    const label = t('{name}, p. {page}', { name: stemOf(path), page })
+    const number = pageNumber.exec(printed?.[page - 1] ?? '')?.[0] ?? String(page)
+    const label = t('{name}, p. {page}', { name: stemOf(path), page: number })
     const request = { path, page, selection: selection && [...selection], label, from }
     const { link } = await ports.bridge.call('files/page-link', request)
     if (link === null) return null

@@ -68,10 +68,12 @@ export function boxesOf(
     const range = new Range()
     range.setStart(...pointIn(element, start))
     range.setEnd(...pointIn(element, start + text.length))
-    const box = range.getBoundingClientRect()
-    const before = boxes.at(-1)
-    if (before !== undefined && isSameRun(before, box)) boxes.splice(-1, 1, union(before, box))
-    else boxes.push(box)
+    // Text in two directions has several.
+    for (const box of range.getClientRects()) {
+      const before = boxes.at(-1)
+      if (before !== undefined && isSameRun(before, box)) boxes.splice(-1, 1, union(before, box))
+      else boxes.push(box)
+    }
   }
   return boxes
 }
