@@ -17,7 +17,11 @@ const paper = pdfOf([
   `${'A line of filler.\n'.repeat(48)}The deposit is returned.`,
 ])
 /** Its pages are numbered from 59, as in a journal. */
-const pages = (count: number) => pdfOf(Array.from({ length: count }, (_, at) => `Leaf ${at + 1}`), '/PageLabels << /Nums [0 << /S /D /St 59 >>] >>')
+const pages = (count: number) =>
+  pdfOf(
+    Array.from({ length: count }, (_, at) => `Leaf ${at + 1}`),
+    '/PageLabels << /Nums [0 << /S /D /St 59 >>] >>',
+  )
 const clipboard = (page: Page) => page.evaluate(() => navigator.clipboard.readText())
 const offered = (page: Page, name: string) =>
   page.getByRole('toolbar', { name: 'Selected text' }).getByRole('button', { name })

@@ -1,5 +1,9 @@
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { unzipSync } from 'fflate'
 import { afterEach, expect, test } from 'vitest'
-import { applied, Household, value, wait } from '../../app/support/devices.ts'
+import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn, run } from '../../app/support/operations.ts'
 
 const household = new Household()
@@ -26,4 +30,21 @@ test('a PDF’s quotes are those of the notes outside Trash, also after each ren
     if (to !== null) path = value(await run(device, 'files/rename', { path, to })).path
   }
   expect(await run(device, 'files/quotes', { path: 'gone.pdf' })).toEqual([])
+})
+
+test('the mirror and an export keep a quote’s link to a renamed PDF', async () => {
+  const device = await household.start('Laptop')
+  const folder = await household.newDir()
+  const body = (name: string) =>
+    `Chapter\n\n> One [[${name}#${fragment}|a, p. 3]] two [a, p. 3](${name}#${fragment})`
+  value(await device.files.put('a.pdf', [Buffer.from('paper')], wait))
+  applied(await device.notes.create({ body: body('a.pdf') }, wait))
+  value(await device.mirror.choose(folder))
+  value(await run(device, 'files/rename', { path: 'a.pdf', to: 'b.pdf' }))
+  await until('the folder has the repaired links', async () =>
+    (await readFile(join(folder, 'Chapter.md'), 'utf8').catch(() => '')).includes(body('b.pdf')),
+  )
+  const zip = unzipSync(await buffer(device.transfer.exportZip()))
+  expect(Buffer.from(zip['Chapter.md']).toString()).toContain(body('b.pdf'))
+  expect(Object.keys(zip)).toContain('b.pdf')
 })
