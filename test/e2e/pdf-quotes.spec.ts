@@ -134,6 +134,17 @@ test('a turned page is quoted into a new note if none is beside it', async ({ ed
   await expect(page.locator('.pdf-highlight-note')).toHaveText('Notes on a')
 })
 
+test('a canvas beside the PDF makes room for a new note', async ({ editor, page }) => {
+  await editor.device.attach('a.pdf', paper)
+  await editor.device.attach('b.canvas', '{"nodes":[],"edges":[]}')
+  await editor.open('Read [[a.pdf|the paper]] for [[b.canvas|the board]].\n\nEnd')
+  await editor.content.getByText('the board').click({ modifiers: ['ControlOrMeta'] })
+  await expect(page.locator('.react-flow')).toBeVisible()
+  await editor.content.getByText('the paper').click()
+  await page.getByRole('button', { name: 'Quote in note' }).click()
+  await expect(editor.content).toContainText('a, p. 1')
+})
+
 test('a scan gets a link to its page', async ({ editor, page }) => {
   const body = await openBeside(editor, samplePdf('scanned'))
   await page.getByRole('button', { name: 'Quote in note' }).click()

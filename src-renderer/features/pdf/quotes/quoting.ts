@@ -8,6 +8,7 @@ import type { LinkOrigin } from '../../../../src-shared/ipc/link-origin.ts'
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { copyText } from '../../../bridge/clipboard.ts'
 import { dataKindOfState, noteOf } from '../../../session/note-of.ts'
+import { isVisible } from '../../../workspace/pane-focus.ts'
 import { activePane, activeTab } from '../../../workspace/tabs.ts'
 import type { Workspace } from '../../../workspace/workspace.ts'
 import type { PdfPorts } from '../pdf-ports.ts'
@@ -126,7 +127,11 @@ async function withLinks(
 /** The editor of the note beside the PDF. If there is none, a new note opens there. */
 export async function editorBeside(workspace: Workspace, file: FileInfo): Promise<EditorView> {
   const { editors } = workspace
-  const withNote = workspace.get().panes.find(({ key }) => editors.of(key).session.get() !== null)
+  const withNote = workspace.get().panes.find(({ key }) => {
+    // A canvas, a base or a drawing shows no text.
+    const view = editors.viewOf(key)
+    return view !== null && isVisible(view)
+  })
   if (withNote !== undefined) workspace.select(activeTab(withNote).key)
   else workspace.openTentative(null, 'beside')
   const { key } = activePane(workspace.get())

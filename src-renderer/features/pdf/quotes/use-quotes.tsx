@@ -58,8 +58,9 @@ export function useQuotes({ ports, file, pdf, reader, scroller, target, where }:
   const copy = { id: 'copy quote', label: t('Copy quote'), run: () => run() }
   const main = target ? { id: 'quote', label: t('Quote in note'), run: () => run(target) } : copy
   const actions = target ? [main, copy] : [copy]
+  // A cursor that touched the link would show its source.
   const open = ({ note, offset }: Highlight): void =>
-    ports.openAt(note.id, { at: note.dataKind ? undefined : { offset }, where })
+    ports.openAt(note.id, { at: note.dataKind ? undefined : { offset: offset - 1 }, where })
 
   const onOpen = useEffectEvent(open)
   const onMenu = useEffectEvent((event: Event) => offerItems(event, actions))
