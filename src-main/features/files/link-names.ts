@@ -85,6 +85,6 @@ export function linkToPage(parts: Parts, request: PageLinkRequest): string | nul
   const name = wikiNameOf(attachments.names, file, home)
   if (name !== null) return `[[${name}${fragment}${label ? `|${labelSource('wiki', label)}` : ''}]]`
   const target = linkTo(file.path) + fragment
-  const words = (label ?? fileNameOf(file.path)).replace(/[[\]\\`<$%]/g, '\\$&')
+  const words = (label ?? fileNameOf(file.path)).replace(/[[\]\\`<$%^]/g, '\\$&')
   return isFound(attachments.names, target, file, home) ? `[${words}](${target})` : null
 }

@@ -52,6 +52,12 @@ test('a suggested name and a copied link find their file', async () => {
   expect(await find('Lease%20%232%20%5Bnew%5D.pdf#page=3')).toBe(`Vault/${paths[2]}`)
 })
 
+test('a page link whose words start with ^ is no footnote', async () => {
+  const { device } = await withFiles(['^[1].pdf'])
+  const { link } = await run(device, 'files/page-link', { path: 'Vault/^[1].pdf', page: 3 })
+  expect(link).toBe('[\\^\\[1\\].pdf](^%5B1%5D.pdf#page=3)')
+})
+
 test('deleted files are not suggested, nor more than the limit', async () => {
   const paths = Array.from({ length: suggestedFilesMax + 1 }, (_, at) => `scan ${at + 10}.png`)
   const { device } = await withFiles(paths)
