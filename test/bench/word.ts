@@ -23,7 +23,7 @@ function chapter(number: number): string {
   return [`# Chapter ${number}`, ...parts.flat()].join('\n\n')
 }
 
-/** A JPEG of 2,400 by 1,600 pixels, with enough detail to be about as large as a photo. */
+/** A JPEG of 2,400 by 1,600 pixels and about 280 KB. */
 function drawPhoto(seed: number): string {
   const canvas = Object.assign(document.createElement('canvas'), { width: 2_400, height: 1_600 })
   const context = canvas.getContext('2d')

@@ -110,6 +110,24 @@ test('pictures keep their size and direction, and become a format that Word show
   await expectAccessibleInBothThemes(page, 'dialog')
 })
 
+test('a drawing becomes a PNG of the width that its embed asks for', async ({
+  editor,
+  page,
+  device,
+}) => {
+  const box = { id: 'box', type: 'rectangle', x: 0, y: 0, width: 380, height: 180 }
+  const scene = JSON.stringify({ type: 'excalidraw', version: 2, elements: [box] })
+  const body = `---\nexcalidraw-plugin: parsed\n---\n# Excalidraw Data\n\n## Drawing\n\`\`\`json\n${scene}\n\`\`\`\n`
+  await device.add({ title: 'Sketch', body, age: 60 })
+  await editor.open('![[Sketch|200]]')
+  // Without headings, there is nothing to list.
+  const file = await saveAsWord(page, { hasContents: true })
+  const xml = partOf(file, 'word/document.xml')
+  expect(xml).not.toContain('TOC')
+  expect(pictureSizes(xml)).toEqual([expect.stringMatching(/^200x/)])
+  expect(mediaOf(file).map((bytes) => bytes.toString('latin1', 1, 4))).toEqual(['PNG'])
+})
+
 test('every footnote is kept: repeated, nested, in a heading or a cell, and uncited', async ({
   editor,
   page,

@@ -122,7 +122,7 @@ export async function wordFile(source: WordSource, job: WordJob): Promise<WordFi
     html: xmlText(page.outerHTML),
     pictures: Object.fromEntries(Object.entries(pictures)),
     paper,
-    contents: job.hasContents ? t('Contents') : null,
+    contents: job.hasContents && page.querySelector('h1, h2, h3') ? t('Contents') : null,
   }
   return { bytes: await writeInWorker(request, job), remarks }
 }
