@@ -7,6 +7,8 @@ const expected = [
   // A folder that was named must have all that can be downloaded.
   ...(process.env.QUIRE_TEST_DATA ? [] : [/^third-party data is missing/]),
   /^data that has no public source is missing/,
+  // Debian has no package of it.
+  /^it needs PowerShell$/,
 ]
 
 /** For the files of other projects, which the repository does not hold. */

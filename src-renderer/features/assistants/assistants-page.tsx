@@ -86,7 +86,7 @@ function Lines({ launch, access }: { readonly launch: McpLaunch; readonly access
         </Button>
       </div>
       <p>
-        {clients[client].hint()}{' '}
+        {clients[client].hint(launch.platform)}{' '}
         {launch.collectionName
           ? t('It reaches only the collection “{name}”.', { name: launch.collectionName })
           : null}

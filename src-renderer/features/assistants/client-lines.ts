@@ -1,5 +1,5 @@
 /** What the user pastes into an MCP client, in the form that the client's documentation gives. */
-import { quoteForShell } from '../../../src-shared/basics/shell-word.ts'
+import { quoteForShell, quoteProgram } from '../../../src-shared/basics/shell-word.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
 
@@ -24,14 +24,14 @@ interface Client {
   /** A product's name is not translated. */
   readonly name: string | (() => string)
   /** Where the lines go. */
-  hint(): string
+  hint(platform: string): string
   lines(server: Server, entry: Entry): string
 }
 
 const json = (settings: object): string => JSON.stringify(settings, null, 2)
 
-function commandLine({ command, args }: Server, { platform }: Entry): string {
-  return [command, ...args].map((word) => quoteForShell(word, platform)).join(' ')
+function quoteAll(words: readonly string[], platform: string): string {
+  return words.map((word) => quoteForShell(word, platform)).join(' ')
 }
 
 export const clients = {
@@ -42,11 +42,12 @@ export const clients = {
   },
   'claude-code': {
     name: 'Claude Code',
-    hint: () => t('Run this in a terminal.'),
-    lines(server, entry) {
+    hint: (platform) =>
+      platform === 'win32' ? t('Run this in PowerShell.') : t('Run this in a terminal.'),
+    lines({ command, args }, { key, platform }) {
       // PowerShell keeps a bare -- for itself.
-      const separator = entry.platform === 'win32' ? '"--"' : '--'
-      return `claude mcp add --scope user ${entry.key} ${separator} ${commandLine(server, entry)}`
+      const separator = platform === 'win32' ? '"--"' : '--'
+      return `claude mcp add --scope user ${key} ${separator} ${quoteAll([command, ...args], platform)}`
     },
   },
   codex: {
@@ -75,8 +76,12 @@ export const clients = {
   },
   command: {
     name: () => t('Other (command line)'),
-    hint: () => t('Add this to your assistant’s MCP settings.'),
-    lines: commandLine,
+    hint: (platform) =>
+      platform === 'win32'
+        ? t('This line is for PowerShell. For an assistant’s settings, use the JSON.')
+        : t('Add this to your assistant’s MCP settings.'),
+    lines: ({ command, args }, { platform }) =>
+      `${quoteProgram(command, platform)} ${quoteAll(args, platform)}`,
   },
 } satisfies Record<string, Client>
 

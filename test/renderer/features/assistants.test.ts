@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { parse as parseToml } from 'smol-toml'
 import { expect, test } from 'vitest'
 import { deviceOptionsOf, type ServeOptions } from '../../../src-main/entry/serve/options.ts'
-import { clientLines } from '../../../src-renderer/features/assistants/client-lines.ts'
+import { clientLines, clients } from '../../../src-renderer/features/assistants/client-lines.ts'
 import { fieldChanges } from '../../../src-renderer/features/history/assistant/wording.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { testOnLinux } from '../../support/skipping.ts'
@@ -42,9 +42,17 @@ test.for([
   expect(JSON.parse(lines('vs-code'))).toEqual({ servers: stdio })
   expect(parseToml(lines('codex'))).toEqual({ mcp_servers: { quire } })
   const separator = platform === 'win32' ? '"--"' : '--'
+  expect(lines('command').startsWith('& ')).toBe(platform === 'win32')
   expect(lines('claude-code')).toBe(
-    `claude mcp add --scope user quire ${separator} ${lines('command')}`,
+    `claude mcp add --scope user quire ${separator} ${lines('command').replace(/^& /, '')}`,
   )
+})
+
+test('on Windows the lines for a terminal name PowerShell', () => {
+  for (const { hint } of [clients['claude-code'], clients.command]) {
+    expect(hint('win32')).toContain('PowerShell')
+    expect(hint('linux')).not.toContain('PowerShell')
+  }
 })
 
 test('another collection gets an entry of its own, which never makes its folder', () => {
