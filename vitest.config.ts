@@ -49,6 +49,7 @@ const setupFiles = [
   'test/support/seed.ts',
   'test/support/optimizer.ts',
   'test/support/equal-bytes.ts',
+  'test/support/no-battery.ts',
 ]
 if (process.env.QUIRE_WINE) setupFiles.push('test/support/wine-faults.ts')
 if (process.env.QUIRE_BACKGROUND) setupFiles.push('test/support/low-priority.ts')

@@ -40,7 +40,7 @@ import type { KeptCopiesPorts } from './deleted-data/kept-copies.ts'
 import { DeviceEvents } from './device-events.ts'
 import { GroupApi } from './group-api.ts'
 import { Notices } from './notices.ts'
-import { PictureReading } from './picture-reading.ts'
+import { type BatteryPorts, PictureReading } from './picture-reading.ts'
 import { StoredSettings } from './stored-settings.ts'
 
 export interface DevicePorts
@@ -59,6 +59,7 @@ export interface DevicePorts
     | 'measureSpace'
   > {
   readonly dataDir: string
+  readonly isOnBattery?: BatteryPorts['isOnBattery']
   /** Has a port, but is not listening yet. */
   readonly listener: PeerListener
   /** The user has named no peer port. */
@@ -153,7 +154,7 @@ export class DeviceParts {
       member: () => this.hostingMember(),
       forked: () => this.activity.record({ kind: 'older-copy' }),
     })
-    this.pictures = new PictureReading(settings, () => void this.#followPictureChoice())
+    this.pictures = new PictureReading(settings, ports, () => void this.#followPictureChoice())
     this.memberships = new CurrentMembership({
       ...ports,
       pictures: this.pictures,

@@ -81,6 +81,7 @@ export class Device {
     await this.pairing.start()
     discovery.start()
     this.phones.start()
+    void this.pictures.followBattery()
     if (this.#ports.requestedName !== null) void this.#applyName(this.#ports.requestedName)
     return ok(null)
   }
@@ -129,6 +130,7 @@ export class Device {
     if (this.#parts.isClosed) return
     this.#parts.isClosed = true
     const { discovery, memberships, events, settings } = this.#parts
+    this.pictures.close()
     this.pairing.stop()
     await this.pairing.queue.close()
     this.clips.cancelAll()

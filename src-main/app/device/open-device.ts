@@ -109,6 +109,8 @@ export interface DeviceOptions {
   readonly collectionKey?: () => string | null
   /** The data folders of this user's other collections. */
   readonly otherCollections?: () => readonly string[]
+  /** For a system that sends no event about its battery. Asked while pictures are read; it must not reject. */
+  readonly isOnBattery?: (() => Promise<boolean>) | undefined
   /** Replaces the stored table, for guests that connect without the listener. */
   readonly guestTable?: GuestTable | undefined
   /** Replacements for the real host ports. The directory is still locked. */
@@ -252,6 +254,7 @@ export async function openLocked(parts: {
     tickMs: options.tickMs,
     limits: options.limits,
     measureSpace: options.measureSpace,
+    isOnBattery: options.isOnBattery,
     guestTable: options.guestTable,
     storedPhones: await StoredPhones.open({ disk, clock, log }),
     startPhoneListener: options.startPhoneListener,

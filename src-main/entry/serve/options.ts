@@ -111,10 +111,16 @@ export function deviceOptionsOf(options: ServeOptions, assets: string): DeviceOp
     mirror,
     importing,
     startPhoneListener,
+    isOnBattery: process.platform === 'linux' ? isOnLinuxBattery : undefined,
     ...collectionOptions(platformDataDir(process.platform, process.env), dataDir),
     // With whole paths: a client that a desktop starts lacks the PATH of the user's terminal.
     mcpProgram: () => [process.execPath, join(assets, '../quire.cjs')],
   }
+}
+
+async function isOnLinuxBattery(): Promise<boolean> {
+  const { isOnBattery, powerSupplyDir } = await import('../../storage/host/power-supply.ts')
+  return isOnBattery(process.env.QUIRE_POWER_SUPPLY_DIR || powerSupplyDir)
 }
 
 /** A machine with little memory can ask for smaller batches. */
@@ -145,6 +151,14 @@ export function platformDataDir(
     return join(env.APPDATA || join(homedir(), 'AppData', 'Roaming'), 'Quire')
   }
   return join(env.XDG_CONFIG_HOME || join(homedir(), '.config'), 'Quire')
+}
+
+/** On Linux, the locale for dates, in the order of POSIX. ICU never looks at LC_TIME. Null: the system has another place for it. */
+export function timeLocaleOf(
+  platform: string,
+  env: Readonly<Record<string, string | undefined>>,
+): string | null {
+  return platform === 'linux' ? env.LC_ALL || env.LC_TIME || env.LANG || '' : null
 }
 
 export const serveFlags = {

@@ -151,9 +151,12 @@ export class DesktopApp {
     })
     powerMonitor.on('suspend', () => device.sleeping())
     powerMonitor.on('resume', () => device.woke())
-    powerMonitor.on('on-battery', () => device.pictures.setOnBattery(true))
-    powerMonitor.on('on-ac', () => device.pictures.setOnBattery(false))
-    device.pictures.setOnBattery(powerMonitor.isOnBatteryPower())
+    // On Linux Electron does not know the battery, and the device looks by itself.
+    if (platform !== 'linux') {
+      powerMonitor.on('on-battery', () => device.pictures.setOnBattery(true))
+      powerMonitor.on('on-ac', () => device.pictures.setOnBattery(false))
+      device.pictures.setOnBattery(powerMonitor.isOnBatteryPower())
+    }
     this.#linked(link)
     this.#windows.allowShowing()
   }

@@ -76,6 +76,7 @@ export class Machine {
       DBUS_SESSION_BUS_ADDRESS: `unix:path=${temporary}/bus`,
       DBUS_SYSTEM_BUS_ADDRESS: `unix:path=${temporary}/system-bus`,
       NO_AT_BRIDGE: '1',
+      QUIRE_POWER_SUPPLY_DIR: join(home, 'power-supply'),
     }
   }
 
