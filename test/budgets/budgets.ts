@@ -5,7 +5,7 @@
 export const budgets = {
   // The start of the main process
   /** Bytes of script that the desktop app's main process loads before it creates the window. */
-  mainScriptBytesBeforeWindow: 272_000,
+  mainScriptBytesBeforeWindow: 275_000,
   /** The same until it has answered with the first rows and the last note. */
   mainScriptBytes: 2_590_000,
   /** The files that those bytes are in. */

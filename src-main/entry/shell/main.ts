@@ -12,6 +12,7 @@ import { argumentsFor, optionValue, parseStartRequest, textToAdd } from './argum
 import { askChoice } from './ask-choice.ts'
 import { DesktopApp } from './desktop.ts'
 import { SettingsFile } from './desktop-settings.ts'
+import { requestInstanceLock } from './instance-lock.ts'
 import { applyLanguage } from './language.ts'
 import { loadDeviceCode } from './load-device.ts'
 import { ownCollection, readOwnCollection } from './own-collection.ts'
@@ -41,14 +42,26 @@ export function main(launch: Launch, program: Program): void {
   const { dataDir } = options.value
   readOwnCollection(defaultDir, dataDir)
   const text = textToAdd(args)
-  if (text !== null) void add(dataDir, text)
-  else if (!profile.ok) {
-    void applyLanguage('system').then(() =>
-      stop(profile.error, { notes: dataDir, isStarting: true }),
-    )
-  } else if (app.requestSingleInstanceLock())
-    run(args, options.value, new SettingsFile(profile.value), program)
-  else app.quit() // the running instance gets our arguments through 'second-instance'
+  if (text !== null) return void add(dataDir, text, launch)
+  if (!profile.ok) return void stopEarly(dataDir, () => profile.error)
+  const lock = requestInstanceLock(profile.value, defaultDir)
+  if (lock === 'taken') run(args, options.value, new SettingsFile(profile.value), program)
+  else if (lock === 'passed') app.quit()
+  else void stopEarly(dataDir, () => lockError(profile.value))
+}
+
+/** `errorOf` is called when the language is known. */
+async function stopEarly(notes: string, errorOf: () => unknown): Promise<void> {
+  await applyLanguage('system')
+  await stop(errorOf(), { notes, isStarting: true })
+}
+
+function lockError(folder: string): Error {
+  return new Error(
+    t('Couldn’t lock {folder}. It or the folder for temporary files may be full or read-only.', {
+      folder,
+    }),
+  )
 }
 
 async function refuse(reason: string, { defaultDir, unfound }: Launch): Promise<void> {
@@ -61,8 +74,9 @@ async function refuse(reason: string, { defaultDir, unfound }: Launch): Promise<
 }
 
 /** `quire add`: writes the text to disk first; a running Quire then turns it into a note. */
-async function add(notes: string, given: string): Promise<void> {
-  const isRunning = (): boolean => !app.requestSingleInstanceLock()
+async function add(notes: string, given: string, { profile, defaultDir }: Launch): Promise<void> {
+  const isRunning = (): boolean =>
+    profile.ok && requestInstanceLock(profile.value, defaultDir) === 'passed'
   try {
     const body = given === '' ? readFileSync(0, 'utf8') : given
     const { addFromTerminal } = await import('../serve/inbox.ts')
@@ -112,6 +126,8 @@ function run(
   let desktop: DesktopApp | null = null
   let isStarting = true
   let hasFailed = false
+  /** On macOS, a link that launches the app is an event and no argument. Null: the start has read them. */
+  let earlyLinks: string[] | null = []
 
   const onFailure = async (error: unknown): Promise<void> => {
     if (hasFailed) return // report only the first error, which is the cause
@@ -144,17 +160,27 @@ function run(
     return !hasFailed
   }
 
+  /** Several links may be for several collections, so they wait for the start. */
+  const takeLaunchLink = (): readonly string[] => {
+    const links = earlyLinks ?? []
+    earlyLinks = null
+    if (links.length === 1) return links
+    for (const link of links) void handleStart([link])
+    return []
+  }
+
   /** Null: the start failed, and the user has been told; or it was meant for another collection. */
   const start = async (): Promise<DesktopApp | null> => {
     try {
       await applyLanguage(settings.get().language)
-      if (await handLinkOver(args)) {
+      const request = [...args, ...takeLaunchLink()]
+      if (await handLinkOver(request)) {
         app.exit()
         return null
       }
       if (settings.isNewer) await reportNewerSettings()
       desktop = new DesktopApp({ settings, notes, built, failed: onFailure })
-      await desktop.openFirst(parseStartRequest(args))
+      await desktop.openFirst(parseStartRequest(request))
       if (!(await connect(desktop))) return null
       await desktop.finishStart()
       isStarting = false
@@ -183,7 +209,8 @@ function run(
   app.on('second-instance', (_event, argv) => void handleStart(argv))
   app.on('open-url', (event, address) => {
     event.preventDefault()
-    void handleStart([address])
+    if (earlyLinks === null) void handleStart([address])
+    else earlyLinks.push(address)
   })
   app.on('activate', () => void handleStart([]))
   app.on('before-quit', (event) => {

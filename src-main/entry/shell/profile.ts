@@ -1,5 +1,5 @@
 /** What comes before the shell is loaded: the command line, and Chromium's profile. It imports little, because it has no code cache. */
-import { mkdirSync, mkdtempSync } from 'node:fs'
+import { accessSync, constants, mkdirSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { app } from 'electron'
@@ -57,6 +57,7 @@ function settleCollection(args: readonly string[], defaultDir: string): Outcome<
 function settleProfile(folder: string): Outcome<string, unknown> {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
+    accessSync(folder, constants.W_OK)
     app.setPath('userData', folder)
     return ok(folder)
   } catch (error) {

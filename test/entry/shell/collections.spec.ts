@@ -1,4 +1,5 @@
 /** Several collections in the real app, with real keys. */
+
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,6 +12,7 @@ import { HeadlessDevice } from '../../support/headless-device.ts'
 import { test } from './support/fixture.ts'
 import type { Machine } from './support/machine.ts'
 import { root } from './support/runtime.ts'
+import { Shell } from './support/shell.ts'
 import { until } from './support/until.ts'
 
 const reach = (dataDir: string) => until(`the API of ${dataDir}`, () => findRunningDevice(dataDir))
@@ -287,4 +289,28 @@ test('a missing folder and a damaged list are reported, and the default collecti
   const page = await machine.start([], { showsPages: true }).page()
   await expect(page.getByText('The list of collections is damaged').first()).toBeVisible()
   expect(existsSync(work)).toBe(false)
+})
+
+test('a link that launches the app as on macOS opens only the collection that has its note', async ({
+  machine,
+}) => {
+  const work = await withWork(machine)
+  const stopped = machine.start(['--collection=Work', '--background'])
+  const { id } = await (await reach(work)).call('POST /v1/notes', {}, { body: 'Budget' })
+  await stopped.end()
+  const home = Shell.start(machine, [], {
+    argument: noteLink(id),
+    // The event comes before `ready`, and the link is not among the arguments ("open-url" in Electron's docs/api/app.md).
+    prepare: ({ app }, link) => {
+      app.once('will-finish-launching', () => app.emit('open-url', new Event('open-url'), link))
+      app.on('browser-window-created', () => console.log('window'))
+    },
+  })
+  await machine.display.window('Budget · Work · Quire')
+  await until(
+    'the default collection to end or show itself',
+    () => !home.app.isRunning || home.app.stdout !== '',
+  )
+  expect(home.app.stdout).toBe('')
+  expect(await home.app.ended).toBe(0)
 })
