@@ -9,6 +9,7 @@ import { fail, type Outcome } from '../../src-shared/basics/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened, mediaKindOf } from '../../src-shared/files/media.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
+import { setSystemRegion } from '../../src-shared/i18n/region.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Bridge } from '../../src-shared/ipc/calls.ts'
 import type { DesktopCollections } from '../../src-shared/ipc/collections.ts'
@@ -118,6 +119,7 @@ export function openBridge(): WindowBridge {
 }
 
 function desktopBridge(desktop: DesktopBridge): WindowBridge {
+  setSystemRegion(desktop.region)
   const connection = createStore<Connection>({ kind: 'open', visit: 1 })
   let connections = 1
   startHeartbeat({

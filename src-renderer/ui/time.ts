@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react'
+import { regionalVariantOf } from '../../src-shared/i18n/region.ts'
 import { currentLocale, t } from '../../src-shared/i18n/translate.ts'
 import { localTimeOf } from '../../src-shared/time/local-time.ts'
 
@@ -120,7 +121,7 @@ function format(at: number, options: Intl.DateTimeFormatOptions): string {
   const known = formats.get(options)
   if (known !== undefined) return known.format(at)
   const locale = currentLocale()
-  const regional = globalThis.navigator?.languages?.find((tag) => tag.startsWith(locale))
+  const regional = regionalVariantOf(locale)
   const made = new Intl.DateTimeFormat(regional ?? (locale === 'en' ? 'en-GB' : locale), options)
   formats.set(options, made)
   return made.format(at)

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { userRegion } from '../../src-shared/i18n/region.ts'
 import { addDays, addMonths, weekdayOf } from '../../src-shared/time/local-time.ts'
 import { weeksOfRegion } from '../../src-shared/time/weeks.ts'
 import { useToday } from './time.ts'
@@ -24,7 +25,7 @@ export const weekDays = 7
 
 /** As is usual in the user's region, or Monday. 0 is Sunday. */
 function firstWeekday(): number {
-  return weeksOfRegion(navigator.language).firstDay
+  return weeksOfRegion(userRegion()).firstDay
 }
 
 export function daysAround(month: string, weekStart: number): readonly string[] {

@@ -136,6 +136,8 @@ export interface DesktopBridge extends Bridge {
   export(ids: readonly NoteId[] | null, title?: string): Promise<Outcome<string | null, CallError>>
   /** URL prefix of attached files. Append the content hash. */
   readonly filesAt: string
+  /** The system's locale for dates. `navigator.language` is only Electron's display language. */
+  readonly region: string | null
   /** Shows a save dialog and writes the file. Returns the file name, or null if canceled. */
   saveFile(file: OutsideFile): Promise<Outcome<string | null, CallError>>
   /** The bytes of an attached file; null if this device does not have them. */

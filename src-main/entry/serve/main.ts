@@ -1,11 +1,12 @@
 import { randomBytes } from 'node:crypto'
+import { setSystemRegion } from '../../../src-shared/i18n/region.ts'
 import { type Device, openDevice } from '../../app/device/open-device.ts'
 import { leavingDetail, quitWarning, unsentCount } from '../../core/cluster/quit-warning.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
 import { importInbox } from './inbox.ts'
-import { deviceOptionsOf, type ServeOptions } from './options.ts'
+import { deviceOptionsOf, type ServeOptions, timeLocaleOf } from './options.ts'
 import { keepMemorySmall } from './resident-memory.ts'
 import { startServer } from './server.ts'
 
@@ -25,6 +26,7 @@ interface ServeMain {
 /** Runs a headless device. Exit codes: 0 clean shutdown, 1 failed to start or had to stop. */
 export async function serveMain(main: ServeMain): Promise<void> {
   const { dataDir } = main.options
+  setSystemRegion(timeLocaleOf(process.platform, process.env))
   process.umask(0o077)
   // The parent process may close our output pipes. That must not end this process, especially during shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined)

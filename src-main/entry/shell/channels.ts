@@ -10,6 +10,9 @@ export const windowOrigin = `${windowScheme}://window`
 export const fileScheme = 'quire-file'
 export const inlineFilesUrl = `${fileScheme}://content/`
 
+/** Gives a page's process the system's locale for dates, which the first screen needs. */
+export const regionSwitch = '--quire-region='
+
 /** One channel for all calls. The first argument is the call's name, which the main process validates. */
 export const callChannel = 'call'
 

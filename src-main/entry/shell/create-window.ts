@@ -1,11 +1,14 @@
 import { app, BrowserWindow } from 'electron'
-import { appId } from './channels.ts'
+import { appId, regionSwitch } from './channels.ts'
+import { systemTimeLocale } from './language.ts'
 import { mayNavigate } from './navigation.ts'
 import { focusWhenRestored } from './window-focus.ts'
 
 /** A window for the app's page. */
 export function createWindow(options: Electron.BrowserWindowConstructorOptions): BrowserWindow {
-  const window = withWindowClass(options)
+  const additionalArguments = [`${regionSwitch}${systemTimeLocale()}`]
+  const webPreferences = { ...options.webPreferences, additionalArguments }
+  const window = withWindowClass({ ...options, webPreferences })
   fence(window)
   focusWhenRestored(window)
   return window

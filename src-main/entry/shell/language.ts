@@ -5,6 +5,7 @@ import {
   loadCatalog,
 } from '../../../src-shared/i18n/languages.ts'
 import { setLanguage } from '../../../src-shared/i18n/translate.ts'
+import { timeLocaleOf } from '../serve/options.ts'
 
 let latest: LanguageSetting = 'system'
 
@@ -14,4 +15,9 @@ export async function applyLanguage(setting: LanguageSetting): Promise<void> {
   const language = chooseLanguage(setting, app.getPreferredSystemLanguages())
   const catalog = await loadCatalog(language)
   if (latest === setting) setLanguage(language, catalog)
+}
+
+/** The locale of the user's formats. Call when the app is ready. */
+export function systemTimeLocale(): string {
+  return timeLocaleOf(process.platform, process.env) ?? app.getSystemLocale()
 }

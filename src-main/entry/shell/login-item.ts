@@ -41,8 +41,9 @@ export function opensAtLogin(platform: string): boolean {
   const dataDir = ownItem()
   const file = itemFile(platform, dataDir)
   if (file === null) {
-    const { openAtLogin, launchItems } = app.getLoginItemSettings({ args: launchArguments() })
-    if (dataDir === null) return openAtLogin
+    if (dataDir === null) return app.getLoginItemSettings({ args: launchArguments() }).openAtLogin
+    // Electron reads this path as a command line, which ends at a space (`GetLoginItemSettingsHelper` in browser_win.cc).
+    const { launchItems } = app.getLoginItemSettings({ path: `"${process.execPath}"` })
     return launchItems.some(({ name, enabled }) => name === itemName(dataDir) && enabled)
   }
   if (!existsSync(file)) return false

@@ -1,9 +1,11 @@
 import { type BrowserWindow, safeStorage } from 'electron'
+import { setSystemRegion } from '../../../src-shared/i18n/region.ts'
 import { type Device, isKeyLocked, openDevice } from '../../app/device/open-device.ts'
 import { deviceOptionsOf, type ServeOptions } from '../serve/options.ts'
 import { askChoice } from './ask-choice.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { keyRing } from './key-ring.ts'
+import { systemTimeLocale } from './language.ts'
 import { thisInstall } from './mcp-install.ts'
 import { mcpProgram } from './mcp-program.ts'
 import { type Choice, openErrorQuestion, openKeyQuestion } from './problem.ts'
@@ -29,6 +31,7 @@ export async function openWithRetry(
   { assets, early, parent }: OpeningPorts,
 ): Promise<Device | 'again' | null> {
   const { dataDir } = options
+  setSystemRegion(systemTimeLocale())
   const deviceOptions = deviceOptionsOf(options, assets)
   const keyRingErrors = new Set<string>()
   const report = (reason: string): void => {

@@ -10,7 +10,14 @@ import type {
   ReminderNotice,
   Unconfirmed,
 } from '../../../src-shared/ipc/desktop.ts'
-import { callChannel, channels, eventChannel, inlineFilesUrl, isEventName } from './channels.ts'
+import {
+  callChannel,
+  channels,
+  eventChannel,
+  inlineFilesUrl,
+  isEventName,
+  regionSwitch,
+} from './channels.ts'
 
 /** A page that is still loading has no unsaved edits. */
 let handOver = async (): Promise<Unconfirmed> => null
@@ -59,6 +66,8 @@ const desktop: DesktopBridge = {
     pauseShortcuts: (isPaused) => ipcRenderer.invoke(channels.pauseShortcuts, isPaused),
   },
   filesAt: inlineFilesUrl,
+  region:
+    process.argv.find((each) => each.startsWith(regionSwitch))?.slice(regionSwitch.length) ?? null,
   saveFile: (file) => ipcRenderer.invoke(channels.saveFile, file),
   readFile: (hash) => ipcRenderer.invoke(channels.readFile, hash),
   saveHtml: (title, html) => ipcRenderer.invoke(channels.saveHtml, title, html),

@@ -3,6 +3,7 @@
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { dateAt } from '../../../src-shared/daily/periodic-names.ts'
 import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
+import { userRegion } from '../../../src-shared/i18n/region.ts'
 import type { DailyNote } from '../../../src-shared/ipc/daily.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
@@ -100,9 +101,6 @@ function weeklyNotes(ports: DailyPorts, region: WeekRule | undefined): PeriodicN
   const records = allRecords(ports)
   const periodic = new PeriodicNotes('week', records)
   if (periodic.isSet) return periodic
-  const weeks =
-    records[0]?.setting.weeks ??
-    region ??
-    weeksOfRegion(Intl.DateTimeFormat().resolvedOptions().locale)
+  const weeks = records[0]?.setting.weeks ?? region ?? weeksOfRegion(userRegion())
   return new PeriodicNotes('week', [recordOf({ ...periodic.setting, weeks }, 0), ...records])
 }

@@ -5,6 +5,7 @@ import { dateAt, PeriodicNames } from '../../../src-shared/daily/periodic-names.
 import type { TemplateValues } from '../../../src-shared/daily/templater.ts'
 import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { userRegion } from '../../../src-shared/i18n/region.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { type LocalTime, localTimeOf } from '../../../src-shared/time/local-time.ts'
@@ -37,7 +38,7 @@ export function openDay(
   opening(notices, async () => {
     const now = localTimeOf(new Date())
     const current = workspace.editors.session.get()?.id
-    const region = weeksOfRegion(navigator.language)
+    const region = weeksOfRegion(userRegion())
     const opened = await bridge.call('daily/open', { date, time: now.time, period, region })
     if (!opened.ok) return errorText(opened.error)
     const { id, state, template } = opened.value

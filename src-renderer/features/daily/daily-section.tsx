@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react'
+import { userRegion } from '../../../src-shared/i18n/region.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
 import { weeksOfRegion } from '../../../src-shared/time/weeks.ts'
@@ -19,7 +20,7 @@ export function DailySection({
   const { data } = useCall('daily/settings', null, {
     follows: { event: 'links', gapMs: linksGapMs },
   })
-  const weeks = data?.weeks ?? weeksOfRegion(navigator.language)
+  const weeks = data?.weeks ?? weeksOfRegion(userRegion())
   return (
     <>
       <h3>{t('Daily notes')}</h3>

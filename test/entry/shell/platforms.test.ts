@@ -1,16 +1,19 @@
 /** What the shell does on macOS and Windows, against a mock of Electron. */
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { parse } from 'yaml'
+import { changeCollections } from '../../../src-main/entry/collections/changes.ts'
 import { closingOf, quitQuestion } from '../../../src-main/entry/shell/closing.ts'
 import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { fileServer } from '../../../src-main/entry/shell/file-server.ts'
 import { lossQuestion } from '../../../src-main/entry/shell/flushing.ts'
 import { keyRing } from '../../../src-main/entry/shell/key-ring.ts'
-import { applyLanguage } from '../../../src-main/entry/shell/language.ts'
+import { applyLanguage, systemTimeLocale } from '../../../src-main/entry/shell/language.ts'
 import { openAtLogin, opensAtLogin } from '../../../src-main/entry/shell/login-item.ts'
+import { readOwnCollection } from '../../../src-main/entry/shell/own-collection.ts'
 import { preparePlatform } from '../../../src-main/entry/shell/platform-setup.ts'
 import { Preferences } from '../../../src-main/entry/shell/preferences.ts'
 import {
@@ -33,12 +36,13 @@ vi.mock('electron', () => import('./support/mock-electron.ts'))
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-platforms-'))
 const builder = parse(readFileSync('electron-builder.yml', 'utf8'))
-const { platform, argv } = process
+const { platform, argv, execPath } = process
 const runOn = (value: string) => Object.defineProperty(process, 'platform', { value })
 afterAll(() => rmSync(folder, { recursive: true }))
 afterEach(() => {
   runOn(platform)
   process.argv = argv
+  process.execPath = execPath
 })
 system.home = folder
 
@@ -114,10 +118,41 @@ test('packing gives the macOS executable a stable UUID of its own, and changes n
 
 test('on Windows a data folder with a space is quoted once in the command that runs at login', () => {
   process.argv = ['quire', '--data-dir', '/my notes']
+  process.execPath = 'quire.exe'
   openAtLogin('win32', true)
-  expect(system.loginCommand).toBe(`"--data-dir=${resolve('/my notes')}" --background`)
+  expect([...system.loginCommands.values()]).toEqual([
+    `quire.exe "--data-dir=${resolve('/my notes')}" --background`,
+  ])
   expect(opensAtLogin('win32')).toBe(true)
 })
+
+test.for(['C:\\Program Files\\Quire\\Quire.exe', 'C:\\Quire\\Quire.exe'])(
+  'on Windows the start at login of a second collection is turned on and off, for %s',
+  async (path) => {
+    const home = mkdtempSync(join(folder, 'home-'))
+    const work = (await changeCollections(home, { kind: 'create', name: 'Work' })).value
+    onTestFinished(() => readOwnCollection(folder, folder))
+    process.execPath = path
+    readOwnCollection(home, home)
+    openAtLogin('win32', true)
+    readOwnCollection(home, work)
+    for (const isOn of [false, true, false]) {
+      openAtLogin('win32', isOn)
+      expect(opensAtLogin('win32')).toBe(isOn)
+    }
+    readOwnCollection(home, home)
+    expect(opensAtLogin('win32')).toBe(true)
+  },
+)
+
+test.for(['darwin', 'win32'])(
+  'on %s the formats are the system’s, whatever its language',
+  (name) => {
+    runOn(name)
+    system.locale = 'de-DE'
+    expect(systemTimeLocale()).toBe('de-DE')
+  },
+)
 
 test('on Windows Ctrl-C quits cleanly', () => {
   runOn('win32')

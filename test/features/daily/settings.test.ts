@@ -1,9 +1,11 @@
 /** The settings of daily and weekly notes on real devices. */
+
 import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { periodicOperations } from '../../../src-main/entry/operations/tables/periodic.ts'
 import { changesFor } from '../../../src-renderer/features/views/layouts/calendar-moves.ts'
+import { setSystemRegion } from '../../../src-shared/i18n/region.ts'
 import { isoWeeks, sundayWeeks } from '../../../src-shared/time/weeks.ts'
 import { errorOf, until, value, wait } from '../../app/support/devices.ts'
 import { backupsOn, notesOn, run } from '../../app/support/operations.ts'
@@ -164,6 +166,18 @@ test('the first weekly note fixes the weeks, and keeps its week when they are ch
     date: '2026-12-27',
   })
   expect(await pathsOn(device)).toEqual(['Weekly/2026-W53'])
+})
+
+test('without a window the system’s region gives the weeks, and a later one does not move them', async (context) => {
+  context.onTestFinished(() => setSystemRegion(null))
+  const devices = household(context)
+  const laptop = await devices.start('Laptop')
+  const week = (device: Device) => open(device, '2027-01-03', { period: 'week' })
+  setSystemRegion('en_US.UTF-8')
+  const { id } = await week(laptop)
+  setSystemRegion('de_DE.UTF-8')
+  expect(await week(laptop)).toMatchObject({ id, date: '2027-01-03' })
+  expect(await week(await devices.start('New'))).toMatchObject({ date: '2026-12-28' })
 })
 
 test('the empty template that holds the settings gives way to the user’s own', async (context) => {

@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { setSystemRegion } from '../../../../src-shared/i18n/region.ts'
 import { type DeviceOptions, openDevice } from '../../../app/device/open-device.ts'
 import { invitationFile } from '../../../core/data-dir/layout.ts'
 import type { ChannelAddress } from '../../serve/api-file.ts'
 import { importInbox } from '../../serve/inbox.ts'
+import { timeLocaleOf } from '../../serve/options.ts'
 import { openChannel } from '../../serve/private-channel.ts'
 import { exitOnSignal } from '../interruption.ts'
 
@@ -33,6 +35,7 @@ export async function openOffline(
       message: 'This device is still joining its group. Start Quire to finish that.',
     })
   }
+  setSystemRegion(timeLocaleOf(process.platform, process.env))
   const umask = process.umask(0o077)
   const opened = await openDevice({
     ...loopbackOnly(dataDir),

@@ -1,9 +1,11 @@
 /** A mock of `electron` for tests of single modules, mainly for macOS and Windows. It only records its calls. */
+
 import { EventEmitter } from 'node:events'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { MessageBoxOptions, SaveDialogOptions } from 'electron'
 import { vi } from 'vitest'
+import { appId } from '../../../../src-main/entry/shell/channels.ts'
 
 /** The system around the app, which a test sets and reads. */
 export const system = {
@@ -12,8 +14,10 @@ export const system = {
   languages: ['en-GB'],
   /** As Chromium reports it. */
   proxy: 'DIRECT',
-  /** Windows: the command line that runs at login. */
-  loginCommand: null as string | null,
+  /** The formats on macOS and Windows. */
+  locale: 'en-GB',
+  /** Windows: the command lines that run at login, by name. */
+  loginCommands: new Map<string, string>(),
   /** The open questions. `parent` is null for one without a window. */
   questions: [] as { parent: BrowserWindow | null }[],
   /** All file dialogs that were shown. `parent` is the id of their window's contents. */
@@ -28,19 +32,40 @@ export const app = Object.assign(new EventEmitter(), {
   setAppUserModelId: vi.fn(),
   setAboutPanelOptions: vi.fn(),
   getPreferredSystemLanguages: () => system.languages,
+  getSystemLocale: () => system.locale,
   getLocaleCountryCode: () => 'GB',
   getPath(name: string): string {
     const path = join(system.home, name)
     mkdirSync(path, { recursive: true })
     return path
   },
-  setLoginItemSettings({ openAtLogin, args }: { openAtLogin: boolean; args: string[] }): void {
-    system.loginCommand = openAtLogin ? commandLine(args) : null
+  setLoginItemSettings({ openAtLogin, name = appId, ...item }: LoginItem): void {
+    if (openAtLogin) system.loginCommands.set(name, loginCommand(item))
+    else system.loginCommands.delete(name)
   },
-  getLoginItemSettings: ({ args = [] }: { args?: string[] } = {}) => ({
-    openAtLogin: system.loginCommand === commandLine(args),
+  /** As `GetLoginItemSettings` and its helper in shell/browser/browser_win.cc: only `launchItems` parses the path as a command line. */
+  getLoginItemSettings: (item: LoginItem = {}) => ({
+    openAtLogin: system.loginCommands.get(appId) === loginCommand(item),
+    launchItems: [...system.loginCommands]
+      .filter(([, command]) => programOf(command) === programOf(item.path ?? process.execPath))
+      .map(([name]) => ({ name, enabled: true })),
   }),
 })
+
+interface LoginItem {
+  readonly openAtLogin?: boolean
+  readonly name?: string
+  readonly path?: string
+  readonly args?: readonly string[]
+}
+
+function loginCommand({ path = process.execPath, args = [] }: LoginItem): string {
+  return commandLine([path.replace(/^"(.*)"$/, '$1'), ...args])
+}
+
+function programOf(command: string): string | undefined {
+  return command.startsWith('"') ? command.split('"')[1] : command.split(' ')[0]
+}
 
 /** Electron quotes and escapes each argument for Windows (shell/browser/browser_win.cc). */
 function commandLine(args: readonly string[]): string {

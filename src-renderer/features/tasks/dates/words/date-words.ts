@@ -1,4 +1,6 @@
 /** Reads words such as "tomorrow 3pm" as a date. A wrong date is worse than none, so every word must be understood. */
+
+import { userRegion } from '../../../../../src-shared/i18n/region.ts'
 import { currentLocale } from '../../../../../src-shared/i18n/translate.ts'
 import { addDays, localMinuteOf } from '../../../../../src-shared/time/local-time.ts'
 import { chinese } from './chinese.ts'
@@ -26,7 +28,7 @@ const languages: Readonly<Record<string, Rewrites>> = { de: german, zh: chinese 
 /** Reads `language`, and else English. The locale `region` decides whether 3/4 is in March. */
 export function createDateReader(
   language: string = currentLocale(),
-  region: string = navigator.language,
+  region: string = userRegion(),
 ): DateReader {
   const own = languages[language.slice(0, 2)] ?? []
   const order = new Intl.DateTimeFormat(region, { month: 'numeric', day: 'numeric' })
