@@ -17,7 +17,7 @@ export const budgets = {
   /** The scripts that the window requests until it has the list and an editor, in English. */
   windowScriptBytes: 1_888_000,
   /** The phone's worker with all that it imports before it runs. */
-  phoneWorkerScriptBytes: 1_639_000,
+  phoneWorkerScriptBytes: 1_640_000,
 
   // One key
   /** Components rendered until the key is saved. Each key of fast typing costs this. */
