@@ -20,6 +20,7 @@ import { unusableTexts } from '../../../src-main/features/pdf-text/text-check.ts
 import { encodeText } from '../../../src-main/features/pdf-text/text-codec.ts'
 import { textDir, textFileOf } from '../../../src-main/features/pdf-text/text-dir.ts'
 import { writeAll } from '../../../src-main/storage/disk/durable.ts'
+import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import { until } from '../../app/support/devices.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { startReader } from '../../support/built-reader.ts'
@@ -81,7 +82,7 @@ function setUp(
   }
   /** The pages on which the word is found. */
   const find = async (word: string) => {
-    const terms = new Set([word])
+    const terms = new Set([new SearchTerm(word)])
     const query = {
       terms,
       wanted: terms,

@@ -8,6 +8,7 @@ import { attemptsMax, overtakeMs } from '../../../src-main/features/pdf-text/tex
 import { textDir, textFileOf } from '../../../src-main/features/pdf-text/text-dir.ts'
 import type { PictureLanguage } from '../../../src-shared/files/picture-text.ts'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
+import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import { until } from '../../app/support/devices.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
@@ -93,7 +94,7 @@ function setUp(names: string[], languages: PictureLanguage[], disk = new Watched
     pdfs.filesChanged()
   }
   const find = async (word: string, withPictures = true) => {
-    const terms = new Set([word])
+    const terms = new Set([new SearchTerm(word)])
     const query = { terms, wanted: terms, isNamed: () => false, slice: () => null }
     const files = await pdfs.forSearch(0, withPictures)
     return [...((await files?.find({ ...query, isInTime: () => true }))?.keys() ?? [])]
