@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { quotePagesMax } from '../../src-renderer/features/pdf/quotes/quote-edit.ts'
+import { quotePagesMax } from '../../src-renderer/features/pdf/quotes/passages.ts'
 import { pdfOf, samplePdf } from '../support/sample-pdfs.ts'
 import { type EditorPage, test } from './support/editor-page.ts'
 import { manualPdf } from './support/handmade-pdfs.ts'
@@ -81,6 +81,29 @@ test('a copied passage over two pages has two links, and one at the limit is sti
   await editor.press('ControlOrMeta+a')
   await offered(page, 'Copy quote').click()
   await expect.poll(() => clipboard(page)).toContain(`Leaf ${quotePagesMax} [[`)
+})
+
+test('a pasted quote gets a place of its own, except in code', async ({ editor, page }) => {
+  const quote = '> The rent [1] [[a.pdf#page=1&selection=0,0,0,8|a, p. 1]]'
+  const stressed = quote.replace('rent', '**rent**')
+  const paste = async (text: string): Promise<void> => {
+    await page.evaluate((text) => navigator.clipboard.writeText(text), text)
+    await editor.press('ControlOrMeta+v')
+  }
+  const body = 'Costs `code`.\n\nThey go on:'
+  await editor.open(body)
+  await editor.enter('End')
+  await paste(quote)
+  await expect.poll(editor.saved).toBe(`${body}\n\n${quote}\n\n`)
+  await page.keyboard.type('Mine, or so')
+  await editor.press(...Array(7).fill('Shift+ArrowLeft'))
+  await paste(`${stressed}\n`)
+  await expect.poll(editor.saved).toBe(`${body}\n\n${quote}\n\nMine\n\n${stressed}\n\n`)
+  await editor.press('ControlOrMeta+z')
+  await expect.poll(editor.saved).toBe(`${body}\n\n${quote}\n\nMine, or so`)
+  await editor.click('code')
+  await paste(quote)
+  await expect.poll(editor.saved).toContain(`\`co${quote}de\``)
 })
 
 test('a passage over more pages than the limit is refused', async ({ editor, page }) => {

@@ -88,6 +88,11 @@ export function receive(event: Event, data: Pick<DataTransfer, 'getData'> | null
   arrival = { event, definitions }
 }
 
+/** Whether the paste that is being dispatched has any. They would not reach a later edit. */
+export function bringsDefinitions(): boolean {
+  return Boolean(arrival?.definitions)
+}
+
 /** A table's command names no user event, by which the filter knows a paste. */
 export function pastingCells(fill: StateCommand): StateCommand {
   return asOneUndoStep(({ state, dispatch }) =>

@@ -10,7 +10,7 @@ import { tableCommand } from '../tables/table-commands.ts'
 import { countReplaced, fillCells } from '../tables/table-edits.ts'
 import { addressAt } from '../tables/table-model.ts'
 import { markdownType } from './copy.ts'
-import { pastingCells, receive } from './definitions.ts'
+import { bringsDefinitions, pastingCells, receive } from './definitions.ts'
 import { pastedItems } from './pasted-items.ts'
 import {
   addressIn,
@@ -33,13 +33,14 @@ export interface PastePorts {
 }
 
 const loadConverter = () => import('../../../src-shared/html/to-markdown.ts')
+const loadQuoting = () => import('./quote-edit.ts')
 
 class Pasting {
   readonly #view: EditorView
   readonly #ports: PastePorts
   /** A paste event does not say which keys are down. */
   isPlain = false
-  /** Where pastes go that wait for the converter. */
+  /** Where pastes go that wait for their code. */
   readonly #waiting = new Set<{ range: SelectionRange }>()
 
   constructor(view: EditorView, ports: PastePorts) {
@@ -64,6 +65,10 @@ class Pasting {
     if (isWithin(state, main.from, literalNodes)) return false
     const text = data.getData('text/plain').replace(/\r\n?/g, '\n')
     if (linkSelection(view, text)) return true
+    if (isPdfQuote(state, text)) {
+      void this.#quote(text)
+      return true
+    }
     const isSource = data.types.includes(markdownType) || isFromTextEditor(data, text)
     const html = isSource ? '' : data.getData('text/html')
     const cells = isSource ? null : cellsIn(text)
@@ -76,6 +81,15 @@ class Pasting {
     else if (cells === null || cells.length < 2) return false
     else this.#insert(main, markdownTable(cells.map((row) => row.map(escapeCellText))))
     return true
+  }
+
+  async #quote(text: string): Promise<void> {
+    const position = { range: this.#view.state.selection.main }
+    this.#waiting.add(position)
+    const quoting = await loadQuoting().catch(() => null)
+    if (!this.#waiting.delete(position) || this.#view.state.readOnly) return
+    if (!quoting?.pasteQuote(this.#view, position.range, text.trim()))
+      this.#insert(position.range, text)
   }
 
   async #convert(html: string, text: string): Promise<void> {
@@ -143,6 +157,12 @@ function plainCellsIn(text: string, html: string): Cells | null {
   return cellsToFill(text, html)?.map((row) => row.map(escapeCellText)) ?? markdownCellsIn(text)
 }
 
+/** One quoted line with a link to a page. Only the table's own rules may remove selected cells. */
+function isPdfQuote(state: EditorState, text: string): boolean {
+  const replacesCells = !state.selection.main.empty && activeCell(state) !== null
+  return /^> (?=.*#page=\d).*$/.test(text.trim()) && !replacesCells && !bringsDefinitions()
+}
+
 /** A table's row is left to the editor, which puts one that was cut as a line between the rows. */
 function isLinesInCell(state: EditorState, text: string): boolean {
   return text.includes('\n') && !/^\s*\|.*\|\s*$/.test(text) && activeCell(state) !== null
@@ -198,8 +218,9 @@ export function pasting(ports: PastePorts): Extension {
     eventObservers: {
       keydown({ shiftKey, ctrlKey, metaKey, key }) {
         this.isPlain = shiftKey && (ctrlKey || metaKey)
-        // The converter is there by the time V is pressed.
-        if (key === 'Control' || key === 'Meta') void loadConverter().catch(() => null)
+        // The code is there by the time V is pressed.
+        if (key === 'Control' || key === 'Meta')
+          void Promise.allSettled([loadConverter(), loadQuoting()])
       },
       keyup({ shiftKey }) {
         this.isPlain &&= shiftKey

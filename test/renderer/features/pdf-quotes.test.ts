@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { linkToPage } from '../../../src-main/features/files/link-names.ts'
+import { quoteEdit, quoteText } from '../../../src-renderer/editor/clipboard/quote-edit.ts'
 import { parseFragment, selectionIn } from '../../../src-renderer/features/pdf/pdf-link.ts'
 import {
   brokenWordsIn,
@@ -13,7 +14,6 @@ import {
   wholeWordsIn,
   withHyphensSettled,
 } from '../../../src-renderer/features/pdf/quotes/passages.ts'
-import { quoteEdit, quoteText } from '../../../src-renderer/features/pdf/quotes/quote-edit.ts'
 import { type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
 import { FileNames, homeOf } from '../../../src-shared/files/links.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'

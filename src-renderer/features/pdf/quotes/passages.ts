@@ -1,6 +1,9 @@
 /** Passages of a page, counted in the items of text that pdf.js finds on it. */
 import { pageTextOf, withPlainLetters } from '../../../../src-shared/files/page-text.ts'
 
+/** A longer selection is more likely Select all than a quote. */
+export const quotePagesMax = 10
+
 export interface Item {
   readonly str: string
   readonly hasEOL: boolean

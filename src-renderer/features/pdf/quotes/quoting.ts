@@ -1,4 +1,5 @@
 /** Quote in note and Copy quote. */
+import { EditorSelection } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
@@ -7,7 +8,8 @@ import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import type { LinkOrigin } from '../../../../src-shared/ipc/link-origin.ts'
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { copyText } from '../../../bridge/clipboard.ts'
-import { dataKindOfState, noteOf } from '../../../session/note-of.ts'
+import { insertQuote, type QuotePart, quoteText } from '../../../editor/clipboard/quote-edit.ts'
+import { noteOf } from '../../../session/note-of.ts'
 import { isVisible } from '../../../workspace/pane-focus.ts'
 import { activePane, activeTab } from '../../../workspace/tabs.ts'
 import type { Workspace } from '../../../workspace/workspace.ts'
@@ -16,13 +18,13 @@ import type { Reader } from '../reader.ts'
 import {
   brokenWordsIn,
   type Passage,
+  quotePagesMax,
   textOf,
   trimmed,
   wholePage,
   wholeWordsIn,
   withHyphensSettled,
 } from './passages.ts'
-import { type QuotePart, quoteEdit, quotePagesMax, quoteText } from './quote-edit.ts'
 import { itemsOf } from './text-layer.ts'
 
 export type QuoteTarget = () => Promise<EditorView>
@@ -54,17 +56,8 @@ export async function quote(source: Source, target?: QuoteTarget): Promise<strin
 }
 
 function insert(view: EditorView, parts: readonly QuotePart[]): boolean {
-  const { state } = view
-  // The user may have closed the note meanwhile.
-  if (state.readOnly || dataKindOfState(state) !== null || !view.dom.isConnected) return false
-  const edit = quoteEdit(state.doc.toString(), state.selection.main.head, parts)
-  if (edit === null) return false
-  view.dispatch({
-    changes: { from: edit.from, insert: edit.insert },
-    selection: { anchor: edit.cursor },
-    scrollIntoView: true,
-    userEvent: 'input.paste.block',
-  })
+  const cursor = EditorSelection.cursor(view.state.selection.main.head)
+  if (!insertQuote(view, cursor, parts)) return false
   getSelection()?.removeAllRanges()
   view.focus()
   return true

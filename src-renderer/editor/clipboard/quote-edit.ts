@@ -4,14 +4,15 @@
  * Invariant: quoting only inserts. The quote reads back as the same words with the same links, and the rest of the note parses as it
  * did before. Each way to write it is checked against that, and the first that holds is taken.
  */
+import { isolateHistory } from '@codemirror/commands'
+import type { SelectionRange } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode, Tree } from '@lezer/common'
-import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
-import { parseMarkdown, parseOnce } from '../../../../src-shared/markdown/parse.ts'
-import { quotesIn } from '../../../../src-shared/markdown/pdf-quotes.ts'
-import type { Span } from '../../../../src-shared/markdown/span.ts'
-
-/** A longer selection is more likely Select all than a quote. */
-export const quotePagesMax = 10
+import { escapeMarkdown } from '../../../src-shared/html/escape.ts'
+import { parseMarkdown, parseOnce } from '../../../src-shared/markdown/parse.ts'
+import { quotesIn } from '../../../src-shared/markdown/pdf-quotes.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
+import { dataKindOfState } from '../../session/note-of.ts'
 
 /** The part of a quote that is on one page. */
 export interface QuotePart {
@@ -41,16 +42,52 @@ export function quoteText(parts: readonly QuotePart[]): string {
   return (quoteEdit('', 0, parts)?.insert ?? linesOf(parts).at(-1) ?? '').trim()
 }
 
+/** `range` is removed first. False: the note cannot take the quote. */
+export function insertQuote(
+  view: EditorView,
+  range: SelectionRange,
+  parts: readonly QuotePart[],
+  lines?: readonly string[],
+): boolean {
+  const { state } = view
+  // The user may have closed the note meanwhile.
+  if (state.readOnly || dataKindOfState(state) !== null || !view.dom.isConnected) return false
+  const removal = state.changes({ from: range.from, to: range.to })
+  const edit = quoteEdit(removal.apply(state.doc).toString(), range.from, parts, lines)
+  if (edit === null) return false
+  view.dispatch(
+    { changes: removal, userEvent: 'input.paste.block', annotations: isolateHistory.of('full') },
+    {
+      changes: { from: edit.from, insert: edit.insert },
+      selection: { anchor: edit.cursor },
+      scrollIntoView: true,
+      sequential: true,
+    },
+  )
+  return true
+}
+
+/** A line that the writer has formatted or added to is never written anew. False: it is no quote, or has no place. */
+export function pasteQuote(view: EditorView, range: SelectionRange, line: string): boolean {
+  const parts = quotesIn(line).map(({ words, link }) => ({
+    words,
+    link: line.slice(link.from, link.to),
+  }))
+  const isAsCopied = linesOf(parts).includes(line)
+  return parts.length > 0 && insertQuote(view, range, parts, isAsCopied ? undefined : [line])
+}
+
 /** At the cursor if its line is empty, else below its block, so that no sentence, table or code is divided. Null: no place is safe. */
 export function quoteEdit(
   text: string,
   cursor: number,
   parts: readonly QuotePart[],
+  lines: readonly string[] = linesOf(parts),
 ): QuoteEdit | null {
   const tree = parseMarkdown(text)
   const structure = structureOf(tree, { from: 0, to: 0 })
   for (const place of placesFor(text, tree, cursor)) {
-    for (const line of linesOf(parts)) {
+    for (const line of lines) {
       const edit = editAt(text, place, line)
       const changed = text.slice(0, edit.from) + edit.insert + text.slice(edit.from)
       const added = { from: edit.from, to: edit.from + edit.insert.length }
