@@ -26,8 +26,8 @@ const clipboard = (page: Page) => page.evaluate(() => navigator.clipboard.readTe
 const offered = (page: Page, name: string) =>
   page.getByRole('toolbar', { name: 'Selected text' }).getByRole('button', { name })
 
-async function openBeside(editor: EditorPage, pdf: Buffer): Promise<string> {
-  const body = `Read [[a.pdf|the paper]] today.\n\nEnd`
+async function openBeside(editor: EditorPage, pdf: Buffer, more = ''): Promise<string> {
+  const body = `Read [[a.pdf|the paper]] today.\n\n${more}End`
   await editor.device.attach('a.pdf', pdf)
   await editor.open(body)
   await editor.click('End')
@@ -142,6 +142,17 @@ test('a link leads to its words whatever its numbers say, and a click on them le
   const opened = page.locator('.workspace-pane.is-active')
   await expect(opened.getByLabel(/^Page, of/)).toHaveValue('3')
   await expect(opened.locator('.pdf-highlight.is-revealed')).toBeEmpty()
+})
+
+test('a citation scrolls the PDF that is open beside its note', async ({ editor, page }) => {
+  await openBeside(editor, paper, '> deposit [[a.pdf#page=3&selection=48,4,48,11|cited]]\n\n')
+  await expect(sheet(page, 1).getByText('The rent')).toBeVisible()
+  await editor.click('cited')
+  await expect(page.locator('.pdf-highlight.is-revealed > div')).toBeInViewport()
+  await expect(editor.content).toBeVisible()
+  await expect(page.locator('[data-pdf-page]')).toHaveCount(1)
+  await editor.content.getByText('cited').click({ button: 'middle' })
+  await expect(page.locator('[data-pdf-page]')).toHaveCount(2)
 })
 
 test('a turned page is quoted into a new note if none is beside it', async ({ editor, page }) => {

@@ -18,7 +18,7 @@ import { createService } from '../../ui/service.ts'
 import { createStore, type Store } from '../../ui/store.ts'
 import { wrongKindReason } from '../../workspace/command-needs.ts'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
-import { whereForLink } from '../../workspace/open-options.ts'
+import { type Where, whereForLink } from '../../workspace/open-options.ts'
 import type { Services } from '../../workspace/services.ts'
 import { addFiles, addingFiles } from './adding-files.ts'
 
@@ -165,6 +165,13 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       ? []
       : [{ id: 'rename', label: t('Rename or move…'), run: () => rename(file) }]
   const viewerOf: NoteFiles['viewerOf'] = (file) => viewers.find(({ shows }) => shows(file))
+  /** A file that is open in the other pane is shown there, so that the note stays. */
+  const whereToShow = ({ path }: FileInfo, wanted: Where): Where => {
+    const { panes, active } = ports.workspace.get()
+    const beside = panes.find(({ key }) => key !== active)?.tabs ?? []
+    const isBeside = beside.some(({ page }) => page.kind === 'file' && page.path === path)
+    return wanted === 'here' && isBeside ? 'beside' : wanted
+  }
   const embedded = embeddedFiles({
     store,
     enlarge: (file, alt) => enlarged.set({ file, alt }),
@@ -177,7 +184,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
       ports.router.openFile(file.path, {
         ...viewerOf(file)?.locationOf(fragment),
         note: file.note,
-        where: whereForLink(event),
+        where: whereToShow(file, whereForLink(event)),
       }),
     saveFromWeb,
     notify: notices.notify,
