@@ -155,6 +155,21 @@ test('a citation scrolls the PDF that is open beside its note', async ({ editor,
   await expect(page.locator('[data-pdf-page]')).toHaveCount(2)
 })
 
+test('a citation has no buttons, and a context menu hides the bar', async ({ editor, page }) => {
+  const links =
+    '> [[a.pdf#page=1]]\n\n[[a.pdf#page=1&selection=0,0,0,3]] [[a.pdf#page=2|plain]]\n\n'
+  await openBeside(editor, paper, links)
+  await expect(page.locator('.file-link-actions')).toHaveCount(2)
+  await expect(editor.line('plain').locator('.file-link-actions')).toHaveCount(1)
+  const line = sheet(page, 1).getByText('of tenants')
+  await selectBetween(line, line)
+  await expect(offered(page, 'Copy quote')).toBeVisible()
+  await line.click({ button: 'right' })
+  await expect(offered(page, 'Copy quote')).toBeHidden()
+  await editor.press('Shift')
+  await expect(offered(page, 'Copy quote')).toBeVisible()
+})
+
 test('a turned page is quoted into a new note if none is beside it', async ({ editor, page }) => {
   await editor.device.attach('a.pdf', manualPdf())
   await editor.open('Read [[a.pdf#page=2|the paper]].\n\nEnd')

@@ -1,8 +1,10 @@
 /** Pictures, players and file cards. A cursor beside one leaves it drawn; the arrow keys select it, and Enter shows its source. */
+
 import type { Extension } from '@codemirror/state'
 import { type Command, Decoration, Direction, type EditorView, keymap } from '@codemirror/view'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { type FoundLink, foundLink } from '../../markdown/file-links.ts'
+import { isWithin } from '../formatting/context.ts'
 import { fileOf, hasFileEnding, widgetFor } from '../media/embedded-files.ts'
 import { isOnWeb } from '../media/web-picture-widget.ts'
 import type { InlineDraw } from './construct.ts'
@@ -39,10 +41,19 @@ export function drawFile(found: FoundLink, draw: InlineDraw): void {
 
 /** Adds the file's size and buttons behind a link to it. False if the link is to no file. */
 export function drawAttachment(link: MarkdownLink, draw: InlineDraw): boolean {
-  if (link.isExternal || !fileOf(draw.state, link)) return false
+  const file = link.isExternal ? null : fileOf(draw.state, link)
+  if (!file) return false
+  if (file.isHere && !file.isTrashed && isCitation(link, draw)) return true
   const widget = widgetFor(draw.state, foundLink(link))
   if (widget !== null) draw.widget(link.to, widget)
   return true
+}
+
+/** A link to a passage, or to a page from within a quote. */
+function isCitation({ heading, from }: MarkdownLink, { state }: InlineDraw): boolean {
+  const fragment = `&${heading}`
+  if (!fragment.includes('&page=')) return false
+  return fragment.includes('&selection=') || isWithin(state, from + 1, /^Blockquote$/)
 }
 
 function selectMedia(isForward: (view: EditorView) => boolean): Command {

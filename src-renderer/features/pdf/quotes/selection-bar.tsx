@@ -9,7 +9,7 @@ interface SelectionBarProps {
   readonly actions: readonly ContextItem[]
 }
 
-/** Below the end of the selected text, once the pointer has let go of it. */
+/** Below the end of the selected text, once the pointer has let go of it. A context menu hides it until the next click or key. */
 export function SelectionBar({ scroller, actions }: SelectionBarProps) {
   const [place, setPlace] = useState<{ left: number; top: number } | null>(null)
   useEffect(() => {
@@ -18,14 +18,18 @@ export function SelectionBar({ scroller, actions }: SelectionBarProps) {
     const ending = new AbortController()
     const { signal } = ending
     let isSelecting = false
-    const update = (): void => setPlace(isSelecting ? null : placeIn(pages))
-    const onPointer = ({ type }: Event): void => {
+    let hasMenu = false
+    const update = (): void => setPlace(isSelecting || hasMenu ? null : placeIn(pages))
+    const onPointer = (event: Event): void => {
+      const { type, pointerType } = event as PointerEvent
       isSelecting = type === 'pointerdown'
+      // A long press also counts as a request for the menu, but it selects.
+      if (type !== 'pointerup') hasMenu = type === 'contextmenu' && pointerType === 'mouse'
       update()
     }
     pages.addEventListener('pointerdown', onPointer, { signal })
     pages.addEventListener('scroll', update, { signal })
-    for (const type of ['pointerup', 'pointercancel', 'contextmenu'])
+    for (const type of ['pointerup', 'pointercancel', 'contextmenu', 'keydown'])
       document.addEventListener(type, onPointer, { signal })
     document.addEventListener('selectionchange', update, { signal })
     return () => ending.abort()
