@@ -128,7 +128,7 @@ interface Place {
   readonly indent: string
 }
 
-/** The nearest to the cursor first. */
+/** The best first. */
 function placesFor(text: string, tree: Tree, cursor: number): Place[] {
   const end = lineEnd(text, cursor)
   const line = lineBefore(text, end)
@@ -141,9 +141,19 @@ function placesFor(text: string, tree: Tree, cursor: number): Place[] {
     parent = block
   }
   if (line.trim() === '') places.unshift({ at: end, indent: line })
+  const above = aboveDefinitions(tree, end)
+  if (above !== null) places.unshift({ at: lineEnd(text, above.to), indent: '' })
   // Code or a comment that is never closed has no place below it.
   const start = blockAt(tree.topNode, end)?.from ?? 0
   return [...places, { at: Math.max(0, start - lineBefore(text, start).length - 1), indent: '' }]
+}
+
+/** The last block of the text, if the position is among the definitions that follow it. */
+function aboveDefinitions({ topNode }: Tree, position: number): SyntaxNode | null {
+  let block = topNode.lastChild
+  while (block?.name === 'FootnoteDefinition' || block?.name === 'LinkReference')
+    block = block.prevSibling
+  return block?.nextSibling && block.nextSibling.from <= position ? block : null
 }
 
 function blockAt(parent: SyntaxNode, position: number): SyntaxNode | null {

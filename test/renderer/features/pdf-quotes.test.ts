@@ -101,6 +101,10 @@ describe('a new quote', () => {
     ['|a|\n|-|\n|‸b|\n|c|', '|a|\n|-|\n|b|\n|c|\n\n> Q\n\n‸'],
     ['```\na\n‸\n```', '```\na\n\n```\n\n> Q\n\n‸'],
     ['One\n\n```\nnever‸ closed', 'One\n\n> Q\n\n‸\n\n```\nnever closed'],
+    ['A[^1]\n\n[^1]: a‸\n[^2]: b', 'A[^1]\n\n> Q\n\n‸\n\n[^1]: a\n[^2]: b'],
+    ['- A\n\n[^1]: a\n\n[b]: c\n‸', '- A\n\n> Q\n\n‸\n\n[^1]: a\n\n[b]: c\n'],
+    ['A‸\n\nB\n\n[^1]: a', 'A\n\n> Q\n\n‸\n\nB\n\n[^1]: a'],
+    ['A\n\n[^1]: a‸\n\nB', 'A\n\n[^1]: a\n\n> Q\n\n‸\n\nB'],
     ['‸---\na: 1\n---\nText', '---\na: 1\n---\n\n> Q\n\n‸\n\nText'],
   ])('in %j gives %j', (before, after) => {
     const text = before.replace('‸', '')
