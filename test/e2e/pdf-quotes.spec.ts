@@ -83,6 +83,17 @@ test('a copied passage over two pages has two links, and one at the limit is sti
   await expect.poll(() => clipboard(page)).toContain(`Leaf ${quotePagesMax} [[`)
 })
 
+test('page numbers between two pages are neither quoted nor marked', async ({ editor, page }) => {
+  const body = await openBeside(editor, pdfOf(['The rent\n\n\n1', '2\n\n\nis due.']))
+  await selectBetween(page.getByText('The rent'), page.getByText('is due.'))
+  await offered(page, 'Quote in note').click()
+  await expect
+    .poll(async () => (await editor.saved()).replace(/\[\[a.pdf#.*?\|(.*?)\]\]/g, '($1)'))
+    .toBe(`${body}\n\n> The rent (a, p. 1) is due. (a, p. 2)\n\n`)
+  await expect.poll(() => highlightedText(sheet(page, 1))).toBe('Therent')
+  await expect.poll(() => highlightedText(sheet(page, 2))).toBe('isdue.')
+})
+
 test('a pasted quote gets a place of its own, except in code', async ({ editor, page }) => {
   const quote = '> The rent [1] [[a.pdf#page=1&selection=0,0,0,8|a, p. 1]]'
   const stressed = quote.replace('rent', '**rent**')

@@ -14,6 +14,10 @@ import {
   wholeWordsIn,
   withHyphensSettled,
 } from '../../../src-renderer/features/pdf/quotes/passages.ts'
+import {
+  apartMin,
+  withoutRunningLine,
+} from '../../../src-renderer/features/pdf/quotes/running-lines.ts'
 import { type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
 import { FileNames, homeOf } from '../../../src-shared/files/links.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
@@ -49,6 +53,47 @@ describe('the words of a passage', () => {
     const items = lines('One two', ' ', 'three ', 'four')
     expect(trimmed(items, [0, 3, 3, 0])).toEqual([0, 4, 2, 5])
     expect(trimmed(items, [0, 7, 2, 0])).toBeNull()
+  })
+})
+
+describe('at a break between pages', () => {
+  const at = (str: string, x: number, y: number) => ({
+    str,
+    hasEOL: true,
+    transform: [10, 0, 0, 10, x, y],
+    width: 10,
+    height: 10,
+  })
+  const body = [at('one', 0, 100), at('two', 0, 88)]
+  const y = 100 + 10 * apartMin.line
+  const x = 10 + 10 * apartMin.number
+
+  test.each([
+    ['a header goes', 'first', [at('7', 0, y), at('Title', x, y), ...body], 'one two'],
+    [
+      'a header before its number goes',
+      'first',
+      [at('T', 0, y), at('7', x, y), ...body],
+      'one two',
+    ],
+    ['a footer goes', 'last', [...body, at('7', 50, 20)], 'one two'],
+    [
+      'a heading stays',
+      'first',
+      [at('7', 0, y), at('Title', x - 1, y), ...body],
+      '7 Title one two',
+    ],
+    ['a line near the text stays', 'first', [at('7', 0, y - 1), ...body], '7 one two'],
+    ['another number stays', 'last', [...body, at('8', 50, 20)], 'one two 8'],
+    ['the only line stays', 'last', [at('7', 0, 20), at('a', x, 20)], '7 a'],
+  ] as const)('%s', (_, edge, items, words) => {
+    const passage = withoutRunningLine(items, wholePage(items), edge, '7')
+    expect(textOf(items, passage).trim()).toBe(words)
+  })
+
+  test('a selection of the footer alone leaves nothing', () => {
+    const items = [...body, at('7', 50, 20)]
+    expect(trimmed(items, withoutRunningLine(items, [2, 0, 2, 1], 'last', '7'))).toBeNull()
   })
 })
 

@@ -25,6 +25,7 @@ import {
   wholeWordsIn,
   withHyphensSettled,
 } from './passages.ts'
+import { withoutRunningLine } from './running-lines.ts'
 import { itemsOf } from './text-layer.ts'
 
 export type QuoteTarget = () => Promise<EditorView>
@@ -69,9 +70,13 @@ async function selectedExcerpts({ pdf, reader }: Source): Promise<readonly Excer
   const selected = reader.selected()
   if (selected.length > quotePagesMax) return null
   const excerpts: Excerpt[] = []
-  for (const { page, passage } of selected) {
+  for (const [at, { page, passage }] of selected.entries()) {
     const items = await itemsOf(pdf, page)
-    const selection = trimmed(items, passage ?? wholePage(items))
+    const number = await printedNumber(pdf, page)
+    let part = passage ?? wholePage(items)
+    if (at > 0) part = withoutRunningLine(items, part, 'first', number)
+    if (at < selected.length - 1) part = withoutRunningLine(items, part, 'last', number)
+    const selection = trimmed(items, part)
     if (selection === null) continue
     const text = textOf(items, selection)
     const known = await wordsOf(pdf, brokenWordsIn(text))
@@ -98,16 +103,19 @@ async function wordsOf(pdf: PDFDocumentProxy, wanted: readonly string[]): Promis
 /** Such as `59`, `xiv` or `A-3`. */
 const pageNumber = /^[\p{L}\p{N}.-]{1,12}$/u
 
+async function printedNumber(pdf: PDFDocumentProxy, page: number): Promise<string> {
+  const labels = await pdf.getPageLabels().catch(() => null)
+  return pageNumber.exec(labels?.[page - 1] ?? '')?.[0] ?? String(page)
+}
+
 async function withLinks(
   { ports, pdf, file: { path } }: Source,
   excerpts: readonly Excerpt[],
   from: LinkOrigin | undefined,
 ): Promise<readonly QuotePart[] | null> {
   const parts: QuotePart[] = []
-  // A citation names the number that is printed on the page.
-  const printed = await pdf.getPageLabels().catch(() => null)
   for (const { page, selection, words } of excerpts) {
-    const number = pageNumber.exec(printed?.[page - 1] ?? '')?.[0] ?? String(page)
+    const number = await printedNumber(pdf, page)
     const label = t('{name}, p. {page}', { name: stemOf(path), page: number })
     const request = { path, page, selection: selection && [...selection], label, from }
     const { link } = await ports.bridge.call('files/page-link', request)

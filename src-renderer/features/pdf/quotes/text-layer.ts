@@ -1,12 +1,12 @@
 /** Between passages and the hidden text that pdf.js lays over a page, which has one element for each item. */
 import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import type { PDFViewer } from 'pdfjs-dist/legacy/web/pdf_viewer.mjs'
-import { withAccentsOnLetters } from '../../../../src-shared/files/pdf-accents.ts'
+import { type DrawnText, withAccentsOnLetters } from '../../../../src-shared/files/pdf-accents.ts'
 import { pagesIn, selectedRange } from '../copying.ts'
 import { type Item, type Passage, partsOf } from './passages.ts'
 
 /** With the options of the text layer, so that their numbers and offsets are the same. */
-export async function itemsOf(pdf: PDFDocumentProxy, page: number): Promise<readonly Item[]> {
+export async function itemsOf(pdf: PDFDocumentProxy, page: number): Promise<readonly DrawnText[]> {
   const options = { includeMarkedContent: true, disableNormalization: true }
   const { items } = await (await pdf.getPage(page)).getTextContent(options)
   return withAccentsOnLetters(items.filter((item) => 'str' in item))
