@@ -16,6 +16,11 @@ export function labelOf({ label, path, heading, block }: MarkdownLink): string {
   return parts.filter((part) => part !== '').join(' > ')
 }
 
+/** The description to show in place of a picture. In `![300](a.png)` the number may be meant as a size, and names nothing. */
+export function standInText(alt: string): string {
+  return /^\d+(?:x\d+)?$/.test(alt) ? '' : alt
+}
+
 const isPdfPath = (path: string): boolean => isPdf({ path, type: '' })
 
 /** A parameter of a fragment such as `page=3&height=400`. Undefined unless it is a positive number. */

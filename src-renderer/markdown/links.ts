@@ -1,7 +1,7 @@
 import type { MarkdownLink } from '../../src-shared/markdown/links.ts'
 import { element } from './element.ts'
 import { foundLink } from './file-links.ts'
-import { labelOf } from './link-label.ts'
+import { labelOf, standInText } from './link-label.ts'
 import type { Embed, Rendering } from './rendering.ts'
 import { safeLink } from './safe-link.ts'
 import { isVideoAddress } from './videos.ts'
@@ -30,7 +30,8 @@ export function embedOf(link: MarkdownLink): Embed {
 
 /** Shows a link until the embed has loaded, or permanently if there is nothing to embed. */
 export function renderEmbed(rendering: Rendering, embed: Embed): Node {
-  const { link, alt, destination } = embed
+  const { link, destination } = embed
+  const alt = standInText(embed.alt)
   const address = link?.path ?? destination
   if (isVideoAddress(address))
     return renderAddress(rendering, address, [alt === '' ? address : `${alt}: ${address}`])

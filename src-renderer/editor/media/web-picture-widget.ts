@@ -3,6 +3,7 @@
 import type { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FoundLink } from '../../markdown/file-links.ts'
+import { standInText } from '../../markdown/link-label.ts'
 import { element, enterOnClick, PropsWidget } from '../preview/widgets.ts'
 import type { FilesView } from './file-store.ts'
 import { button, card } from './file-widget.ts'
@@ -24,7 +25,7 @@ export class WebPictureWidget extends PropsWidget<Props> {
     const box = element('span', 'web-frame')
     enterOnClick(view, box, () => 2)
     const { link, alt, ports } = this.props
-    if (!ports.store.reachesWeb) box.append(card(alt === '' ? t('Web image') : alt, this.#host))
+    if (!ports.store.reachesWeb) box.append(card(standInText(alt) || t('Web image'), this.#host))
     else if (ports.store.requested.has(link)) this.#show(box, view)
     else this.#offer(box, view, t('Loading this image connects to {host}.', { host: this.#host }))
     return box
@@ -36,7 +37,7 @@ export class WebPictureWidget extends PropsWidget<Props> {
 
   #offer(box: HTMLElement, view: EditorView, label: string): void {
     const { link, alt, ports } = this.props
-    const offer = card(alt === '' ? t('Web image') : alt, label)
+    const offer = card(standInText(alt) || t('Web image'), label)
     offer.append(
       button(t('Show image'), () => {
         ports.store.requested.add(link)
