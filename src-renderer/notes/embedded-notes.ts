@@ -15,13 +15,16 @@ export async function findNote(
   bridge: Pick<WindowBridge, 'call'>,
   from: NoteId,
   { kind, path, heading, block }: MarkdownLink,
-): Promise<{ readonly id: NoteId; readonly text: string } | null> {
+): Promise<{ readonly id: NoteId; readonly text: string; readonly title: string } | null> {
   const links = [{ form: kind === 'wiki' ? 'wiki' : 'markdown', name: path }] as const
-  const id = path === '' ? from : (await bridge.call('links/resolve', { from, links }))[0]?.id
-  const text = id === undefined ? null : await bridge.call('links/text', { id })
-  if (id === undefined || text === null) return null
+  const [found] =
+    path === '' ? [{ id: from, title: '' }] : await bridge.call('links/resolve', { from, links })
+  if (!found) return null
+  const { id, title } = found
+  const text = await bridge.call('links/text', { id })
+  if (text === null) return null
   const part = meansDrawing(text, { heading, block })
     ? text
     : embeddedText(text, { heading, block })
-  return part === null ? null : { id, text: part }
+  return part === null ? null : { id, text: part, title }
 }

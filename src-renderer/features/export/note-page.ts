@@ -20,6 +20,8 @@ import { foundLink } from '../../markdown/file-links.ts'
 import type { Embed, RenderPorts } from '../../markdown/rendering.ts'
 import { embedDepthMax, embeddedNotesMax } from '../../notes/embedded-notes.ts'
 import { type Chapter, linkChapters } from './chapter-links.ts'
+import { citeQuotes } from './citations.ts'
+import { headingOfLine, linesOf, markChapters, type WholeNote } from './page-chapters.ts'
 import { pageFootnotes } from './page-footnotes.ts'
 
 export interface NoteText {
@@ -34,7 +36,7 @@ export interface PagePorts {
   /** The file that a link in a note refers to. */
   findFile(note: NoteId, destination: string): Promise<FileInfo | null>
   /** The note, or the part of it, that a link refers to. */
-  findNote(from: NoteId, link: MarkdownLink): Promise<NoteText | null>
+  findNote(from: NoteId, link: MarkdownLink): Promise<(NoteText & WholeNote) | null>
   embedderOf(file: FileInfo): FileEmbedder | undefined
   readonly printView: PrintView | undefined
   readonly paintDrawing: PaintDrawing | undefined
@@ -61,6 +63,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   const footnotes = pageFootnotes()
   const unshown: UnshownEmbed[] = []
   const chapters: Chapter[] = []
+  const wholeNotes = new Map<Node, WholeNote>()
   let embedded = 0
 
   const picture = async (
@@ -123,6 +126,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       if (drawing !== null) return placeDrawing(drawing, link.label ?? '')
       const inner = await render(other, [...above, text], isInFile)
       inner.classList.add('page-embed')
+      if (link.heading === null && link.block === null) wholeNotes.set(inner, other)
       return inner
     }
     const views: Promise<void>[] = []
@@ -135,6 +139,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     }
     const rendered = renderMarkdown(text, { embed, view: renderView, isDocument: true })
     await Promise.all([rendered.ready, ...views])
+    citeQuotes(rendered.links)
     footnotes.add(rendered.element)
     if (!isInFile) chapters.push({ id, ...rendered })
     if (above.length > 0) unlinkAnchors(rendered.element)
@@ -165,12 +170,9 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
       unshown,
     }
   const page = await render(note, [])
-  const first = page.firstElementChild
-  const isTitled = first?.tagName === 'H1' || first?.textContent?.trim() === title
-  const heading = isTitled && first !== null ? first : element('h1', '', title)
-  if (!isTitled) removeTitleLine(first, title)
-  page.prepend(heading, ...propertyList(note.text))
+  page.prepend(titleHeading(page, title), ...propertyList(note.text))
   footnotes.join(page)
+  markChapters(page, wholeNotes)
   await linkChapters(
     chapters,
     async (from, link) => (await ports.findNote(from, { ...link, heading: null }))?.id,
@@ -178,18 +180,14 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
   return { element: page, missing, unshown }
 }
 
-/** A title that is the first line of a longer paragraph would stand there twice. */
-function removeTitleLine(first: Element | null, title: string): void {
-  const nodes = first?.tagName === 'P' ? [...first.childNodes] : []
-  const line = nodes.slice(0, nodes.findIndex((node) => node.nodeName === 'BR') + 1)
-  if (
-    line
-      .map((node) => node.textContent)
-      .join('')
-      .trim() !== title
-  )
-    return
-  for (const node of line) node.remove()
+/** A first line that is the title does not stand there twice. */
+function titleHeading(page: HTMLElement, title: string): Element {
+  const first = page.firstElementChild
+  if (first?.tagName === 'P') {
+    const words = linesOf(first)[0]?.map((node) => node.textContent)
+    if (words?.join('').trim() === title) return headingOfLine(first)
+  } else if (first?.tagName === 'H1' || first?.textContent?.trim() === title) return first
+  return element('h1', '', title)
 }
 
 /** The ids of an embedded note are also those of the page's own. Footnotes get new ones when they are joined. */

@@ -8,6 +8,7 @@ import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import { base64Of } from '../../bridge/upload.ts'
 import { findNote } from '../../notes/embedded-notes.ts'
 import type { Notices } from '../../ui/announce.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
 import { htmlFile } from './html-file.ts'
@@ -78,14 +79,26 @@ async function runJob(
       notices.notify(t('Saved as {name}.', { name: saved.name }) + lacks)
   }
   if (format === 'html') return report(await bridge.saveHtml(title, htmlFile(title, page)))
+  const { savePdf, print } = bridge
   const paper = await mountSheet(page)
-  if (format === 'pdf' && bridge.savePdf !== null) {
-    return report(await bridge.savePdf(title).finally(() => paper.remove()))
+  if (format === 'pdf' && savePdf !== null) {
+    return report(await withTitle(title, () => savePdf(title)).finally(() => paper.remove()))
   }
   const hint = format === 'pdf' ? t('Choose “Save as PDF” as the destination.') : ''
-  await printSheet(
-    paper,
-    { title, print: bridge.print, notify: notices.notify },
-    (hint + lacks).trim(),
+  await withTitle(title, () =>
+    printSheet(paper, { title, print, notify: notices.notify }, (hint + lacks).trim()),
   )
+}
+
+/** A PDF takes its title from the window. */
+async function withTitle<Result>(title: string, run: () => Promise<Result>): Promise<Result> {
+  const usual = document.title
+  document.title = escapeBidi(title)
+  const lent = document.title
+  try {
+    return await run()
+  } finally {
+    // Another note may have been opened since.
+    if (document.title === lent) document.title = usual
+  }
 }

@@ -27,7 +27,9 @@ test('the desktop app saves a note as PDF, and as HTML and Word with its picture
     await shell.app.until(path, () => existsSync(path))
     return readFileSync(path, 'latin1')
   }
-  expect(await save('pdf')).toMatch(/^%PDF-.*\/MediaBox \[0 0 595.*\/Count 1\b/s)
+  const pdf = await save('pdf')
+  expect(pdf).toContain('/Title (Papers)\n/Creator')
+  expect(pdf).toMatch(/^%PDF-.*\/MediaBox \[0 0 595.*\/Count 1\b/s)
   expect(await save('html')).toMatch(
     /<title>Papers<\/title>.*<img [^>]*src="data:image\/svg\+xml;base64,/s,
   )

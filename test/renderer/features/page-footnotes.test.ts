@@ -16,7 +16,7 @@ async function pageOf(text: string, notes: Notes): Promise<HTMLElement> {
     findNote: async (from, link) => {
       const id = (link.path || from) as NoteId
       const part = embeddedText(notes[id] ?? text, link)
-      return part === null ? null : { id, text: part }
+      return part === null ? null : { id, text: part, title: id }
     },
     embedderOf: () => undefined,
     printView: undefined,

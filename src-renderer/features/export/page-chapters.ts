@@ -1,0 +1,83 @@
+/** A whole note that is embedded on a line of its own is a chapter: its title is a heading, and begins a sheet of paper. */
+
+import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
+import { withoutTitleLine } from '../../editor/title/title-display.ts'
+import { element } from '../../markdown/element.ts'
+
+export interface WholeNote {
+  readonly text: string
+  readonly title: string
+}
+
+const isBreak = (node: Node): boolean => node.nodeName === 'BR'
+const isHeading = (node: Node | undefined): node is Element => /^H\d$/.test(node?.nodeName ?? '')
+const hasClass = (node: Node, name: string): node is Element =>
+  node.nodeType === Node.ELEMENT_NODE && (node as Element).classList.contains(name)
+
+function isBlank(node: Node): boolean {
+  if (node.nodeType === Node.TEXT_NODE) return node.textContent?.trim() === ''
+  return isBreak(node) || (node.nodeName === 'P' && Array.from(node.childNodes).every(isBlank))
+}
+
+/** Call it when the page has its title, and its footnotes are joined. `notes` has the embeds of whole notes. */
+export function markChapters(page: HTMLElement, notes: ReadonlyMap<Node, WholeNote>): void {
+  const headings = new Set<Node>()
+  /** In reading order, with the blocks of each embed that stands alone in its place. */
+  const blocksOf = (root: Node): readonly Node[] =>
+    Array.from(root.childNodes)
+      .flatMap((block) => (block.nodeName === 'P' ? linesOf(block) : [[block]]))
+      .flatMap((line) => {
+        const [only, ...others] = line.filter((node) => !isBlank(node))
+        if (only === undefined || hasClass(only, 'page-properties')) return []
+        if (others.length > 0 || !hasClass(only, 'page-embed')) return [only]
+        const note = notes.get(only)
+        const heading = note && chapterHeading(only, note)
+        if (heading) {
+          headings.add(heading)
+          // It ends its line by itself, and an empty one after it could get a sheet of its own.
+          line.find(isBreak)?.remove()
+        }
+        return blocksOf(only)
+      })
+  const blocks = blocksOf(page)
+  for (const [index, block] of blocks.entries()) {
+    if (!headings.has(block)) continue
+    // Headings right above a chapter go with it. So the page's title never stands alone.
+    let start = index
+    while (isHeading(blocks[start - 1])) start -= 1
+    const first = blocks[start]
+    if (start > 0 && isHeading(first)) first.classList.add('page-start')
+  }
+}
+
+/** Each line has the break that ends it. */
+export function linesOf(paragraph: Node): readonly (readonly ChildNode[])[] {
+  const lines: ChildNode[][] = [[]]
+  for (const node of Array.from(paragraph.childNodes)) {
+    lines.at(-1)?.push(node)
+    if (isBreak(node)) lines.push([])
+  }
+  return lines
+}
+
+/** The level-1 heading that the note begins with, which is made of its first line if that is its title. */
+function chapterHeading(embed: Element, { text, title }: WholeNote): Element | null {
+  const first = embed.firstElementChild
+  if (first === null) return null
+  const hasMore = Array.from(embed.children).some((each) => each !== first && !isBlank(each))
+  if (first.tagName === 'H1') return hasMore ? first : null
+  const body = text.slice(frontMatterOf(text)?.end ?? 0)
+  if (first.tagName !== 'P' || withoutTitleLine(body, title) === body) return null
+  return hasMore || !linesOf(first).slice(1).flat().every(isBlank) ? headingOfLine(first) : null
+}
+
+/** Turns the first line of a paragraph into a level-1 heading. */
+export function headingOfLine(paragraph: Element): HTMLElement {
+  const [line = []] = linesOf(paragraph)
+  const heading = element('h1', '', line)
+  heading.dir = 'auto'
+  line.find(isBreak)?.remove()
+  paragraph.before(heading)
+  if (isBlank(paragraph)) paragraph.remove()
+  return heading
+}
