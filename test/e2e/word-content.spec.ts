@@ -9,6 +9,7 @@ import { isInstalled } from '../support/skipping.ts'
 import { expectAccessibleInBothThemes } from './support/axe.ts'
 import { windowUnderTest } from './support/build.ts'
 import { svgPicture, test } from './support/editor-page.ts'
+import { runCommand } from './support/open-note.ts'
 import {
   mediaOf,
   partOf,
@@ -218,10 +219,64 @@ test('a table of contents lists the chapters with their pages, and links lead in
   const contents = /<w:sdt>.*<\/w:sdt>/s.exec(xml)[0]
   expect(contents).toMatch(/>TOC /)
   const entries = [...contents.matchAll(/<w:t[ >][^<]*/g)].map(([text]) => text.split('>')[1])
-  expect(entries).toEqual(['One', '1', 'Method', '1', 'Two', '3', 'Method', '3'])
+  expect(entries).toEqual(['One', '2', 'Method', '2', 'Two', '4', 'Method', '4'])
+  expect(xml.match(/<w:pageBreakBefore\/>/g)).toHaveLength(2)
   expect(readWithPandoc(file)).toContain('[here](#method-1) [there](#method) [One](#one)')
   await expect(page.locator('.notice')).toContainText('Saved as Sample.docx.')
   await expect(wordDialog(page)).toHaveCount(0)
+})
+
+test('a thesis has its plain chapter titles as headings, citations, and a page for each chapter, in Word and as PDF', async ({
+  editor,
+  page,
+  device,
+}) => {
+  const quote = '> Some [[a.pdf#page=1|Gal, p. 1]] programs [[a.pdf#page=2|Gal, p. 2]]'
+  await device.addAll([{ body: `Chapter 1\n${quote}` }, { body: 'Chapter 2\nWords' }])
+  await editor.open('![[Chapter 1]]\n![[Chapter 2]]')
+  const file = await saveAsWord(page)
+  expect(readWithPandoc(file)).toContain(
+    '# Chapter 1\n\n> Some programs (Gal, pp. 1–2)\n\n# Chapter 2\n\nWords',
+  )
+  const [, ...sheets] = partOf(file, 'word/document.xml').split('<w:pageBreakBefore/>')
+  expect(sheets).toEqual([expect.stringContaining('Chapter 2')])
+
+  await page.evaluate(() => {
+    window.print = () => document.body.setAttribute('data-printed', document.title)
+  })
+  await runCommand(page, 'Save as PDF')
+  await expect(page.locator('body')).toHaveAttribute('data-printed', 'Sample')
+  await expect(page).toHaveTitle(/^Sample · /)
+  await expect(page.locator('.paper .page-embed').first()).toHaveCSS('border-left-style', 'none')
+  expect((await page.pdf()).toString('latin1')).toMatch(/\/Count 2\b/)
+})
+
+test('an exponent’s base is the whole bracket, and equations that lose a part are listed', async ({
+  editor,
+  page,
+}) => {
+  const kept = ['(a+b)^2', '\\cancel{x}', '\\boxed{y}']
+  const lost = [
+    '\\color{red}z',
+    '\\begin{array}{c|c}1&2\\end{array}',
+    '\\begin{array}{c}1\\\\\\hline2\\end{array}',
+    '\\def\\w{w}\\cancel{\\w}',
+  ]
+  await editor.open([...kept, ...lost].map((tex) => `$${tex}$`).join('\n\n'))
+  const xml = partOf(await saveAsWord(page), 'word/document.xml')
+  expect(xml).toMatch(/<m:sSup>(<m:sSupPr\/>)?<m:e><m:d>/)
+  expect(xml.match(/<m:borderBox>/g)).toHaveLength(2)
+  await expect(remarks(page, 'Equations')).toHaveText(lost)
+})
+
+test('an absent picture shows its name and not its size, in the editor and in Word', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('Top\n\n![[a.png|300]]\n\n![300](https://example.org/b.png)\n\nEnd')
+  await expect(editor.content.locator('.file-card')).toHaveText([/^a\.png/, /^Web image/])
+  const read = readWithPandoc(await saveAsWord(page), 'plain')
+  expect(read).toContain('a.png\n\nhttps://example.org/b.png')
 })
 
 test('embeds beyond the depth and the count are listed', async ({ editor, page, device }) => {

@@ -1,5 +1,7 @@
 import fc from 'fast-check'
+import katex from 'katex'
 import { expect, test } from 'vitest'
+import { wordTex } from '../../../src-renderer/features/export/word/equations.ts'
 import { remarkOf, subjectLengthMax } from '../../../src-renderer/features/export/word/remarks.ts'
 import { xmlText } from '../../../src-renderer/features/export/word/xml-text.ts'
 import { cases } from '../../support/volume.ts'
@@ -29,4 +31,49 @@ test('a long subject of a remark is cut between characters', () => {
   const longest = '🍞'.repeat(subjectLengthMax)
   expect(remarkOf('source', longest).subject).toBe(longest)
   expect(remarkOf('source', `${longest}🍞`).subject).toBe(`${longest}…`)
+})
+
+test.each([
+  ['(a+b)^2', '\\left(a+b\\right)^2'],
+  ['\\big[0,1\\big)', '\\left[0,1\\right)'],
+  ['P(A|B)', 'P\\left(A{\\text{|}}B\\right)'],
+  ['x^*+f(\\cdot)', 'x^{\\text{∗}}+f\\left({\\text{⋅}}\\right)'],
+  ['x^(a)', 'x^{\\text{(}}a{\\text{)}}'],
+  ['{(a}&b)', '{{\\text{(}}a}&b{\\text{)}}'],
+  ['(a\\\\[2pt]b)', '{\\text{(}}a\\\\[2pt]b{\\text{)}}'],
+])('for Word, %s is written %s', (tex, written) => {
+  expect(wordTex(tex).replaceAll(' ', '')).toBe(written)
+})
+
+test.each([
+  '\\sqrt[3]{x^{-1}}',
+  '\\text{a (b) |}\\tag{(1)}',
+  '\\left(a\\middle|b\\right]',
+  '\\begin{array}[t]{c|c}a&b\\end{array}',
+  '\\xrightarrow[a]{b}',
+])('for Word, %s stays as it is', (tex) => {
+  expect(wordTex(tex)).toBe(tex)
+})
+
+test('an equation for Word stays valid, and has the same symbols in the same order', () => {
+  const symbolsOf = (tex: string): string =>
+    katex
+      .renderToString(tex, { output: 'mathml', strict: false })
+      .replace(/<annotation.*<\/annotation>|<[^>]*>/gs, '')
+      .replaceAll('∣', '|')
+  const atom = fc.constantFrom(...'a ( ) [ ] | + \\{ \\} )^2b y^*c \\langle \\big)'.split(' '))
+  const { list } = fc.letrec<{ list: string; item: string }>((tie) => ({
+    list: fc.array(tie('item'), { maxLength: 5 }).map((items) => items.join(' ')),
+    item: fc.oneof(
+      { maxDepth: 2 },
+      { arbitrary: atom, weight: 6 },
+      tie('list').map((inner) => `\\sqrt[3]{${inner}}`),
+      tie('list').map((inner) => `\\left( ${inner} \\right.`),
+      tie('list').map((inner) => `\\begin{matrix} ${inner} & ${inner} \\end{matrix}`),
+    ),
+  }))
+  const property = fc.property(list, (tex) => {
+    expect(symbolsOf(wordTex(tex))).toBe(symbolsOf(tex))
+  })
+  fc.assert(property, cases(100))
 })

@@ -1,10 +1,15 @@
 /** Changes a note's page into the HTML from which the library makes the right Word paragraphs. */
 import { element } from '../../../markdown/element.ts'
+import { wordTex } from './equations.ts'
 import type { AddRemark } from './remarks.ts'
 import { xmlText } from './xml-text.ts'
 
 /** What a note's paragraph may contain, and Word's may not. */
 const blockSelector = 'div, pre, table, .page-figure'
+
+/** What the library leaves out of an equation: colors, and the lines of an array. */
+const lostSelector =
+  '[mathcolor], [mathbackground], [rowlines], [columnlines*="d"], menclose > mtable'
 
 /** Does all that needs no pictures and no measures. */
 export function adaptPage(page: HTMLElement, title: string, remark: AddRemark): void {
@@ -27,7 +32,10 @@ export function adaptPage(page: HTMLElement, title: string, remark: AddRemark): 
     formula.querySelector('math')?.removeAttribute('display')
     formula.replaceWith(element('div', 'word-equation', [...formula.childNodes]))
   }
-  for (const tex of all('annotation')) tex.textContent = alignedAsArray(tex.textContent ?? '')
+  for (const tex of all('annotation')) {
+    if (tex.closest('math')?.querySelector(lostSelector)) remark('equation', tex.textContent ?? '')
+    tex.textContent = wordTex(tex.textContent ?? '')
+  }
   for (const each of all('[dir="auto"]')) each.dir = each.matches(':dir(rtl)') ? 'rtl' : 'ltr'
   for (const block of all(blockSelector)) removeBreaksAround(block)
   // A parser of HTML ends a paragraph at the first block in it, and leaves empty ones behind.
@@ -49,19 +57,6 @@ function markTitle(page: HTMLElement, title: string): void {
   line.id = 'word-title'
   if (heading?.id) line.prepend(Object.assign(element('span'), { id: heading.id }))
   heading?.replaceWith(line)
-}
-
-/**
- * LibreOffice reads the `&` of Word's aligned equations as “and”. Both align an array, whose cells must not be empty or begin with an
- * operator. Only aligned equations can have numbers.
- */
-function alignedAsArray(tex: string): string {
-  const aligned = /\\(begin|end)\{(?:aligned|align\*?|split)\}/g
-  if (tex.search(aligned) < 0 || tex.includes('\\tag')) return tex
-  const nothing = '\\text{\u200b}'
-  return tex
-    .replace(aligned, (_, edge) => (edge === 'end' ? '\\end{array}' : '\\begin{array}{rlrlrl}'))
-    .replace(/(?<!\\)&/g, `${nothing}&${nothing}`)
 }
 
 /** A line break beside a block would be an empty paragraph. */

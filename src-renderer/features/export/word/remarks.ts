@@ -7,6 +7,7 @@ export type RemarkKind =
   | 'picture'
   | 'source'
   | 'canvas'
+  | 'equation'
   | 'table'
   | 'characters'
 
@@ -35,6 +36,7 @@ export function remarkTitles(): Readonly<Record<RemarkKind, string>> {
     picture: t('Images that couldn’t be included'),
     source: t('Kept as source text'),
     canvas: t('Kept as images'),
+    equation: t('Equations that lost their colors or lines'),
     table: t('Tables that Word can’t hold, kept as lines of text'),
     characters: t('Characters that Word can’t hold, replaced'),
   }

@@ -28,11 +28,19 @@ export interface WordRequest {
   /** PNG, JPEG or GIF, by the `src` in the HTML. */
   readonly pictures: Readonly<Record<string, Uint8Array>>
   readonly paper: PaperSize
+  /** The TeX of the equations that have a box or a stroke. */
+  readonly enclosed: readonly string[]
   /** The heading of the table of contents; null: there is none. */
   readonly contents: string | null
 }
 
+export interface Written {
+  readonly bytes: Uint8Array<ArrayBuffer>
+  /** Those of `enclosed` that are written without it. */
+  readonly unenclosed: readonly string[]
+}
+
 export type WordResponse =
   | { readonly kind: 'converted' }
-  | { readonly kind: 'written'; readonly bytes: Uint8Array<ArrayBuffer> }
+  | ({ readonly kind: 'written' } & Written)
   | { readonly kind: 'failed'; readonly message: string }

@@ -112,6 +112,7 @@ th { background-color: #f3f3f3 }
 th:not([align]) { text-align: start }
 .rendered-task { list-style-type: none }
 .page-figure, .page-figure > small { display: block; font-size: inherit }
+.page-start { break-before: page }
 .page-figure { break-inside: avoid }
 .md-highlight-orange { background-color: #fbd3af }
 .md-highlight-red { background-color: #fac3be }

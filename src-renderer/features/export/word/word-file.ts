@@ -21,6 +21,7 @@ import {
   textAreaOf,
   type WordRequest,
   type WordResponse,
+  type Written,
 } from './request.ts'
 import { adaptTables, indentOf } from './tables.ts'
 import { xmlText } from './xml-text.ts'
@@ -89,6 +90,9 @@ export async function wordFile(source: WordSource, job: WordJob): Promise<WordFi
     remark('canvas', subject)
     sheet.replaceWith(pictureOfSheet(sheet, subject))
   }
+  const enclosed = [...page.querySelectorAll('math:has(menclose) annotation')].map(
+    (tex) => tex.textContent ?? '',
+  )
   adaptFootnotes(page)
   adaptPage(page, title, remark)
   protectTexts(page, remark)
@@ -122,9 +126,12 @@ export async function wordFile(source: WordSource, job: WordJob): Promise<WordFi
     html: xmlText(page.outerHTML),
     pictures: Object.fromEntries(Object.entries(pictures)),
     paper,
+    enclosed,
     contents: job.hasContents && page.querySelector('h1, h2, h3') ? t('Contents') : null,
   }
-  return { bytes: await writeInWorker(request, job), remarks }
+  const { bytes, unenclosed } = await writeInWorker(request, job)
+  for (const tex of unenclosed) remark('equation', tex)
+  return { bytes, remarks }
 }
 
 /** Records the file behind each picture's address, counts what has been found, and finds nothing more once the job is canceled. */
@@ -151,14 +158,14 @@ function watchedPorts(ports: PagePorts, files: Map<string, FileInfo>, job: WordJ
   }
 }
 
-function writeInWorker(request: WordRequest, job: WordJob): Promise<Uint8Array<ArrayBuffer>> {
+function writeInWorker(request: WordRequest, job: WordJob): Promise<Written> {
   const worker = new Worker(new URL('./word-worker.ts', import.meta.url))
-  return new Promise<Uint8Array<ArrayBuffer>>((resolve, reject) => {
+  return new Promise<Written>((resolve, reject) => {
     job.signal.addEventListener('abort', () => reject(job.signal.reason))
     worker.onerror = ({ message }) => reject(new Error(message ?? t('It couldn’t be loaded.')))
     worker.onmessage = ({ data }: MessageEvent<WordResponse>) => {
       if (data.kind === 'converted') job.onProgress(shares.converted)
-      else if (data.kind === 'written') resolve(data.bytes)
+      else if (data.kind === 'written') resolve(data)
       else reject(new Error(data.message))
     }
     worker.postMessage(request)

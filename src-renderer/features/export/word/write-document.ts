@@ -13,11 +13,16 @@ import {
 } from 'docx'
 import { htmlToContent } from 'docx/html'
 import { estimatePageNumbersWith } from 'docx/layout'
+import { latexToMath } from 'docx/math'
+import { wordTex } from './equations.ts'
 import { marginTwips, paperSizes, textAreaOf, type WordRequest } from './request.ts'
 import { styleMap, stylesheet, tableStyles, wordStyles } from './styles.ts'
 
 // The library takes a run whose text is `CURRENT` or `SECTION` for a field. No text of a page has a NUL.
 for (const name of Object.keys(PageNumber)) Object.assign(PageNumber, { [name]: `\0${name}` })
+
+/** The table of contents goes between the title and what follows it. */
+const breakAfterContents = '#word-title + * { break-before: page }'
 
 export async function writeDocument(
   { title, html, pictures, paper, contents }: WordRequest,
@@ -26,7 +31,7 @@ export async function writeDocument(
   const maxImageWidth = textAreaOf(paper).width
   const blocks: readonly FileChild[] = htmlToContent(html, {
     styleMap,
-    stylesheet,
+    stylesheet: contents === null ? stylesheet : stylesheet + breakAfterContents,
     images: pictures,
     maxImageWidth,
   })
@@ -54,6 +59,16 @@ export async function writeDocument(
     ],
   })
   return new Uint8Array(await Packer.toArrayBuffer(document))
+}
+
+/** If not, the library takes the equation's MathML, of which it leaves out boxes and strokes. */
+export function isReadAsTex(tex: string): boolean {
+  try {
+    latexToMath(wordTex(tex))
+    return true
+  } catch {
+    return false
+  }
 }
 
 /** Its page numbers are estimates, so it is marked for Word to update. */
