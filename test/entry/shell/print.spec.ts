@@ -90,7 +90,7 @@ test('without a printer, Print hands a PDF of the note to the viewer, and says s
   const [path] = machine.opened()
   expect(path).toMatch(/Papers\.pdf$/)
   expect(String(execFileSync('pdftotext', [path, '-'])).trim()).toMatch(
-    /^(Papers\s+)+Bring the passport$/,
+    /^(Papers\s+)+Bring the passport\s+1$/,
   )
   await expect(page.locator('.paper')).toHaveCount(0)
 })
