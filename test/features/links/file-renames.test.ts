@@ -167,6 +167,9 @@ test('the mirror has a renamed file once, also if a link uses its former path', 
   value(await device.mirror.choose(folder))
   await soon(() => listed(device)).toHaveLength(1)
   const [address] = await listed(device)
+  // A file that is listed may still be on its way into the log, and is not renamed until then.
+  const { attachments } = await device.member()
+  await soon(() => attachments.isCommitted(address)).toBe(true)
   for (const to of ['A.png', 'Pics/b.png']) {
     value(await rename(device, address, to))
     await soon(pictures).toEqual([join(to)])
