@@ -60,6 +60,7 @@ const layers = [
     'storage/history-files',
     'storage/contents',
   ],
+  ['storage/sealed'],
   ['network/identity'],
   ['network/transport', 'network/certificates'],
   ['network/mdns'],
@@ -411,6 +412,15 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/storage/contents': {
     modules: [...basics, 'src-shared/files', 'src-main/storage/disk'],
     packages: ['node:crypto'],
+  },
+  'src-main/storage/sealed': {
+    modules: [
+      ...basics,
+      'src-main/storage/disk',
+      'src-main/storage/framing',
+      'src-main/storage/wal',
+    ],
+    packages: ['zod', 'node:crypto', 'node:zlib'],
   },
   'src-main/storage/outbox': { modules: stores, packages: ['node:zlib'] },
   'src-main/features/upgrade': {

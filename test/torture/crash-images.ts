@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { Disk } from '../../src-main/storage/disk/disk.ts'
 import { tornSectorBytes } from '../../src-main/storage/framing/limits.ts'
 import { NodeDisk } from '../../src-main/storage/host/node-disk.ts'
 import type { Random } from '../../src-shared/basics/random.ts'
@@ -25,6 +26,9 @@ const exhaustiveMax = 10
 /** Of all that was not synced, in a full run. */
 const randomImages = 100_000
 
+/** What the journal gets in place of a disk. */
+type Wrap = (disk: Disk) => Disk
+
 interface Tally {
   readonly counts: {
     prefixes: number
@@ -33,6 +37,7 @@ interface Tally {
     lives: number
   }
   readonly failures: Failures
+  readonly wrap: Wrap
 }
 
 /**
@@ -40,12 +45,15 @@ interface Tally {
  * subset of the unsynced writes. Then runs a series of incarnations on the simulated disk, each ended by a power cut between two
  * calls and resumed by the next.
  */
-export async function tortureCrashImages(options: TortureOptions): Promise<TortureResult> {
+export async function tortureCrashImages(
+  options: TortureOptions,
+  wrap: Wrap = (disk) => disk,
+): Promise<TortureResult> {
   const random = seededRandom(options.seed)
   const isShort = options.effort === 'short'
   const counts = { prefixes: 0, images: 0, 'crashes while recovering': 0, lives: 0 }
-  const tally = { counts, failures: new Failures() }
-  const { recorded, models, ops } = await record(isShort ? 25 : 200, random)
+  const tally = { counts, failures: new Failures(), wrap }
+  const { recorded, models, ops } = await record(isShort ? 25 : 200, random, wrap)
   options.print(`recorded ${ops.length} operations, ${recorded.length} steps`)
   const share = isShort ? 60 : 1
   for (const sector of [512, 4096]) {
@@ -74,14 +82,14 @@ interface Recording {
   readonly ops: readonly Op[]
 }
 
-async function record(count: number, random: Random): Promise<Recording> {
+async function record(count: number, random: Random, wrap: Wrap): Promise<Recording> {
   const directory = mkdtempSync(join(tmpdir(), 'quire-images-'))
   const real = new NodeDisk(directory)
   const disk = new RecordingDisk(real)
   const ops: Op[] = []
   const models: Model[] = [emptyModel]
   try {
-    const { journal, clock } = await beginIncarnation(disk)
+    const { journal, clock } = await beginIncarnation(wrap(disk))
     disk.beforeSync = () => passTime(clock, random)
     disk.mark('acknowledged', 0)
     for (let n = 1; n <= count; n++) {
@@ -151,14 +159,14 @@ async function judge(
     tally.counts['crashes while recovering'] += 1
     const cutAt = 1 + random.below(25)
     disk.fault = ({ number }) => (number === cutAt ? { kind: 'cut' } : null)
-    await open(disk, { segmentBytesMax: segmentBytes })
+    await open(tally.wrap(disk), { segmentBytesMax: segmentBytes })
     disk = disk.crash(luck(random))
   }
-  const wrong = await wrongWith(disk, allowed)
+  const wrong = await wrongWith(tally.wrap(disk), allowed)
   if (wrong !== null) tally.failures.add(`${where}: ${wrong}`)
 }
 
-async function wrongWith(disk: LyingDisk, allowed: readonly Model[]): Promise<string | null> {
+async function wrongWith(disk: Disk, allowed: readonly Model[]): Promise<string | null> {
   const outcome = await open(disk, { segmentBytesMax: segmentBytes })
   if (!outcome.ok) return `refused: ${JSON.stringify(outcome.error)}`
   return differs(outcome.value.recovered, outcome.value.journal, allowed)
@@ -176,7 +184,7 @@ async function live(random: Random, tally: Tally): Promise<void> {
       if (verb === 'sync') passTime(clock, random)
       return number === cutAt ? { kind: 'cut' } : null
     }
-    const outcome = await open(disk, { segmentBytesMax: segmentBytes, clock })
+    const outcome = await open(tally.wrap(disk), { segmentBytesMax: segmentBytes, clock })
     if (outcome.ok) {
       const { journal, recovered } = outcome.value
       const model = modelOf(recovered, allowed)

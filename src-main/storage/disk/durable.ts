@@ -70,7 +70,7 @@ export function isTransient(
   return cause instanceof DiskFailed && cause.failure !== 'missing' && cause.failure !== 'broken'
 }
 
-function isMissing(cause: unknown): boolean {
+export function isMissing(cause: unknown): boolean {
   return cause instanceof DiskFailed && cause.failure === 'missing'
 }
 

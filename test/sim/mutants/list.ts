@@ -10,6 +10,7 @@ import { notesMutants } from './notes.ts'
 import { parcelsMutants } from './parcels.ts'
 import { raftMutants } from './raft.ts'
 import { replicaMutants } from './replica.ts'
+import { sealedMutants } from './sealed.ts'
 import { slowMutants } from './slow.ts'
 import { speedMutants } from './speed.ts'
 import { votersMutants } from './voters.ts'
@@ -19,6 +20,7 @@ export const mutants: readonly Mutant[] = [
   ...raftMutants,
   ...replicaMutants,
   ...journalMutants,
+  ...sealedMutants,
   ...notesMutants,
   ...parcelsMutants,
   ...filesMutants,

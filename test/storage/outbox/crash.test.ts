@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { batchLengthMax } from '../../../src-main/storage/outbox/logged-outbox.ts'
+import { overheadBytes } from '../../../src-main/storage/sealed/frame.ts'
+import { diskKinds } from '../../support/sealed.ts'
 import { firstSeed, seedRange, stride } from '../../support/volume.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { dir, failures, noteId, nothingOf, opened, pendingNote, typed } from './examples.ts'
@@ -21,9 +23,9 @@ const long = 'All work and no play makes a long text.\n'.repeat(200)
 type Expected = Map<string, (PendingNote | null)[]>
 
 /** A person at work: types, sends, is confirmed, sometimes in several notes in one turn. Ends when the disk does. */
-async function work(disk: WatchedDisk, seed: number, expected: Expected): Promise<void> {
+async function work(disk: WatchedDisk, seed: number, expected: Expected, wrap): Promise<void> {
   const roll = dice(seed)
-  const { outbox, pending } = await opened(disk, 2_000)
+  const { outbox, pending } = await opened(wrap(disk), 2_000)
   const now = new Map(pending.map((each) => [each.noteId, each]))
   for (let turn = 0; turn < 12; turn++) {
     const changes = Array.from({ length: 1 + roll(3) }, () => {
@@ -70,8 +72,8 @@ function nextOf(
 }
 
 /** What can be read is exactly one of what each note may be. */
-async function check(disk: WatchedDisk, expected: Expected, what: string): Promise<void> {
-  const { pending, notices } = await opened(disk)
+async function check(disk: WatchedDisk, expected: Expected, what: string, wrap): Promise<void> {
+  const { pending, notices } = await opened(wrap(disk))
   expect(
     notices.filter(({ kind }) => kind === 'damaged'),
     what,
@@ -92,106 +94,112 @@ async function check(disk: WatchedDisk, expected: Expected, what: string): Promi
   ).toEqual([])
 }
 
-async function verbsOf(seed: number): Promise<number> {
+async function verbsOf(seed: number, wrap): Promise<number> {
   const disk = new WatchedDisk()
-  await work(disk, seed, new Map())
+  await work(disk, seed, new Map(), wrap)
   return disk.calls.length
 }
 
-for (const seed of seedRange(3)) {
-  test(`a power cut at any disk call loses nothing acknowledged and replaces nothing by half (seed ${seed})`, async () => {
-    const verbs = await verbsOf(seed)
-    expect(verbs).toBeGreaterThan(15)
-    for (let diesAt = 1; diesAt <= verbs; diesAt++) {
-      for (const retained of [0, 1, 2, 3]) {
-        const expected: Expected = new Map()
-        const roll = dice(seed * 1000 + diesAt * 10 + retained)
-        const survives = () => (retained === 0 ? false : retained === 1 ? true : roll(2) === 0)
-        const disk = new WatchedDisk()
-        disk.diesAt = diesAt
-        await work(disk, seed, expected).catch(unlessDead)
-        const after = disk.afterPowerCut(survives)
-        await check(after, expected, `verb ${diesAt}, kept ${retained}`)
-        // And the same again, from what was found: a second crash meets the leavings of the first.
-        after.calls = []
-        after.diesAt = 1 + roll(verbs)
-        await work(after, seed + 7, expected).catch(unlessDead)
-        await check(
-          after.afterPowerCut(survives),
-          expected,
-          `verb ${diesAt}, then ${after.diesAt}, kept ${retained}`,
-        )
+describe.each(diskKinds)('on a %s disk', (kind, wrap) => {
+  for (const seed of seedRange(3)) {
+    test(`a power cut at any disk call loses nothing acknowledged and replaces nothing by half (seed ${seed})`, async () => {
+      const verbs = await verbsOf(seed, wrap)
+      expect(verbs).toBeGreaterThan(15)
+      for (let diesAt = 1; diesAt <= verbs; diesAt++) {
+        for (const retained of [0, 1, 2, 3]) {
+          const expected: Expected = new Map()
+          const roll = dice(seed * 1000 + diesAt * 10 + retained)
+          const survives = () => (retained === 0 ? false : retained === 1 ? true : roll(2) === 0)
+          const disk = new WatchedDisk()
+          disk.diesAt = diesAt
+          await work(disk, seed, expected, wrap).catch(unlessDead)
+          const after = disk.afterPowerCut(survives)
+          await check(after, expected, `verb ${diesAt}, kept ${retained}`, wrap)
+          // And the same again, from what was found: a second crash meets the leavings of the first.
+          after.calls = []
+          after.diesAt = 1 + roll(verbs)
+          await work(after, seed + 7, expected, wrap).catch(unlessDead)
+          await check(
+            after.afterPowerCut(survives),
+            expected,
+            `verb ${diesAt}, then ${after.diesAt}, kept ${retained}`,
+            wrap,
+          )
+        }
       }
+    })
+  }
+
+  test.each([111, 300])(
+    '[scenario 33] a power cut between short writes of at most %d bytes is not reported as damage',
+    async (contentBytesMax) => {
+ const writeBytesMax = contentBytesMax + (kind === 'sealed' ? overheadBytes : 0)
+      const whole = new WatchedDisk()
+      whole.writeBytesMax = writeBytesMax
+      await work(whole, firstSeed(4), new Map(), wrap)
+      const verbs = whole.calls.length
+      expect(verbs).toBeGreaterThan(35)
+      for (let diesAt = 1; diesAt <= verbs; diesAt += stride) {
+        const expected: Expected = new Map()
+        const roll = dice(firstSeed(0) + diesAt)
+        const disk = new WatchedDisk()
+        disk.writeBytesMax = writeBytesMax
+        disk.diesAt = diesAt
+        await work(disk, firstSeed(4), expected, wrap).catch(unlessDead)
+        const after = disk.afterPowerCut(() => roll(2) === 0)
+        await check(after, expected, `verb ${diesAt}`, wrap)
+      }
+    },
+  )
+
+  test('a full disk at any call loses nothing, and the outbox resumes when there is space', async () => {
+    const retained = pendingNote(noteId(9), { baseText: 'kept '.repeat(900) })
+    for (let free = 0; free < 30_000; free += 997 * stride) {
+      const disk = new WatchedDisk()
+      const first = await opened(wrap(disk), 2_000)
+      await first.outbox.put(retained)
+      await first.outbox.close()
+      disk.freeBytes = free
+      const { outbox } = await opened(wrap(disk), 2_000)
+      const expected = new Map<string, PendingNote>([[noteId(9), retained]])
+      const roll = dice(free)
+      let rejectedWrites = 0
+      for (let turn = 0; turn < 40; turn++) {
+        const next = nextOf(noteId(roll(4)), expected.get(noteId(roll(4))), roll)
+        const [failure] = await failures([outbox.put(next)])
+        if (failure === undefined) expected.set(next.noteId, next)
+        else expect(failure).toMatchObject({ failure: 'full' })
+        if (failure !== undefined) rejectedWrites += 1
+      }
+      // The same at any moment: killed now, or given space.
+      expect(sorted((await opened(wrap(disk.afterKill()))).pending)).toEqual(
+        sorted(expected.values()),
+      )
+      disk.freeBytes = 1_000_000
+      const more = pendingNote(noteId(8), { baseText: 'after' })
+      await outbox.put(more)
+      expected.set(more.noteId, more)
+      await outbox.close()
+      const { pending, notices } = await opened(wrap(disk.afterPowerCut(() => false)))
+      expect(notices).toEqual([])
+      expect(sorted(pending)).toEqual(sorted(expected.values()))
+      if (free === 0) expect(rejectedWrites).toBe(40)
     }
   })
-}
 
-test.each([111, 300])(
-  '[scenario 33] a power cut between short writes of at most %d bytes is not reported as damage',
-  async (writeBytesMax) => {
-    const whole = new WatchedDisk()
-    whole.writeBytesMax = writeBytesMax
-    await work(whole, firstSeed(4), new Map())
-    const verbs = whole.calls.length
-    expect(verbs).toBeGreaterThan(35)
-    for (let diesAt = 1; diesAt <= verbs; diesAt += stride) {
-      const expected: Expected = new Map()
-      const roll = dice(firstSeed(0) + diesAt)
-      const disk = new WatchedDisk()
-      disk.writeBytesMax = writeBytesMax
-      disk.diesAt = diesAt
-      await work(disk, firstSeed(4), expected).catch(unlessDead)
-      const after = disk.afterPowerCut(() => roll(2) === 0)
-      await check(after, expected, `verb ${diesAt}`)
-    }
-  },
-)
+  test('a start on a full disk reads everything', async () => {
+    const disk = new WatchedDisk()
+    const { outbox } = await opened(wrap(disk))
+    await outbox.put(pendingNote(noteId(1), { baseText: 'text' }))
+    await outbox.close()
+    disk.freeBytes = 0
+    expect((await opened(wrap(disk))).pending).toHaveLength(1)
+  })
+})
 
 function unlessDead(cause: unknown): void {
   if (!String(cause).includes('the power is cut')) throw cause
 }
-
-test('a full disk at any call loses nothing, and the outbox resumes when there is space', async () => {
-  const retained = pendingNote(noteId(9), { baseText: 'kept '.repeat(900) })
-  for (let free = 0; free < 30_000; free += 997 * stride) {
-    const disk = new WatchedDisk()
-    const first = await opened(disk, 2_000)
-    await first.outbox.put(retained)
-    await first.outbox.close()
-    disk.freeBytes = free
-    const { outbox } = await opened(disk, 2_000)
-    const expected = new Map<string, PendingNote>([[noteId(9), retained]])
-    const roll = dice(free)
-    let rejectedWrites = 0
-    for (let turn = 0; turn < 40; turn++) {
-      const next = nextOf(noteId(roll(4)), expected.get(noteId(roll(4))), roll)
-      const [failure] = await failures([outbox.put(next)])
-      if (failure === undefined) expected.set(next.noteId, next)
-      else expect(failure).toMatchObject({ failure: 'full' })
-      if (failure !== undefined) rejectedWrites += 1
-    }
-    // The same at any moment: killed now, or given space.
-    expect(sorted((await opened(disk.afterKill())).pending)).toEqual(sorted(expected.values()))
-    disk.freeBytes = 1_000_000
-    const more = pendingNote(noteId(8), { baseText: 'after' })
-    await outbox.put(more)
-    expected.set(more.noteId, more)
-    await outbox.close()
-    const { pending, notices } = await opened(disk.afterPowerCut(() => false))
-    expect(notices).toEqual([])
-    expect(sorted(pending)).toEqual(sorted(expected.values()))
-    if (free === 0) expect(rejectedWrites).toBe(40)
-  }
-})
-
-test('a start on a full disk reads everything', async () => {
-  const disk = new WatchedDisk()
-  const { outbox } = await opened(disk)
-  await outbox.put(pendingNote(noteId(1), { baseText: 'text' }))
-  await outbox.close()
-  disk.freeBytes = 0
-  expect((await opened(disk)).pending).toHaveLength(1)
-})
 
 test('a failing truncate or rename of a full disk leaves an outbox that can go on', async () => {
   for (const verb of ['truncate', 'rename', 'remove', 'write']) {

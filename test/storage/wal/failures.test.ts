@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { diskKinds } from '../../support/sealed.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { firstSeed, scaled, stride } from '../../support/volume.ts'
 import { afterOp, differs, type Model, outcomesOf } from '../../torture/model.ts'
@@ -12,9 +13,10 @@ const ops = 30
 async function workWithFailure(
   disk: LyingDisk,
   k: number,
+  wrap,
 ): Promise<{ allowed: Model[]; isFailed: boolean }> {
   const random = seededRandom(firstSeed(3))
-  const incarnation = await beginIncarnation(disk)
+  const incarnation = await beginIncarnation(wrap(disk))
   let { model } = incarnation
   const from = disk.calls
   disk.fault = ({ number }) => (number === from + k ? { kind: 'fail', failure: 'broken' } : null)
@@ -37,18 +39,21 @@ async function workWithFailure(
   return { allowed: [model], isFailed: false }
 }
 
-test('[scenario 34] EIO once at any call: nothing is acknowledged afterwards, and a restart finds all that was', async () => {
-  let failed = 0
-  for (let k = 1; k < 180; k += stride) {
-    const disk = new LyingDisk()
-    disk.failedSyncDrops = k % 2 === 0
-    const { allowed, isFailed } = await workWithFailure(disk, k)
-    if (isFailed) failed += 1
-    const restarted = [disk.crash(() => false), disk.crash(() => true), disk.copy()]
-    for (const again of restarted) {
-      const { journal, recovered } = await opened(again, { segmentBytesMax: segmentBytes })
-      expect(await differs(recovered, journal, allowed), `call ${k}`).toBeNull()
+test.each(diskKinds)(
+  '[scenario 34] EIO once at any call: nothing is acknowledged afterwards, and a restart finds all that was (%s)',
+  async (_kind, wrap) => {
+    let failed = 0
+    for (let k = 1; k < 180; k += stride) {
+      const disk = new LyingDisk()
+      disk.failedSyncDrops = k % 2 === 0
+      const { allowed, isFailed } = await workWithFailure(disk, k, wrap)
+      if (isFailed) failed += 1
+      const restarted = [disk.crash(() => false), disk.crash(() => true), disk.copy()]
+      for (const again of restarted) {
+        const { journal, recovered } = await opened(wrap(again), { segmentBytesMax: segmentBytes })
+        expect(await differs(recovered, journal, allowed), `call ${k}`).toBeNull()
+      }
     }
-  }
-  expect(failed).toBeGreaterThan(scaled(60))
-})
+    expect(failed).toBeGreaterThan(scaled(60))
+  },
+)

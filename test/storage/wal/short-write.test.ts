@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { logWriteTriesMax } from '../../../src-main/storage/framing/limits.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { diskKinds } from '../../support/sealed.ts'
 import { scaled, stride } from '../../support/volume.ts'
 import { entries, entry, hardState, open, opened } from './support/opening.ts'
 
@@ -16,9 +17,9 @@ interface Cut {
 }
 
 /** The power goes somewhere in a save whose first write is short. Null: the save was over before. */
-async function cutInSave({ sectorBytes, shortBytes, cutAt }: Cut): Promise<LyingDisk | null> {
+async function cutInSave({ sectorBytes, shortBytes, cutAt }: Cut, wrap): Promise<LyingDisk | null> {
   const disk = new LyingDisk(sectorBytes)
-  const { journal } = await opened(disk)
+  const { journal } = await opened(wrap(disk))
   await journal.save(hardState(1, 0), acknowledged)
   const from = disk.calls
   disk.fault = ({ number }) => {
@@ -47,17 +48,17 @@ function* images(disk: LyingDisk): Generator<LyingDisk> {
   }
 }
 
-test.each([64, 512, 4096])(
-  '[scenario 33] [J9] a power cut at any moment of a short write is never reported as damage, with sectors of %d bytes',
-  async (sectorBytes) => {
+test.each(diskKinds.flatMap(([kind, wrap]) => [64, 512, 4096].map((bytes) => [bytes, kind, wrap])))(
+  '[scenario 33] [J9] a power cut at any moment of a short write is never reported as damage, with sectors of %d bytes (%s)',
+  async (sectorBytes, _kind, wrap) => {
     let cuts = 0
     for (let shortBytes = 1; shortBytes < 330; shortBytes += 7 * stride) {
       for (let cutAt = 1; ; cutAt++) {
-        const disk = await cutInSave({ sectorBytes, shortBytes, cutAt })
+        const disk = await cutInSave({ sectorBytes, shortBytes, cutAt }, wrap)
         if (disk === null) break
         cuts += 1
         for (const after of images(disk)) {
-          const outcome = await open(after)
+          const outcome = await open(wrap(after))
           const where = `${shortBytes} bytes, cut at call ${cutAt}`
           expect(outcome.ok ? 'opened' : outcome.error, where).toBe('opened')
           const found = outcome.ok ? outcome.value.recovered.entries : []
