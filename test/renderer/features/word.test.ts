@@ -41,12 +41,15 @@ test.each([
   ['x^(a)', 'x^{\\text{(}}a{\\text{)}}'],
   ['{(a}&b)', '{{\\text{(}}a}&b{\\text{)}}'],
   ['(a\\\\[2pt]b)', '{\\text{(}}a\\\\[2pt]b{\\text{)}}'],
+  ['= a', '\\text{\u200b}=a'],
+  ['\\underbrace{\\leq 3}_{b =}', '\\underbrace{\\text{\u200b}\\leq3}_{b=\\text{\u200b}}'],
 ])('for Word, %s is written %s', (tex, written) => {
   expect(wordTex(tex).replaceAll(' ', '')).toBe(written)
 })
 
 test.each([
   '\\sqrt[3]{x^{-1}}',
+  '\\sum_{i=1}^{n} a \\leq b',
   '\\text{a (b) |}\\tag{(1)}',
   '\\left(a\\middle|b\\right]',
   '\\begin{array}[t]{c|c}a&b\\end{array}',
@@ -61,7 +64,10 @@ test('an equation for Word stays valid, and has the same symbols in the same ord
       .renderToString(tex, { output: 'mathml', strict: false })
       .replace(/<annotation.*<\/annotation>|<[^>]*>/gs, '')
       .replaceAll('∣', '|')
-  const atom = fc.constantFrom(...'a ( ) [ ] | + \\{ \\} )^2b y^*c \\langle \\big)'.split(' '))
+      .replaceAll('\u200b', '')
+  const atom = fc.constantFrom(
+    ...'a = \\leq ( ) [ ] | + \\{ \\} )^2b y^*c \\langle \\big)'.split(' '),
+  )
   const { list } = fc.letrec<{ list: string; item: string }>((tie) => ({
     list: fc.array(tie('item'), { maxLength: 5 }).map((items) => items.join(' ')),
     item: fc.oneof(

@@ -133,7 +133,7 @@ describe.each(diskKinds)('on a %s disk', (kind, wrap) => {
   test.each([111, 300])(
     '[scenario 33] a power cut between short writes of at most %d bytes is not reported as damage',
     async (contentBytesMax) => {
- const writeBytesMax = contentBytesMax + (kind === 'sealed' ? overheadBytes : 0)
+      const writeBytesMax = contentBytesMax + (kind === 'sealed' ? overheadBytes : 0)
       const whole = new WatchedDisk()
       whole.writeBytesMax = writeBytesMax
       await work(whole, firstSeed(4), new Map(), wrap)

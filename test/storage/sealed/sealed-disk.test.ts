@@ -21,7 +21,10 @@ async function logOf(...parts: string[]) {
 }
 
 test('a frame holds up to its limit', async () => {
-  for (const [more, frames] of [[0, 1], [1, 2]]) {
+  for (const [more, frames] of [
+    [0, 1],
+    [1, 2],
+  ]) {
     const text = 'a'.repeat(frameContentBytesMax + more)
     const { raw } = await logOf(text)
     expect(sizeOf(raw)).toBe(text.length + frames * overheadBytes)
@@ -61,14 +64,20 @@ test('a name means its new file after a rename, also of its directory', async ()
   await disk.rename('a', 'c')
   await disk.rename('b', 'a')
   expect(await textOf(disk, 'a/log')).toBe('bbb')
-  await Promise.all([disk.rename('a/log', 'c/log'), disk.rename('c/log', 'a/log')].map((each) => each.catch(() => null)))
+  await Promise.all(
+    [disk.rename('a/log', 'c/log'), disk.rename('c/log', 'a/log')].map((each) =>
+      each.catch(() => null),
+    ),
+  )
   expect(await textOf(disk, 'a/log')).toBe('bbb')
   await expect(disk.read('b/log', 0, 9)).rejects.toMatchObject({ failure: 'missing' })
 })
 
 test('calls for one file run in the order in which they were made', async () => {
   const { disk } = await logOf()
-  const writes = ['one ', 'two ', 'six '].map((text, at) => disk.write('log', 4 * at, Buffer.from(text)))
+  const writes = ['one ', 'two ', 'six '].map((text, at) =>
+    disk.write('log', 4 * at, Buffer.from(text)),
+  )
   const [read] = await Promise.all([disk.read('log', 0, 99), ...writes])
   expect(String(read)).toBe('one two six ')
 })
@@ -78,7 +87,10 @@ test('[LK3] a frame counts only in its own place and file', async () => {
   const { raw, disk } = await logOf(part('a'), part('b'), part('c'))
   await disk.write('other', 0, Buffer.from(part('x')))
   await disk.write('other', part('x').length, Buffer.from(part('y')))
-  for (const [name, at] of [['log', 1024], ['other', 512]]) {
+  for (const [name, at] of [
+    ['log', 1024],
+    ['other', 512],
+  ]) {
     const copy = raw.copy()
     misdirect(copy, { name, at, other: 'log', to: 512, sectorBytes: 512 })
     const rest = name === 'log' ? '' : part('\xff') + part('c')
@@ -101,7 +113,9 @@ test('[LK3] a header with a matching checksum moves no text and cuts none', asyn
 
 test('[LK3] another key reads no text', async () => {
   const { raw } = await logOf('one ')
-  expect(await textOf(new SealedDisk(raw, Buffer.alloc(32), seededRandom(1)))).toBe('\xff'.repeat(4))
+  expect(await textOf(new SealedDisk(raw, Buffer.alloc(32), seededRandom(1)))).toBe(
+    '\xff'.repeat(4),
+  )
 })
 
 test('a truncation to the end of a frame needs no room', async () => {

@@ -1,8 +1,11 @@
 /** Rewrites an equation's TeX so that it means the same, and LibreOffice too can read what the library makes of it. */
 
 export function wordTex(tex: string): string {
-  return pairBrackets(loneOperatorsAsText(alignedAsArray(tex)))
+  return pairBrackets(withOperands(loneOperatorsAsText(alignedAsArray(tex))))
 }
+
+/** An operand that takes no room. */
+const nothing = '\\text{\u200b}'
 
 /**
  * LibreOffice reads the `&` of Word's aligned equations as “and”. Both align an array, whose cells must not be empty or begin with an
@@ -11,7 +14,6 @@ export function wordTex(tex: string): string {
 function alignedAsArray(tex: string): string {
   const aligned = /\\(begin|end)\{(?:aligned|align\*?|split)\}/g
   if (tex.search(aligned) < 0 || tex.includes('\\tag')) return tex
-  const nothing = '\\text{\u200b}'
   return tex
     .replace(aligned, (_, edge) => (edge === 'end' ? '\\end{array}' : '\\begin{array}{rlrlrl}'))
     .replace(/(?<!\\)&/g, `${nothing}&${nothing}`)
@@ -86,6 +88,23 @@ function loneOperatorsAsText(tex: string): string {
     const symbol = operators.get(token)
     const around = `${shown[index - 1]?.[1]} ${shown[index + 1]?.[1]}`
     if (symbol !== undefined && /^[_^] |^[{([,] [})\],]$/.test(around)) tokens[at] = asText(symbol)
+  }
+  return tokens.join('')
+}
+
+const relation = /^(?:[=<>]|\\(?:approx|[gl]eq?|neq?|equiv|sim|in|to|Rightarrow|implies|iff))$/
+const partStart = /^(?:$|\{|&|\\\\|\\begin)/
+const partEnd = /^(?:$|\}|&|\\\\|\\end)/
+
+/** LibreOffice also fails on a relation with one side, as in a line that goes on with `= b`. */
+function withOperands(tex: string): string {
+  const tokens = tex.match(tokenPattern) ?? []
+  const shown = [...tokens.entries()].filter(([, token]) => token.trim() !== '')
+  for (const [index, [at, token]] of shown.entries()) {
+    if (!relation.test(token)) continue
+    const before = partStart.test(shown[index - 1]?.[1] ?? '') ? nothing : ''
+    const after = partEnd.test(shown[index + 1]?.[1] ?? '') ? nothing : ''
+    tokens[at] = before + token + after
   }
   return tokens.join('')
 }
