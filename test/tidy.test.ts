@@ -878,9 +878,9 @@ test('no file has to-do markers, skipped or focused tests, or suppressed type ch
 test('files are written only through the durable operations', () => {
   // Each with its reason beside the call: one write must not be continued, and a read-only disk holds what it has.
   const journalFiles = ['src-main/storage/wal/journal-writer.ts', 'src-main/storage/wal/repair.ts']
-  const others = sources.filter(
-    (file) => !/^src-main\/storage\/(disk|host)\//.test(file) && !journalFiles.includes(file),
-  )
+  // These implement a `Disk`.
+  const disks = /^src-main\/storage\/(disk\/|host\/|sealed\/sealed-(disk|file)\.ts)/
+  const others = sources.filter((file) => !disks.test(file) && !journalFiles.includes(file))
   expect(others.filter((file) => /[dD]isk\.(sync|syncDir|write)\(/.test(read(file)))).toEqual([])
 })
 

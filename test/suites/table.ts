@@ -448,6 +448,8 @@ const gate = [
   'storage/outbox/base-change.test.ts',
   'storage/outbox/cost.test.ts',
   'storage/outbox/crash.test.ts',
+  'storage/sealed/conversion.test.ts',
+  'storage/sealed/model.test.ts',
   'storage/outbox/damage.test.ts',
   'storage/snapshot/snapshots.test.ts',
   'storage/store/state-file.test.ts',
