@@ -3,6 +3,7 @@
 import type { z } from 'zod'
 import type { DeviceId, NoteId } from '../basics/ids.ts'
 import type { PairingState } from './devices.ts'
+import type { LockStatus } from './encryption.ts'
 import type { FileHit } from './files.ts'
 import type { GuestStatus } from './guest.ts'
 import type { LinksChanged } from './links.ts'
@@ -140,6 +141,8 @@ export interface Events {
   phones: null
   /** What `drafts/list` responds with has changed. After erasing, a window drops its own drafts too. */
   drafts: { readonly isErased: boolean }
+  /** While the device is locked, a window gets no other event. */
+  lock: LockStatus
   /** Only on a phone. */
   guest: GuestStatus
 }
@@ -160,5 +163,6 @@ export const eventNames = {
   activity: true,
   phones: true,
   drafts: true,
+  lock: true,
   guest: true,
 } as const satisfies Record<EventName, true>

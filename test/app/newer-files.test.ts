@@ -33,6 +33,7 @@ import { editStorageIn } from '../../src-renderer/session/stored-edits.ts'
 import { loadTabs, saveTabs } from '../../src-renderer/workspace/stored-tabs.ts'
 import { activePage, singleTab } from '../../src-renderer/workspace/tabs.ts'
 import { DraftScene } from '../renderer/session/draft-scene.ts'
+import { encryptFolder, testPassphrase } from '../support/encrypted-folder.ts'
 import { servingPhones } from '../support/phones.ts'
 import { pdfOf } from '../support/sample-pdfs.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from './support/devices.ts'
@@ -162,6 +163,7 @@ function plantWith(newer: NewerBytes): Planter {
 
 const preventingStart: Record<string, Planter> = {
   'settings.json': plant,
+  'keys.json': plant,
   'identity/identity.json': plant,
   'identity/met.json': plant,
   'identity/lasting-addresses.json': plant,
@@ -208,8 +210,8 @@ const preventingStart: Record<string, Planter> = {
   },
 }
 
-/** The doctor does not look into a join. */
-const unseenByDoctor = ['joining/*/']
+/** The doctor does not look into a join, and its command reads the keys before it. */
+const unseenByDoctor = ['joining/*/', 'keys.json']
 
 async function expectUpdateAdvice(dir: string, planted: Planted, severity: string): Promise<void> {
   await withDisk(dir, async (disk) => {
@@ -364,6 +366,18 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
     value(await backupsOn(device).create(await house.newDir()))
     expect(await device.activity.list()).not.toEqual(before)
     await house.stop(device)
+    expect(planted.isUnchanged()).toBe(true)
+  },
+  'auto-lock.json': async (dir, name, version) => {
+    const planted = plant(dir, name, version)
+    const { key } = await encryptFolder(dir)
+    const device = await house.start('Laptop', dir, { key, onEncryptionTurned: () => undefined })
+    expect(device.lock.autoLock).toEqual({ idleMinutes: null, isWithScreen: true })
+    const changed = await device.lock.configure({ idleMinutes: 5, isWithScreen: true })
+    expect(errorOf(changed).message).toMatch(/newer version/)
+    value(await device.encryption.turnOff(testPassphrase))
+    await house.stop(device)
+    await house.stop(await house.start('Laptop', dir, { key }))
     expect(planted.isUnchanged()).toBe(true)
   },
   'drafts/*.json': async (dir, name, version) => {

@@ -31,6 +31,8 @@ import { Contents } from '../../storage/contents/contents.ts'
 import { NotesApi } from '../api/notes-api.ts'
 import { TransferApi } from '../api/transfer-api.ts'
 import { WindowsApi } from '../api/windows-api.ts'
+import { DeviceLock } from '../encryption/device-lock.ts'
+import { Encryption, type EncryptionPorts } from '../encryption/encryption.ts'
 import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
 import { joinGroup, redirectJoin } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
@@ -74,7 +76,9 @@ export interface DevicePorts
   readonly requestedName: string | null
   /** The shell's warning about this machine, if any. */
   readonly caution: Text | null
-  /** The cost of a backup passphrase, if not the default. */
+  readonly folder: Pick<EncryptionPorts, 'stored' | 'keys' | 'onTurned'>
+  readonly startsLocked: boolean
+  /** The cost of a passphrase, if not the default. */
   readonly workFactor?: number | undefined
   readonly guestTable?: GuestTable | undefined
   readonly storedPhones: StoredPhones
@@ -115,6 +119,8 @@ export class DeviceParts {
   /** The code that uses them is not loaded at the start. */
   readonly copies: KeptCopiesPorts
   readonly notices: Notices
+  readonly encryption: Encryption
+  readonly lock: DeviceLock
   isClosed = false
 
   constructor(ports: DevicePorts, eventsFor: (parts: DeviceParts) => MembershipsPorts['events']) {
@@ -127,6 +133,12 @@ export class DeviceParts {
       status: () => this.status(),
       presence: () => this.windows.presence(),
       summary: (id) => this.memberships.current.view.displaySummary(id),
+    })
+    this.encryption = new Encryption({ ...ports, ...ports.folder })
+    this.lock = new DeviceLock({
+      ...ports,
+      encryption: this.encryption,
+      changed: (event) => this.events.emit({ name: 'lock', event }),
     })
     this.assistants = new Assistants({
       disk,

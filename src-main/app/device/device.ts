@@ -40,6 +40,8 @@ export class Device {
   readonly phones: DeviceParts['phones']
   readonly pictures: DeviceParts['pictures']
   readonly copies: DeviceParts['copies']
+  readonly encryption: DeviceParts['encryption']
+  readonly lock: DeviceParts['lock']
 
   constructor(ports: DevicePorts) {
     const parts = new DeviceParts(ports, membershipEvents)
@@ -61,11 +63,14 @@ export class Device {
     this.phones = parts.phones
     this.pictures = parts.pictures
     this.copies = parts.copies
+    this.encryption = parts.encryption
+    this.lock = parts.lock
   }
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverError>> {
     const { memberships, notices, contents, events, settings, discovery } = this.#parts
+    await this.lock.start()
     notices.loss.reportInterrupted(await contents.removeInterrupted())
     const opened = isKeyLost
       ? await openWithoutKey(memberships, identity)
@@ -130,6 +135,7 @@ export class Device {
     if (this.#parts.isClosed) return
     this.#parts.isClosed = true
     const { discovery, memberships, events, settings } = this.#parts
+    this.lock.close()
     this.pictures.close()
     this.pairing.stop()
     await this.pairing.queue.close()
@@ -145,6 +151,7 @@ export class Device {
     await this.pairing.closePort()
     events.close()
     await settings.settled()
+    await this.encryption.settled()
     await this.#ports.release()
   }
 

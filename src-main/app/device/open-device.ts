@@ -50,6 +50,9 @@ import { systemClock } from '../../storage/host/system-clock.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
 import { withRoom } from '../../storage/wal/reserve.ts'
 import { newerFiles } from '../doctor/newer-files.ts'
+import { type DataDiskOptions, openDataDisk, sealedPartOf } from '../encryption/data-disk.ts'
+import type { EncryptionPorts } from '../encryption/encryption.ts'
+import type { FolderKey } from '../encryption/folder-key.ts'
 import type { MemberLimits } from '../membership/membership-options.ts'
 import { threads } from '../threads/threads.ts'
 import { Device } from './device.ts'
@@ -83,6 +86,11 @@ export interface DeviceOptions {
   readonly discovery: boolean
   /** Protects the device's private key. Default: a file that only its owner can read. */
   readonly vault?: Vault
+  /** Opens an encrypted folder. */
+  readonly key?: FolderKey | undefined
+  /** Follows a conversion that an earlier run has begun. */
+  readonly onConverting?: DataDiskOptions['onConverting']
+  readonly onEncryptionTurned?: EncryptionPorts['onTurned']
   /** The private key is lost: the device keeps its notes and founds a group of one with a new key. */
   readonly isKeyLost?: boolean
   /** The device talks to no other. It then needs no key, so it also opens if the vault keeps that locked. */
@@ -126,7 +134,7 @@ export interface DeviceOptions {
   readonly importing?: ImportOptions
   /** Replaces how the names of web servers are resolved, and which addresses are public. */
   readonly web?: Pick<WebOptions, 'scopeOf' | 'resolve'> | undefined
-  /** A lower cost for the passphrase of backups. */
+  /** A lower cost for new passphrases. */
   readonly workFactor?: number
   /** A shorter Raft tick. */
   readonly tickMs?: number | undefined
@@ -185,8 +193,11 @@ export async function openLocked(parts: {
   readonly log: Log
   readonly release: () => Promise<void>
 }): Promise<Outcome<Device, DeviceOpenError>> {
-  const { options, disk, log, release } = parts
+  const { options, log, release } = parts
   const { clock = systemClock, random = systemRandom, dataDir, discovery } = options
+  const data = await openDataDisk(parts.disk, { ...options, random })
+  if (!data.ok) return data
+  const { disk, stored, keys } = data.value
   const [newer] = await newerFiles(disk)
   if (newer !== undefined) return fail(newerFile(newer.file))
   await settleLayout(disk)
@@ -247,6 +258,8 @@ export async function openLocked(parts: {
     requestedName: options.name ?? null,
     vault,
     caution: options.caution ?? null,
+    folder: { stored, keys, onTurned: options.onEncryptionTurned },
+    startsLocked: keys !== null && options.key?.isFromKeyring === true,
     workFactor: options.workFactor,
     startProcess,
     importing: { start: startProcess, ...options.importing },
@@ -355,12 +368,20 @@ async function identityOf(
   return ok(await createIdentity(disk, vault, soloIdentity(random, name)))
 }
 
-/** Whether the vault refuses to release this device's key. Changes nothing. */
-export async function isKeyLocked(dataDir: string, vault: Vault): Promise<boolean> {
+/** Whether the vault refuses to release this device's key. Changes nothing. `key` opens an encrypted folder. */
+export async function isKeyLocked(
+  dataDir: string,
+  vault: Vault,
+  key?: FolderKey,
+): Promise<boolean> {
   const disk = new NodeDisk(dataDir)
   try {
-    const read = await readIdentity(disk, vault)
-    return !read.ok && read.error.kind === 'locked'
+    // During a conversion the identity may be in either place.
+    for (const each of key === undefined ? [disk] : [disk, await sealedPartOf(disk, key)]) {
+      const read = await readIdentity(each, vault)
+      if (!read.ok && read.error.kind === 'locked') return true
+    }
+    return false
   } catch (cause) {
     if (cause instanceof DiskFailed) return false // openDevice reports the failure
     throw cause

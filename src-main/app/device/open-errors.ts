@@ -6,11 +6,19 @@ import { newerFile } from '../../core/data-dir/recover.ts'
 import type { IdentityError } from '../../network/identity/identity.ts'
 
 /**
- * in-use: another process uses the directory. locked: the vault does not release the key. The other kinds say what is wrong with
+ * in-use: another process uses the directory. locked: the vault does not release the key. encrypted: the folder's key was not given. The other kinds say what is wrong with
  * the directory or the port; nothing was changed.
  */
 export interface DeviceOpenError extends Translatable<'message'> {
-  readonly kind: 'in-use' | 'locked' | 'damaged' | 'newer' | 'older' | 'disk' | 'listen'
+  readonly kind:
+    | 'in-use'
+    | 'locked'
+    | 'encrypted'
+    | 'damaged'
+    | 'newer'
+    | 'older'
+    | 'disk'
+    | 'listen'
   /** For a person: what happened, what was kept, what to do. */
   readonly message: string
 }

@@ -27,6 +27,7 @@ export type ApiErrorKind =
   | 'does-not-fit' //         422 the changes do not fit the text
   | 'invalid-view' //         422 the cause and its place are in the message
   | 'no-article' //           422 nothing to clip: the reason is in the message
+  | 'locked' //               423 the device is locked
   | 'unreachable' //          503 nobody answers at that address
   | 'unavailable' //          503 no majority answered in time
   | 'stopped' //              503 this device takes no more writes: disk full or broken, or a newer version is needed

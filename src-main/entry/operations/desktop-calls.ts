@@ -4,6 +4,7 @@ import type { Device } from '../../app/device/open-device.ts'
 import type { Operation, WindowCall } from './operation.ts'
 import { runWhenOpen } from './run-call.ts'
 import { draftOperations } from './tables/drafts.ts'
+import { encryptionOperations } from './tables/encryption.ts'
 import { fileOperations } from './tables/files.ts'
 import { noteOperations } from './tables/notes.ts'
 import { openNoteOperations } from './tables/open-notes.ts'
@@ -18,6 +19,7 @@ const firstCalls = callsOf([
   ...openNoteOperations,
   ...draftOperations,
   ...fileOperations,
+  ...encryptionOperations,
   ...statusOperations,
   ...pairingOperations,
 ])

@@ -8,6 +8,7 @@ import { dailyOperations } from './tables/daily.ts'
 import { deletedDataOperations } from './tables/deleted-data.ts'
 import { deviceOperations } from './tables/devices.ts'
 import { draftOperations } from './tables/drafts.ts'
+import { encryptionOperations } from './tables/encryption.ts'
 import { fileOperations } from './tables/files.ts'
 import { historyOperations } from './tables/history.ts'
 import { historySearchOperations } from './tables/history-search.ts'
@@ -49,6 +50,7 @@ export const operations = [
   ...moveOperations,
   ...backupOperations,
   ...deletedDataOperations,
+  ...encryptionOperations,
   ...statusOperations,
   ...activityOperations,
   ...pictureOperations,

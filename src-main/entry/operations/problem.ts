@@ -52,6 +52,7 @@ const rows: Readonly<Record<ProblemKind, Pick<Problem, 'status' | 'title'>>> = {
   'does-not-fit': { status: 422, title: 'The changes do not fit the text' },
   'invalid-view': { status: 422, title: 'The view can’t be evaluated' },
   'no-article': { status: 422, title: 'The page has no article' },
+  locked: { status: 423, title: 'This device is locked' },
   broken: { status: 500, title: 'Something went wrong' },
   busy: { status: 503, title: 'Too many connections' },
   unreachable: { status: 503, title: 'The device is unreachable' },

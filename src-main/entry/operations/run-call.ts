@@ -3,6 +3,7 @@ import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { describeIssues } from '../../../src-shared/ipc/schemas.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { WindowCall } from './operation.ts'
+import { isRefused, LockedOut, lockedError } from './while-locked.ts'
 
 /** Thrown for a malformed request whose response type has no error. It means a bug in the window, or an attack. */
 export class MalformedRequest extends Error {
@@ -29,16 +30,18 @@ export async function runCall(
 }
 
 /** Run while the device still starts. */
-const early: ReadonlySet<string> = new Set(['status/alive', 'notes/first-text'])
+const early: ReadonlySet<string> = new Set(['status/alive', 'lock/status', 'notes/first-text'])
 
-/** Like `runCall`, on a device that may still be opening its notes [E18]. */
+/** Like `runCall`, on a device that may still be opening its notes [E18], or be locked [LK8]. */
 export async function runWhenOpen(
   call: WindowCall,
-  device: { whenOpen(): Promise<void> | null },
+  device: { whenOpen(): Promise<void> | null; readonly lock: { readonly isLocked: boolean } },
   request: unknown,
   window: WindowId,
 ): Promise<unknown> {
   const opening = early.has(call.name) ? null : device.whenOpen()
   if (opening !== null) await opening
-  return runCall(call, device, request, window)
+  if (!isRefused(call.name, device.lock)) return runCall(call, device, request, window)
+  if (call.mayFail) return fail(lockedError)
+  throw new LockedOut()
 }

@@ -6,6 +6,7 @@ import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { type DeviceEvent, isForWindow } from '../../app/device/device-events.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { MalformedRequest } from './run-call.ts'
+import { LockedOut, lockedError } from './while-locked.ts'
 
 export const callFrame = z.object({ id: z.int(), call: z.string(), ask: z.unknown().optional() })
 
@@ -33,6 +34,7 @@ export function respond(
 
 function problemOf(error: unknown, log: Log): UserError {
   if (error instanceof MalformedRequest) return { kind: 'malformed', message: error.message }
+  if (error instanceof LockedOut) return lockedError
   log.error(`serve: a call failed: ${error instanceof Error ? error.stack : String(error)}`)
   if (error instanceof TextError) return userError('broken', causeOf(error))
   return userError(

@@ -155,7 +155,9 @@ export async function findRunningDevice(
     const probe = await client
       .stream('GET', '/v1/pairing', { signal })
       .then((response) => readJson<{ state?: unknown } | null>(response))
-      .catch(() => null)
+      .catch((error: unknown) =>
+        error instanceof ApiError && error.kind === 'locked' ? { state: 'locked' } : null,
+      )
     if (typeof probe?.state === 'string') return client
   }
   return null

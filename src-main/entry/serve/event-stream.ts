@@ -10,9 +10,9 @@ const keepAliveMs = 15_000
 /** Buffer limit for a slow client. Beyond it the stream ends, and the client must reconnect. */
 const eventBytesWaitingMax = 1024 * 1024
 
-const streamedEvents = ['applied', 'status', 'member'] as const
+const streamedEvents = ['applied', 'status', 'member', 'lock'] as const
 
-/** Server-sent events: `note` {id, rev}, `status`, `member`. */
+/** Server-sent events: `note` {id, rev}, `status`, `member`. The stream ends when the device is locked. */
 export function eventStream(
   device: Device,
   option: DataNotesOption = {},
@@ -21,17 +21,21 @@ export function eventStream(
   let stop = (): void => undefined
   const start = (controller: ReadableStreamDefaultController<Uint8Array>): void => {
     const encoder = new TextEncoder()
+    const end = (): void => {
+      stop()
+      controller.close()
+    }
     const send = (text: string): void => {
       const bytes = encoder.encode(text)
       if ((controller.desiredSize ?? 0) >= bytes.length) return controller.enqueue(bytes)
-      stop()
-      controller.close()
+      end()
     }
     const timer = setInterval(() => send(': still here\n\n'), keepAliveMs)
     const emit = (name: string, data: unknown): void =>
       send(`event: ${name}\ndata: ${JSON.stringify(data)}\n\n`)
     const unsubscribe = device.subscribe(({ name, event }) => {
-      if (name === 'applied' && isIncluded(event.dataKind, option)) emit('note', event)
+      if (device.lock.isLocked) end()
+      else if (name === 'applied' && isIncluded(event.dataKind, option)) emit('note', event)
       else if (name === 'status')
         emit(name, publicFields(deviceStatus, publicStatus(countNotes(event, option)), log))
       else if (name === 'member')

@@ -5,6 +5,7 @@ import { leavingDetail, quitWarning, unsentCount } from '../../core/cluster/quit
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
+import { headlessKey, type SecretSources } from './headless-key.ts'
 import { importInbox } from './inbox.ts'
 import { deviceOptionsOf, type ServeOptions, timeLocaleOf } from './options.ts'
 import { keepMemorySmall } from './resident-memory.ts'
@@ -19,6 +20,7 @@ interface ServeMain {
   readonly options: ServeOptions
   /** The built window's folder. */
   readonly assets: string
+  readonly askSecret?: SecretSources['ask']
   /** Gets the page's address, with the token. Default: print the ready line. */
   readonly onReady?: (url: string) => void
 }
@@ -36,7 +38,10 @@ export async function serveMain(main: ServeMain): Promise<void> {
     return serving
   }
   const early = (device: Device): void => void serve(device)
-  const opened = await openDevice({ ...deviceOptionsOf(main.options, main.assets), early })
+  const key = await headlessKey(dataDir, { keyFile: main.options.keyFile, ask: main.askSecret })
+  if (!key.ok) return exitWith(key.error.message)
+  const options = { ...deviceOptionsOf(main.options, main.assets), ...key.value, early }
+  const opened = await openDevice(options)
   if (!opened.ok) {
     const { kind, message } = opened.error
     if (serving !== null) {

@@ -29,6 +29,8 @@ export interface ServeOptions {
   readonly passphraseFile?: string
   /** The backup's passphrase, if it was read already. */
   readonly passphrase?: string | undefined
+  /** Holds the passphrase or the recovery code of an encrypted folder. */
+  readonly keyFile?: string
   /** A folder to mirror the notes to; absent: the one that the device remembers, if any. */
   readonly mirror?: string
 }
@@ -64,6 +66,8 @@ export function serveOptionsOf(
   // An unset shell variable must not turn the working directory into a data directory.
   if (dataDir === '') return fail('--data-dir needs a folder.')
   if (values.mirror === '') return fail('--mirror needs a folder.')
+  if (values['key-file'] === '') return fail('--key-file needs a file.')
+  const keyFile = values['key-file'] ?? (env[keyFileVariable] || undefined)
   const passphraseFile = values['passphrase-file']
   if (values.restore === undefined && (values.partial || passphraseFile !== undefined))
     return fail('--partial and --passphrase-file need --restore.')
@@ -82,6 +86,7 @@ export function serveOptionsOf(
     ...(values.restore === undefined ? {} : { restoreFrom: resolve(from, values.restore) }),
     ...(values.partial ? { partial: true } : {}),
     ...(passphraseFile === undefined ? {} : { passphraseFile: resolve(from, passphraseFile) }),
+    ...(keyFile === undefined ? {} : { keyFile: resolve(from, keyFile) }),
     ...(values.mirror === undefined ? {} : { mirror: resolve(from, values.mirror) }),
   })
 }
@@ -128,6 +133,7 @@ function importOptionsOf(batchMiB = ''): NonNullable<DeviceOptions['importing']>
   return positiveInteger.test(batchMiB) ? { batchBytes: Number(batchMiB) * 1024 * 1024 } : {}
 }
 
+const keyFileVariable = 'QUIRE_KEY_FILE'
 export const passphraseVariable = 'QUIRE_BACKUP_PASSPHRASE'
 
 /** The first line of the file, else the variable. An argument would be visible to every user of the machine. */
@@ -168,6 +174,7 @@ export const serveFlags = {
   restore: { type: 'string' },
   partial: { type: 'boolean' },
   'passphrase-file': { type: 'string' },
+  'key-file': { type: 'string' },
   'api-port': { type: 'string' },
   'peer-port': { type: 'string' },
   'peer-host': { type: 'string' },

@@ -16,6 +16,7 @@ import type { HttpCaller, Operation, Route } from '../operations/operation.ts'
 import { operations } from '../operations/operations.ts'
 import { invalid, wait } from '../operations/parameters.ts'
 import { ProblemError, unwrap } from '../operations/problem.ts'
+import { isRefused, lockedError } from '../operations/while-locked.ts'
 import { requireNote } from '../operations/within.ts'
 import { readJson } from './body.ts'
 import { openApiRoute } from './openapi.ts'
@@ -40,6 +41,7 @@ export function addRoutes(app: Api, device: Device, ports: StreamPorts): void {
 
 async function respond(route: Route, device: Device, http: HttpCaller['http']): Promise<Response> {
   const { params = {}, body, output, present, isCreated, isPending } = route
+  refuseIfLocked(route, device)
   const read = Object.entries(params).map(([name, each]) => [name, each.read(http.req, name)])
   const { wait: asked = 0, within, ...given } = Object.fromEntries(read)
   const fields = body && ((await readJson(http.env.incoming, body)) as object)
@@ -49,13 +51,20 @@ async function respond(route: Route, device: Device, http: HttpCaller['http']): 
   const ms = (await skipsWait(route, device, http.req)) ? 0 : asked
   const isLimitedWrite = within !== undefined && params.wait === wait
   const serving = isLimitedWrite ? writingWithin(device, within) : device
+  refuseIfLocked(route, device) // its body may have taken long
   const result = await route.run(input, serving, { window: 'http', wait: { ms }, within, http })
   // The note may have been moved out while it was read.
   if (isLimited && route.name.startsWith('GET')) await requireNote(device, within, given.id)
   if (output === undefined) return result as Response
+  // A read may have waited. A write has taken effect, and must say so.
+  if (route.name.startsWith('GET')) refuseIfLocked(route, device)
   const value = (isOutcome(result) ? unwrap(result) : result) as never
   const status = isPending?.(value) ? 202 : isCreated === true || isCreated?.(value) ? 201 : 200
   return json(publicFields(output, present ? present(value, input) : value, device.log), status)
+}
+
+function refuseIfLocked({ name }: Route, { lock }: Device): void {
+  if (isRefused(name, lock)) throw new ProblemError(lockedError.kind, lockedError.message)
 }
 
 /** The `wait` of a search is not one for other devices. */

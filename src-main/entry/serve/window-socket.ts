@@ -107,6 +107,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
     page.send(JSON.stringify(frame))
   }
   const unsubscribe = device.subscribe((event) => {
+    if (device.lock.isLocked && event.name !== 'lock') return
     const frame = eventFrame(event, window)
     if (frame !== null) send(frame)
   })

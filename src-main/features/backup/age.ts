@@ -1,11 +1,10 @@
 /** Encryption in the age format. The library is large, so other files load this one through `loadAge`. */
 import { createHmac, randomBytes } from 'node:crypto'
-import { once } from 'node:events'
 import { buffer } from 'node:stream/consumers'
 import { ReadableStream as NodeStream } from 'node:stream/web'
-import { Worker } from 'node:worker_threads'
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { Decrypter, Encrypter, identityToRecipient, Stanza } from 'age-encryption'
+import { scryptInThread } from '../../storage/host/scrypt.ts'
 import { chunkBytes } from './chunks.ts'
 import { inSlices } from './slices.ts'
 
@@ -114,37 +113,7 @@ export async function unwrapIdentities(
 /** The library's own scrypt would hold the event loop for seconds, long enough for the group to elect another leader. */
 async function wrapperOf(passphrase: string, salt: Uint8Array, workFactor: number) {
   const labeled = Buffer.concat([Buffer.from('age-encryption.org/v1/scrypt'), salt])
-  const cost = { N: 2 ** workFactor, r: 8, p: 1, maxmem: 2 ** (workFactorMax + 11) - 1 }
   // Systems differ in how they encode a typed accent.
-  const key = await scryptInThread(passphrase.normalize('NFC'), labeled, 32, cost)
+  const key = await scryptInThread(passphrase.normalize('NFC'), labeled, workFactor)
   return chacha20poly1305(key, new Uint8Array(12))
-}
-
-interface ScryptCost {
-  readonly N: number
-  readonly r: number
-  readonly p: number
-  readonly maxmem: number
-}
-
-const scryptProgram = `
-const { parentPort, workerData: { secret, salt, bytes, cost } } = require('node:worker_threads')
-parentPort.postMessage(require('node:crypto').scryptSync(secret, salt, bytes, cost))`
-
-/**
- * Derives a key in a thread of its own. In Electron even the asynchronous `scrypt` blocks its caller for as long as the whole
- * derivation takes, which is about a second.
- */
-export async function scryptInThread(
-  secret: string,
-  salt: Uint8Array,
-  bytes: number,
-  cost: ScryptCost,
-): Promise<Uint8Array> {
-  const workerData = { secret, salt, bytes, cost }
-  const [key] = await once(
-    new Worker(scryptProgram, { eval: true, execArgv: [], workerData }),
-    'message',
-  )
-  return key
 }

@@ -12,11 +12,9 @@ import {
   removeJsonFile,
   writeJsonFile,
 } from '../../storage/disk/json-file.ts'
+import { workFactorDefault } from '../../storage/host/scrypt.ts'
 import type { Cipher } from './age.ts'
 import { encodeWithChecksum, verifyChecksum } from './checked-json.ts'
-
-/** As in `age` itself: about a second and 256 MiB for each guess. */
-const workFactorDefault = 18
 
 export const loadAge = () => import('./age.ts')
 

@@ -33,7 +33,10 @@ export interface Conversion {
   onCopied?(bytes: number): void
 }
 
-export function openSealed({ disk, random }: Conversion, { dataKey }: OpenKeys): Disk {
+export function openSealed(
+  { disk, random }: Pick<Conversion, 'disk' | 'random'>,
+  { dataKey }: Pick<OpenKeys, 'dataKey'>,
+): Disk {
   return new SealedDisk(diskUnder(disk, sealedDir), dataKey, random)
 }
 

@@ -3,11 +3,12 @@ import { crc32 } from 'node:zlib'
 import { z } from 'zod'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Disk } from '../disk/disk.ts'
-import { syncDirOrFail } from '../disk/durable.ts'
+import { syncDirOrFail, unlessTransient } from '../disk/durable.ts'
 import {
   formatIndented,
   type JsonFile,
   readJsonFile,
+  readJsonFileOrNull,
   removeJsonFile,
   writeJsonFile,
 } from '../disk/json-file.ts'
@@ -51,6 +52,9 @@ export type KeysError =
 
 /** Null: nothing is encrypted. Changes nothing. */
 export async function readKeys(disk: Disk): Promise<Outcome<Keys | null, KeysError>> {
+  const top = await disk.names('')
+  const signs = [`${sealedDir}/`, ...keyFiles.map(({ path }) => path)]
+  if (!signs.some((name) => top.includes(name))) return ok(null)
   const copies = await Promise.all(keyFiles.map((file) => readJsonFile(disk, file)))
   for (const copy of copies) {
     if (copy.ok && copy.value !== null) return ok(copy.value)
@@ -79,9 +83,18 @@ export async function unlock(
   return isStateProven({ keys, dataKey }) ? ok({ keys, dataKey }) : fail({ kind: 'state-forged' })
 }
 
-/** Durable when it resolves. It also mends a copy that is damaged, or that a crash has left behind. */
+/** Durable when it resolves. */
 export async function storeKeys(disk: Disk, keys: Keys): Promise<void> {
   for (const file of keyFiles) await writeJsonFile(disk, file, keys)
+}
+
+/** Replaces a copy that is damaged, or that a crash has left with the former passphrase. A full disk is no error. */
+export async function mendKeys(disk: Disk, keys: Keys): Promise<void> {
+  for (const file of keyFiles) {
+    const found = await readJsonFileOrNull(disk, file)
+    if (found === null || checksumOf(found) !== checksumOf(keys))
+      await unlessTransient(writeJsonFile(disk, file, keys))
+  }
 }
 
 export async function removeKeys(disk: Disk): Promise<void> {

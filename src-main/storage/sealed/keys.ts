@@ -19,6 +19,8 @@ export const keysSchema = z.object({
     wrapped: z.string(),
   }),
   recoveryCode: z.object({ wrapped: z.string() }),
+  /** The key as the system's keyring has sealed it. */
+  keyring: z.object({ vault: z.string(), wrapped: z.string() }).optional(),
 })
 export type Keys = Readonly<z.infer<typeof keysSchema>>
 

@@ -4,12 +4,13 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
-import { cipherOf, newIdentity, scryptInThread } from '../../../src-main/features/backup/age.ts'
+import { cipherOf, newIdentity } from '../../../src-main/features/backup/age.ts'
 import { encodeChecked } from '../../../src-main/features/backup/checked-json.ts'
 import { chunkBytes } from '../../../src-main/features/backup/chunks.ts'
 import { readState } from '../../../src-main/features/backup/read-state.ts'
 import { readIndex } from '../../../src-main/features/backup/record-index.ts'
 import type { RecordWithOffset } from '../../../src-main/features/backup/records.ts'
+import { scryptInThread } from '../../../src-main/storage/host/scrypt.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { unpackFixture } from './support.ts'
 
@@ -84,7 +85,7 @@ test('a long file is encrypted and decrypted in slices', async () => {
 test('a thread derives the same key as Node itself, and rejects a cost that is refused', async () => {
   const salt = randomBytes(16)
   const cost = { N: 4, r: 8, p: 1, maxmem: 2 ** 20 }
-  const key = await scryptInThread('grüner Tee', salt, 32, cost)
+  const key = await scryptInThread('grüner Tee', salt, 2)
   expect(Buffer.from(key)).toEqual(scryptSync('grüner Tee', salt, 32, cost))
-  await expect(scryptInThread('grüner Tee', salt, 32, { ...cost, N: 3 })).rejects.toThrow(/scrypt/i)
+  await expect(scryptInThread('grüner Tee', salt, 0)).rejects.toThrow(/scrypt/i)
 })

@@ -1,0 +1,89 @@
+/** Opens an encrypted data folder, and converts one. It is loaded only for those. */
+import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import type { Random } from '../../../src-shared/basics/random.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
+import type { ConversionProgress } from '../../../src-shared/ipc/encryption.ts'
+import { isOwnName } from '../../core/data-dir/own-names.ts'
+import { identityFile } from '../../network/identity/identity.ts'
+import { DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
+import {
+  type Conversion,
+  openSealed,
+  sealFolder,
+  unsealFolder,
+} from '../../storage/sealed/conversion.ts'
+import { measureConversion } from '../../storage/sealed/conversion-size.ts'
+import { mendKeys } from '../../storage/sealed/key-files.ts'
+import type { OpenKeys } from '../../storage/sealed/keys.ts'
+import type { DeviceOpenError } from '../device/open-errors.ts'
+
+export interface DataDisk {
+  /** Has the files in plain text. */
+  readonly disk: HostDisk
+  /** The folder as it is stored. */
+  readonly stored: HostDisk
+  /** Null: it is not encrypted. */
+  readonly keys: OpenKeys | null
+}
+
+export interface ConversionOptions {
+  readonly random: Random
+  readonly onConverting?: ((progress: ConversionProgress) => void) | undefined
+}
+
+/** An identity of a version that no earlier release reads. No later identity may have this number. */
+const stub = {
+  name: identityFile,
+  bytes: toUtf8('{"format":"quire-device","version":2,"encrypted":true}\n'),
+}
+
+export async function openEncrypted(
+  stored: HostDisk,
+  open: OpenKeys,
+  options: ConversionOptions,
+): Promise<Outcome<DataDisk, DeviceOpenError>> {
+  const conversion = { disk: stored, random: options.random, isOwn: isOwnName, stub }
+  let keys: OpenKeys | null = open
+  try {
+    if (open.keys.state === 'sealed') await mendKeys(stored, open.keys)
+    else keys = await convert(conversion, open, options)
+  } catch (cause) {
+    if (cause instanceof DiskFailed && cause.failure === 'full') return fail(diskFull)
+    throw cause
+  } finally {
+    await stored.close()
+  }
+  if (keys === null) return ok({ disk: stored, stored, keys })
+  const disk = Object.assign(openSealed(conversion, keys), { close: () => stored.close() })
+  return ok({ disk, stored, keys })
+}
+
+async function convert(
+  conversion: Conversion,
+  open: OpenKeys,
+  { onConverting }: ConversionOptions,
+): Promise<OpenKeys | null> {
+  const isEncrypting = open.keys.state === 'sealing'
+  const { totalBytes } = await measureConversion(conversion, isEncrypting)
+  let doneBytes = 0
+  const onCopied = (bytes: number): void => {
+    doneBytes = Math.min(totalBytes, doneBytes + bytes)
+    onConverting?.({ isEncrypting, doneBytes, totalBytes })
+  }
+  onCopied(0)
+  const reporting = { ...conversion, onCopied }
+  const keys = isEncrypting ? await sealFolder(reporting, open) : null
+  if (!isEncrypting) await unsealFolder(reporting, open)
+  onCopied(totalBytes)
+  return keys
+}
+
+const diskFull = userError(
+  'disk',
+  message(
+    'encryption.disk-full',
+    'The disk became full while the notes were converted. Nothing is lost. Make room and start Quire again, and it goes on.',
+  ),
+)
