@@ -1,5 +1,6 @@
-/** A device whose peer is off: at rest, typing, starting, meeting the others again, and importing. Beside 0.6.0, or `--against`. */
+/** A device whose peer is off: at rest, typing, starting, meeting the others again, importing, and changing files. Beside 0.6.0, or `--against`. */
 import { measureBacklogs } from './alone/backlogs.ts'
+import { measureFileChanges } from './alone/file-changes.ts'
 import { measureImport } from './alone/import.ts'
 import { measureRest } from './alone/rest.ts'
 import { measureKey, measureReunion, measureStart } from './alone/versions.ts'
@@ -12,6 +13,7 @@ const parts = {
   reunion: measureReunion,
   backlogs: measureBacklogs,
   import: measureImport,
+  files: measureFileChanges,
 }
 
 export async function benchAlone(print: (line: object) => void): Promise<void> {
