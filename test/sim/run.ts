@@ -159,8 +159,7 @@ function isQuiet(world: World): boolean {
   return belongs(world).every(({ process, standing }) => {
     if (standing === 'refused' && world.profile.kind === 'anything') return true
     if (process?.isOpen !== true || process.machine.index !== commit) return false
-    const isSettled =
-      process.proposer.sizes.commands === 0 && !process.attachments.naming.hasPending
+    const isSettled = process.proposer.sizes.commands === 0 && !process.attachments.pending.hasAny
     return process.leader === BigInt(leader.id) && isSettled
   })
 }

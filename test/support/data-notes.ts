@@ -14,7 +14,7 @@ export async function noteAt(device: Device, path: string): Promise<string> {
     const { attachments, machine } = await device.member()
     const state = machine.state.files.get(path.toLowerCase())?.state ?? 'purged'
     const isDone =
-      state === 'purged' && !attachments.naming.hasPending && attachments.isCommitted(path)
+      state === 'purged' && !attachments.pending.hasAny && attachments.isCommitted(path)
     return isDone && attachments.at(path)?.note
   })
 }
@@ -77,13 +77,11 @@ export async function saveLettered(
 /** The cards of each canvas outside Trash by its address, once nothing is left to commit or to convert. */
 export async function settledCanvases(device: Device): Promise<Record<string, string>> {
   const { attachments, machine, proposer } = await device.member()
-  const { naming } = attachments
+  const { pending } = attachments
   const isLive = (file: FileRecord) => file.state === 'active' && file.path.endsWith('.canvas')
   await until('the canvases are settled', () => {
-    const waits = (file: FileRecord) =>
-      usesDataNotes(machine.state) || naming.pendingTrash.has(file)
-    const isPending =
-      naming.hasPending || naming.replacements.hasPending || proposer.sizes.commands > 0
+    const waits = (file: FileRecord) => usesDataNotes(machine.state) || pending.trash.has(file)
+    const isPending = pending.hasAny || proposer.sizes.commands > 0
     return !isPending && ![...machine.state.files.values()].filter(isLive).some(waits)
   })
   const canvases: Record<string, string> = {}

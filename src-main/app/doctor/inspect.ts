@@ -1,4 +1,4 @@
-import { batchFiles } from '../../core/attachments/queue-formats.ts'
+import { batchFiles } from '../../core/attachments/pending/formats.ts'
 import { readSettings, settingsFile } from '../../core/data-dir/device-settings.ts'
 import {
   activityDir,

@@ -1,7 +1,6 @@
 /** Finds the small files of a later release that a device cannot run without. A start calls this before it changes anything. */
 
-import { pendingTrashFile } from '../../core/attachments/pending-trash.ts'
-import { batchFiles, changeFiles, replacementFiles } from '../../core/attachments/queue-formats.ts'
+import { pendingJsonFiles } from '../../core/attachments/pending/formats.ts'
 import { chosenFile } from '../../core/cluster/chosen-voters.ts'
 import { lastingAddressesFile } from '../../core/cluster/discovery/lasting-addresses.ts'
 import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
@@ -54,10 +53,7 @@ const required: readonly JsonFile<unknown, never>[] = [
   keptNotesFile,
   meaningsFile,
   overwrittenFile,
-  pendingTrashFile,
-  batchFiles,
-  replacementFiles,
-  changeFiles,
+  ...pendingJsonFiles,
   renameFiles,
 ]
 

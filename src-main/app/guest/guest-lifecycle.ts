@@ -106,7 +106,7 @@ export class GuestLifecycle {
     const { hostId, selfId, self, attachments, options } = this.#parts
     const lost = attachments.declinedBy(hostId).filter(({ client }) => client !== selfId)
     if (lost.length === 0 || self.writeBlocker() !== null) return
-    attachments.naming.carried
+    attachments.pending.carried
       .add(lost.map((each) => ({ ...each, client: selfId })))
       .catch((error: unknown) =>
         options.log.warn(`files: cannot return lost attachments: ${error}`),

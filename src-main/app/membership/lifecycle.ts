@@ -175,7 +175,7 @@ export class Lifecycle {
     self.isSilent = true
     proposer.stop()
     documents.resume(files.pending)
-    await attachments.naming.open() // Recover and joining bring the pending names along.
+    await attachments.pending.open() // Recover and joining bring the pending names along.
     options.log.error(`app: ${logTruncated.message}`)
     options.events.status()
   }

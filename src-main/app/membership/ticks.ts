@@ -105,11 +105,8 @@ function tickIsolated(member: Parts, pace: ElectionPace): void {
 
 function hasNothingWaiting({ self, proposer, attachments, renames }: Parts): boolean {
   const { leaderId, failure } = self
-  const pending = proposer.sizes.commands + attachments.naming.unshared.length
-  const { replacements, carried, changes } = attachments.naming
-  if (carried.size > 0 || changes.size > 0) return false
-  if (replacements.hasPending && replacements.blocker === null) return false
-  return leaderId !== null && failure === null && pending === 0 && !renames.isRenaming
+  if (proposer.sizes.commands > 0 || attachments.pending.needsTicks) return false
+  return leaderId !== null && failure === null && !renames.isRenaming
 }
 
 /** Ignores offline members: a reconnection wakes the group. */

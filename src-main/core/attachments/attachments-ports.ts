@@ -12,12 +12,12 @@ import type { ExchangePorts } from './carried/exchange.ts'
 import type { ServingPorts } from './content-requests.ts'
 import type { FetcherPorts } from './fetcher.ts'
 import type { HoldersPorts } from './holders.ts'
-import type { NamingPorts } from './naming-ports.ts'
+import type { PendingPorts } from './pending/ports.ts'
 import type { PurgesPorts } from './purges.ts'
 
 export interface AttachmentsPorts
   extends Omit<
-      NamingPorts,
+      PendingPorts,
       'state' | 'contents' | 'fetchNow' | 'dataFileAt' | 'becomesNote' | 'formerlyAt' | 'changedAt'
     >,
     Omit<PurgesPorts, 'state'>,

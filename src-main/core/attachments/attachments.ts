@@ -32,14 +32,16 @@ import { FileWriter } from './file-writer.ts'
 import { isRenameMarker } from './former-paths.ts'
 import { Holders } from './holders.ts'
 import { LinkScanner } from './link-scanner.ts'
-import { Naming } from './naming.ts'
 import { NoteLinks } from './note-links.ts'
+import type { Naming } from './pending/naming.ts'
+import { PendingChanges } from './pending/pending-changes.ts'
 import { Purges } from './purges.ts'
 import { type Reimported, reimport } from './reimport.ts'
 import { Whereabouts } from './whereabouts.ts'
 
 export class Attachments {
   readonly #ports: AttachmentsPorts
+  readonly pending: PendingChanges
   readonly naming: Naming
   readonly links: NoteLinks
   readonly canvases: Canvases
@@ -70,7 +72,7 @@ export class Attachments {
     const here = () => this.#here
     const lookup = new FileLookup(ports, this)
     this.#lookup = lookup
-    this.naming = new Naming({
+    this.pending = new PendingChanges({
       ...ports,
       formerlyAt: (key) => this.renames.formerlyAt(key),
       changedAt: (key) => this.changes.changedAt(key),
@@ -79,10 +81,12 @@ export class Attachments {
       dataFileAt: (key) => this.dataFiles.at(key),
       changed: () => this.#onNamesChanged(),
     })
-    const { naming } = this
-    this.renames = new FileRenames(ports, { naming, lookup })
+    const { pending } = this
+    const { naming } = pending
+    this.naming = naming
+    this.renames = new FileRenames(ports, { pending, lookup })
     this.changes = new FileChanges(ports, {
-      naming,
+      pending,
       lookup,
       renames: this.renames,
       isRescuing: () => this.#purges.isRescuing,
@@ -107,13 +111,13 @@ export class Attachments {
       names: () => this.names,
     })
     this.links = new NoteLinks(
-      () => state().files.size + this.dataFiles.size > 0 || this.naming.hasPending,
+      () => state().files.size + this.dataFiles.size > 0 || this.pending.hasAny,
       () => this.names,
       () => state().notes.values(),
     )
     this.#scanner = new LinkScanner(ports, this.links)
     this.#writer = new FileWriter(ports, this)
-    const toFetch = () => [...records(), ...this.naming.carried.records]
+    const toFetch = () => [...records(), ...this.pending.carried.records]
     const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
     serveContents(carrying)
     this.#fetcher = new Fetcher({
@@ -123,7 +127,7 @@ export class Attachments {
       onRoomChanged: () => ports.changed(),
     })
     this.#exchange = new Exchange(carrying, {
-      naming: this.naming,
+      pending,
       isHere: (hash) => this.#here?.has(hash) ?? false,
       onAccepted: () => this.#fetcher.scheduleScan(),
     })
@@ -136,9 +140,9 @@ export class Attachments {
       attachmentRecords: () => this.#lookup.attachmentRecords(),
     })
     this.#purges = new Purges(ports, {
-      naming: this.naming,
+      pending,
       here,
-      records: () => [...this.#lookup.namedRecords(), ...this.naming.replacements.records],
+      records: () => [...this.#lookup.namedRecords(), ...this.pending.replacements.records],
       hasMoved: (file) =>
         isRenameMarker(file) ||
         (this.dataFiles.at(fileKey(file)) ?? this.renames.formerlyAt(fileKey(file))) !== null,
@@ -160,7 +164,7 @@ export class Attachments {
   /** Call after the state has been restored from disk. */
   async start(): Promise<void> {
     await this.dataFiles.open()
-    await this.naming.open()
+    await this.pending.open()
     this.#here = await this.#ports.contents.hashes()
     this.#ports.contents.onDamage.add(this.#onDamage)
     this.rescueAll()
@@ -187,12 +191,9 @@ export class Attachments {
 
   /** Call once per tick. */
   tick(): void {
-    this.naming.tick()
+    this.pending.tick()
     this.#holders.tick()
     this.#exchange.tick()
-    this.renames.tick()
-    this.changes.committer.tick()
-    this.conversion.tick()
     if (this.#haveDataFilesChanged) this.#ports.changed()
     this.#haveDataFilesChanged = false
     this.tickUpkeep()
@@ -212,7 +213,7 @@ export class Attachments {
 
   /** Whether a replacement or a change is pending, or a device that is not listed in `away` is known to lack the bytes of a file. */
   isReplicating(away: readonly DeviceId[]): boolean {
-    const { replacements, changes } = this.naming
+    const { replacements, changes } = this.pending
     return this.#holders.isAnyLacking(away) || replacements.hasPending || changes.size > 0
   }
 
@@ -237,14 +238,9 @@ export class Attachments {
     if (result.kind !== 'applied' || result.changed.length === 0) return
     this.renames.onTableChanged()
     this.changes.invalidate()
-    this.naming.carried.onApplied(result.changed)
+    this.pending.onApplied(result.changed)
     for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
     this.#purges.rescue(result.changed)
-    for (const file of result.changed)
-      if (file.state === 'trashed') this.naming.pendingTrash.onTrashed(file)
-    if (result.changed.some(({ state }) => state === 'active'))
-      this.naming.pendingTrash.skipRetryDelay()
-    this.naming.replacements.tick()
     this.#onTableChanged(result.index)
   }
 
@@ -258,13 +254,13 @@ export class Attachments {
   }
 
   /**
-   * Restores the purged files that pending edits link to, and checks the carried names. Call after the whole state was replaced, before the
+   * Restores the purged files that pending edits link to, and checks the pending changes. Call after the whole state was replaced, before the
    * documents catch up with it.
    */
   rescueAll(): void {
     this.renames.onTableChanged()
     this.changes.invalidate()
-    this.naming.carried.onStateReplaced()
+    this.pending.onStateReplaced()
     this.#purges.rescue([...this.#ports.state().files.values()])
   }
 

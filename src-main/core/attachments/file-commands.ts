@@ -2,15 +2,24 @@
 import type { FileCommand } from '../../../src-shared/files/command.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
-import type { NamingPorts } from './naming-ports.ts'
+import type { PendingPorts } from './pending/ports.ts'
 
 const markAttemptsMax = 3
 const markTimeoutMs = 5_000
 
 /** The proposal may be rejected or lost, so the caller retries until the table shows the change. */
-export function proposeCommand(ports: Pick<NamingPorts, 'propose'>, command: FileCommand): void {
+export function proposeCommand(ports: Pick<PendingPorts, 'propose'>, command: FileCommand): void {
   const entries = encodeCommand(command)
   if (entries.ok) ports.propose(entries.value[0])
+}
+
+/** Trashes, restores or purges exactly this version of a record. */
+export function markCommand(
+  { clock, selfId }: Pick<PendingPorts, 'clock' | 'selfId'>,
+  { source, path, changedAt }: FileRecord,
+  as: FileRecord['state'],
+): FileCommand {
+  return { kind: 'files.mark', client: selfId, at: clock.wall(), source, path, base: changedAt, as }
 }
 
 /** How a file is shown until its command is committed. It lies beyond every log index, so no peer's report of what it holds covers it. */
@@ -23,10 +32,11 @@ export function pendingRecordOf(
 
 /** Trashes, restores or purges a file. False if the change did not commit, or the name now belongs to different content. */
 export async function markFile(
-  { conditions, clock, selfId, state, mayPropose, propose }: NamingPorts,
+  ports: PendingPorts,
   file: Pick<NamedFile, 'source' | 'path' | 'hash'>,
   as: FileRecord['state'],
 ): Promise<boolean> {
+  const { conditions, state, mayPropose } = ports
   const record = () => {
     const found = state().files.get(fileKey(file))
     return found?.hash === file.hash ? found : undefined
@@ -35,10 +45,8 @@ export async function markFile(
     const before = record()
     if (before === undefined || before.state === as || before.state === 'purged') break
     if (!(await conditions.until(mayPropose, markTimeoutMs))) break
-    const { source, path, changedAt: base } = before
-    const header = { client: selfId, at: clock.wall(), source, path, base, as }
-    proposeCommand({ propose }, { kind: 'files.mark', ...header })
-    await conditions.until(() => record()?.changedAt !== base, markTimeoutMs)
+    proposeCommand(ports, markCommand(ports, before, as))
+    await conditions.until(() => record()?.changedAt !== before.changedAt, markTimeoutMs)
   }
   return record()?.state === as
 }

@@ -12,12 +12,12 @@ import type { AttachmentsPorts } from './attachments-ports.ts'
 import { type DataFiles, isDataFile } from './data-notes/data-files.ts'
 import { isMarked } from './data-notes/merge-marks.ts'
 import type { FileRenames } from './file-renames.ts'
-import type { Naming } from './naming.ts'
+import type { PendingChanges } from './pending/pending-changes.ts'
 
 type Ports = Pick<AttachmentsPorts, 'state' | 'documents'>
 
 interface Parts {
-  readonly naming: Naming
+  readonly pending: PendingChanges
   readonly dataFiles: DataFiles
   readonly renames: FileRenames
 }
@@ -37,8 +37,7 @@ export class FileLookup {
       if (!isEditedInQuire(record)) yield record
       else if (this.#parts.dataFiles.at(fileKey(record)) !== null)
         continue // The attachment is being converted into that data note.
-      else
-        yield this.#parts.naming.pendingTrash.has(record) ? { ...record, state: 'trashed' } : record
+      else yield this.#parts.pending.trash.has(record) ? { ...record, state: 'trashed' } : record
     }
     yield* this.#parts.dataFiles.records()
   }
@@ -47,12 +46,12 @@ export class FileLookup {
   isAttachment(key: string, { fields }: Pick<Note, 'fields'>): boolean {
     const record = this.#ports.state().files.get(key)
     if (record !== undefined && record.state !== 'purged') return !isMarked(fields, record)
-    return this.#parts.naming.records.some((each) => fileKey(each) === key)
+    return this.#parts.pending.naming.records.some((each) => fileKey(each) === key)
   }
 
   /** The visible files without the data notes. Each has its newest pending content and its former paths. */
   *attachmentRecords(): Iterable<FileRecord> {
-    const { replacements } = this.#parts.naming
+    const { replacements } = this.#parts.pending
     const { paths } = this.#parts.renames
     for (const record of this.namedRecords()) {
       const isReplaced = replacements.hasPending && replacements.latestAt(fileKey(record)) !== null
@@ -66,16 +65,17 @@ export class FileLookup {
     for (const record of this.#ports.state().files.values()) {
       if (record.state !== 'purged') yield record
     }
-    yield* this.#parts.naming.records
+    yield* this.#parts.pending.naming.records
   }
 
   /** The file that this device shows at this address, with pending changes. A former path finds a renamed file. */
   at(address: string): FileRecord | null {
-    const { naming, dataFiles, renames } = this.#parts
+    const { pending, dataFiles, renames } = this.#parts
     const key = foldCase(address)
     const matches = (record: FileRecord) => fileKey(record) === key
-    const latest = naming.replacements.latestAt(key) ?? dataFiles.at(key)
-    const record = latest ?? this.#findCommitted(address) ?? naming.records.find(matches) ?? null
+    const latest = pending.replacements.latestAt(key) ?? dataFiles.at(key)
+    const record =
+      latest ?? this.#findCommitted(address) ?? pending.naming.records.find(matches) ?? null
     return renames.toVisible(record) ?? renames.formerlyAt(key)
   }
 
@@ -97,7 +97,7 @@ export class FileLookup {
 
   /** The newest pending content of this file, and the reason that it is not committed yet. */
   pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
-    const { replacements } = this.#parts.naming
+    const { replacements } = this.#parts.pending
     const record = replacements.latestAt(foldCase(address))
     return record && { hash: record.hash, reason: replacements.reasonFor(record) }
   }

@@ -11,7 +11,7 @@ import type { DataWriter } from './data-notes/data-writer.ts'
 import { notCommitted, purgeNeedsGroup } from './errors.ts'
 import type { FileLookup } from './file-lookup.ts'
 import type { FileRenames } from './file-renames.ts'
-import type { Naming } from './naming.ts'
+import type { Naming } from './pending/naming.ts'
 import type { Purges } from './purges.ts'
 
 type Ports = Pick<AttachmentsPorts, 'proposalBlocker' | 'isCutOff' | 'mayPropose' | 'changing'>

@@ -24,13 +24,14 @@ import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { type ApiError, notNow, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import { fileNameTaken, noSuchFile, notCommitted, unusablePath } from './errors.ts'
-import { proposeCommand } from './file-commands.ts'
+import { markCommand, proposeCommand } from './file-commands.ts'
 import { FormerPaths } from './former-paths.ts'
-import type { Naming } from './naming.ts'
-import { namesPerCommand, proposeAgainMs } from './naming-ports.ts'
+import type { PendingChanges } from './pending/pending-changes.ts'
+import { namesPerCommand } from './pending/ports.ts'
+import { type Job, proposeAgainMs } from './pending/scheduler.ts'
 
 interface Files {
-  readonly naming: Naming
+  readonly pending: PendingChanges
   /** Without the pending renames, which are carried out here one by one. */
   readonly lookup: {
     at(address: string): FileRecord | null
@@ -42,16 +43,17 @@ interface Files {
 const leaderWaitMs = 5_000
 const proposalsMax = 5
 
-export class FileRenames {
+/** As a job, it cleans up after renames. */
+export class FileRenames implements Job {
+  readonly activity = 'after a rename'
   readonly #ports: AttachmentsPorts
   readonly #files: Files
   #paths: FormerPaths | null = null
-  #isCleaningUp = false
-  #nextCleanUpAt = 0
 
   constructor(ports: AttachmentsPorts, files: Files) {
     this.#ports = ports
     this.#files = files
+    files.pending.scheduler.schedule(this)
   }
 
   get paths(): FormerPaths {
@@ -62,7 +64,7 @@ export class FileRenames {
   /** Call after the table has changed. */
   onTableChanged(): void {
     this.#paths = null
-    this.#nextCleanUpAt = 0
+    this.#files.pending.scheduler.schedule(this)
   }
 
   /** Adds the former paths to a record. Returns null for a marker or a leftover. */
@@ -111,22 +113,20 @@ export class FileRenames {
     )
   }
 
-  tick(): void {
-    const { clock, mayPropose, isProvisional, writeBlocker, log } = this.#ports
-    if (this.#isCleaningUp || clock.now() < this.#nextCleanUpAt) return
-    if (isProvisional || !mayPropose() || writeBlocker() !== null) return
-    this.#nextCleanUpAt = clock.now() + proposeAgainMs
-    this.#isCleaningUp = true
-    void this.#cleanUp()
-      .catch((error: unknown) => log.warn(`files: after a rename; will retry: ${String(error)}`))
-      .finally(() => {
-        this.#isCleaningUp = false
-      })
+  isDue(): boolean {
+    const { mayPropose, isProvisional, writeBlocker } = this.#ports
+    return !isProvisional && mayPropose() && writeBlocker() === null
+  }
+
+  async runRound(): Promise<void> {
+    await this.#redirectReplacements()
+    if (this.#obsoleteRecords().length === 0 || !(await this.#ports.catchUp())) return
+    await this.#purge(this.#obsoleteRecords().slice(0, namesPerCommand))
   }
 
   async #move(address: string, path: string): Result<null> {
     const { clock, selfId, state } = this.#ports
-    const { replacements } = this.#files.naming
+    const { replacements } = this.#files.pending
     const file = this.#files.lookup.at(address)
     if (file === null) return fail(noSuchFile)
     if (file.path === path) return ok(null)
@@ -158,12 +158,6 @@ export class FileRenames {
     return beside(numberUntilFree(addHashSuffix(portableFileName(fileNameOf(path)), hash), isTaken))
   }
 
-  async #cleanUp(): Promise<void> {
-    await this.#redirectReplacements()
-    if (this.#obsoleteRecords().length === 0 || !(await this.#ports.catchUp())) return
-    await this.#purge(this.#obsoleteRecords().slice(0, namesPerCommand))
-  }
-
   /** Leftovers stay while a member is older than format 5. It knows no former paths, so its links need them. */
   #obsoleteRecords(): readonly FileRecord[] {
     const { markers, leftovers } = this.paths
@@ -174,7 +168,7 @@ export class FileRenames {
 
   /** Moves pending replacements to the file's new path, if they were saved before this device learned of the rename. */
   async #redirectReplacements(): Promise<void> {
-    const { replacements } = this.#files.naming
+    const { replacements } = this.#files.pending
     for (const replacement of replacements.pending) {
       const target = this.formerlyAt(fileKey(replacement.file))
       if (target === null) continue
@@ -185,12 +179,8 @@ export class FileRenames {
 
   /** Purges exactly these versions of the records. `markFile` would retry on a newer one, which may be the file after a rename back. */
   async #purge(records: readonly FileRecord[]): Promise<boolean> {
-    const { clock, selfId, state } = this.#ports
-    const now = (record: FileRecord) => state().files.get(fileKey(record))
-    const commands = records.map(({ source, path, changedAt: base }) => {
-      const header = { client: selfId, at: clock.wall(), source, path, base }
-      return { kind: 'files.mark', ...header, as: 'purged' } as const
-    })
+    const now = (record: FileRecord) => this.#ports.state().files.get(fileKey(record))
+    const commands = records.map((record) => markCommand(this.#ports, record, 'purged'))
     await this.#commit(commands, () =>
       records.every((record) => now(record)?.changedAt !== record.changedAt),
     )

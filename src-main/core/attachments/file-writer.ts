@@ -18,7 +18,7 @@ import type { DataWriter } from './data-notes/data-writer.ts'
 import { isReadableFile } from './data-notes/file-identity.ts'
 import { addError } from './errors.ts'
 import { type BasedFile, mayMerge, mergeAndStore } from './merged-contents.ts'
-import type { Naming } from './naming.ts'
+import type { PendingChanges } from './pending/pending-changes.ts'
 
 type Ports = Pick<
   AttachmentsPorts,
@@ -27,7 +27,7 @@ type Ports = Pick<
 
 /** The files as this device shows them. */
 interface VisibleFiles {
-  readonly naming: Naming
+  readonly pending: PendingChanges
   readonly dataWriter: DataWriter
   readonly changes: Pick<FileChanges, 'beforeReplacing'>
   /** Removes the content, unless it has a name. */
@@ -53,7 +53,7 @@ export class FileWriter {
     isAvoided?: (name: string, hash: string) => boolean,
   ): Result<NamedFile> {
     return this.#storeAndName(named.path, bytes, (content) =>
-      this.#files.naming.name(
+      this.#files.pending.naming.name(
         { ...named, ...content },
         { isAvoided: (name) => isAvoided?.(name, content.hash) === true },
       ),
@@ -63,7 +63,7 @@ export class FileWriter {
   /** Like `put`, for a path that texts may link to already. Without a majority, a free path gets no hash suffix. */
   putLinked(named: Pick<NamedFile, 'source' | 'path'>, bytes: ByteSource): Result<NamedFile> {
     return this.#storeAndName(named.path, bytes, (content) =>
-      this.#files.naming.name({ ...named, ...content }, { isLinked: true }),
+      this.#files.pending.naming.name({ ...named, ...content }, { isLinked: true }),
     )
   }
 
@@ -99,7 +99,7 @@ export class FileWriter {
         // After a crash the writer may know a name that this device has yet to apply again.
         const isWriterAhead = known === undefined && baseHash !== undefined
         if (visible === null && !isWriterAhead) {
-          await this.#files.naming.assignAll([file])
+          await this.#files.pending.naming.assignAll([file])
           return ok(false)
         }
         return ok(await this.#addReplacement({ file, baseHash: baseHash ?? hash }, visible))
@@ -122,7 +122,7 @@ export class FileWriter {
     const { dataWriter } = this.#files
     const isStale = baseHash !== visible.hash
     if (isStale && dataWriter.hasUnmergedSave(visible)) {
-      await this.#files.naming.replacements.add(file, baseHash)
+      await this.#files.pending.replacements.add(file, baseHash)
       return ok(true)
     }
     const text = await dataWriter.readText(file)
@@ -148,7 +148,7 @@ export class FileWriter {
       if (visible !== null) await this.#files.changes.beforeReplacing(visible, file.hash)
       // It is committed before the file's pending renames, so under the path that the group knows.
       const { path } = visible?.beforeChanges ?? visible ?? file
-      await this.#files.naming.replacements.add({ ...file, path }, baseHash)
+      await this.#files.pending.replacements.add({ ...file, path }, baseHash)
     }
     const { contents } = this.#ports
     const isMerged =
@@ -188,7 +188,7 @@ export class FileWriter {
     files: readonly NamedFile[],
     times: ReadonlyMap<NamedFile, string> = new Map(),
   ): Promise<void> {
-    const { naming } = this.#files
+    const { naming } = this.#files.pending
     await naming.assignAll(files.filter((file) => !times.has(file)))
     for (const [file, at] of times) await naming.assignDated(file, at)
     const error = files.length === 0 ? null : this.#ports.writeBlocker()

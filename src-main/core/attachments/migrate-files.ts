@@ -13,15 +13,15 @@ import {
   toNamedFile,
   validatePath,
 } from '../../../src-shared/files/file.ts'
-import { originalPathOf, type Replacement } from '../../../src-shared/files/replacing.ts'
+import { originalPathOf } from '../../../src-shared/files/replacing.ts'
 import { MirrorTwins } from '../../logic/matching/mirror-twins.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import { filesLinkedFrom } from '../note-files/export-files.ts'
 import type { Attachments } from './attachments.ts'
-import type { Addition } from './carried/addition.ts'
 import type { FileChange } from './changes/change.ts'
 import { isFormerData } from './data-notes/file-versions.ts'
 import { FormerPaths, shownFiles } from './former-paths.ts'
+import type { PendingItems } from './pending/pending-changes.ts'
 
 /** The result of migrating the canvases and view specs, which happens before the other files. */
 export interface MigratedData {
@@ -34,20 +34,13 @@ export interface MigratedData {
 interface FilesTo {
   readonly identity: { readonly clusterId: ClusterId }
   readonly machine: { readonly state: NotesState }
-  readonly attachments: Pick<Attachments, 'naming' | 'records' | 'at'>
+  readonly attachments: Pick<Attachments, 'naming' | 'pending' | 'records' | 'at'>
 }
 
-interface FilesFrom {
+interface FilesFrom extends Partial<PendingItems> {
   readonly clusterId: ClusterId
   readonly state: NotesState
-  /** Files that had no name in the group yet, and that no other device knew of. */
   readonly pendingFiles: readonly NamedFile[]
-  /** Pending files that other devices may hold too. */
-  readonly carriedFiles?: readonly Addition[]
-  /** New contents that the group had not committed. */
-  readonly replacements?: readonly Replacement[]
-  /** Renames, trashings and restorings that the group had not committed. */
-  readonly fileChanges?: readonly FileChange[]
 }
 
 /** Both groups have the same log up to `index`; `notes` were written here after it. */
@@ -67,7 +60,7 @@ export async function migrateFiles(
   since: Divergence,
   migrateData: (files: readonly NamedFile[]) => Promise<MigratedData>,
 ): Promise<ReadonlyMap<string, NamedFile>> {
-  const { naming } = to.attachments
+  const { naming, pending } = to.attachments
   const from = await migrateCarried(last, to, since)
   const all = selectFiles(from, to, since)
   // Canvases and view specs go first. Once their former contents are added, those would look like versions that the new group has had.
@@ -106,14 +99,14 @@ export async function migrateFiles(
       pendingCopies.has(file) ||
       (wasTrashed(file) && !(isSameGroup && from.pendingFiles.includes(file))),
   )
-  await naming.pendingTrash.add(toTrash.map((file) => renamed.get(addressOf(file)) ?? file))
-  await naming.replacements.adopt(
+  await pending.trash.add(toTrash.map((file) => renamed.get(addressOf(file)) ?? file))
+  await pending.replacements.adopt(
     (from.replacements ?? []).map((each) => {
       const { source, path } = renamed.get(addressOf(each.file)) ?? each.file
       return { ...each, file: { ...each.file, source, path } }
     }),
   )
-  await naming.changes.adopt((from.fileChanges ?? []).map((each) => followNames(each, renamed)))
+  await pending.changes.adopt((from.fileChanges ?? []).map((each) => followNames(each, renamed)))
   return renamed
 }
 
@@ -146,7 +139,7 @@ async function migrateCarried(from: FilesFrom, to: FilesTo, since: Divergence): 
       pendingFiles: [...from.pendingFiles, ...carriedFiles.map(({ file }) => file)],
     }
   }
-  await to.attachments.naming.carried.adopt(carriedFiles)
+  await to.attachments.pending.carried.adopt(carriedFiles)
   return from
 }
 

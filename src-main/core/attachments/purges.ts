@@ -31,8 +31,8 @@ import type { Contents } from '../../storage/contents/contents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { readCanvasText } from './canvases.ts'
 import { isFormerData } from './data-notes/file-versions.ts'
-import type { Naming } from './naming.ts'
-import { proposeAgainMs } from './naming-ports.ts'
+import type { PendingChanges } from './pending/pending-changes.ts'
+import { proposeAgainMs } from './pending/scheduler.ts'
 
 export interface PurgesPorts {
   /** True for a second membership that is open during a join. It shares the content store with the current one. */
@@ -50,7 +50,7 @@ export interface PurgesPorts {
 }
 
 interface Files {
-  readonly naming: Naming
+  readonly pending: PendingChanges
   /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
   /** The files that are not purged. */
@@ -106,14 +106,14 @@ export class Purges {
 
   /** Removes the purged contents without waiting for a tick. False: one has to wait. Rejects as the disk does. */
   async eraseDeleted(): Promise<boolean> {
-    const { naming, records } = this.#files
+    const { pending, records } = this.#files
     await this.addEarlier()
     await Promise.allSettled(this.#removals.values())
     for (const hash of this.#removals.keys()) this.add(hash)
     this.#removals.clear()
     for (const { hash } of records()) this.#purged.delete(hash)
     this.#removeUnnamed()
-    const isDone = [...this.#purged].every((hash) => naming.needsContent(hash))
+    const isDone = [...this.#purged].every((hash) => pending.needsContent(hash))
     await Promise.all(this.#removals.values())
     return isDone
   }
@@ -147,7 +147,7 @@ export class Purges {
         !this.#purging.has(fileKey(file)) &&
         !this.#files.hasMoved(file),
     )
-    const restored = purged.filter((file) => this.#files.naming.changes.isRestoring(file))
+    const restored = purged.filter((file) => this.#files.pending.changes.isRestoring(file))
     if (purged.length === 0) return
     this.#keep([...restored, ...this.#findNewlyLinked(purged, this.#pendingTexts())])
     void this.#rescueForAttachments(purged)
@@ -176,10 +176,10 @@ export class Purges {
   /** The pending contents of canvases that are attachments must be read first. No content is removed meanwhile. */
   async #rescueForAttachments(purged: readonly FileRecord[]): Promise<void> {
     const { contents, log } = this.#ports
-    const { unshared, carried, replacements } = this.#files.naming
+    const { naming, carried, replacements } = this.#files.pending
     // The last content of each file counts. The group knows what the first one started from.
     const saves = new Map<string, { readonly file: NamedFile; readonly baseHash: string | null }>()
-    const added = [...unshared, ...carried.records].map((file) => ({ file, baseHash: null }))
+    const added = [...naming.unshared, ...carried.records].map((file) => ({ file, baseHash: null }))
     for (const save of [...added, ...replacements.pending]) {
       const { file } = save
       if (isCanvas(file) && !isFormerData(file))
@@ -229,7 +229,7 @@ export class Purges {
 
   async #nameRescued(): Promise<void> {
     const { clock, log } = this.#ports
-    const { naming } = this.#files
+    const { naming } = this.#files.pending
     if (this.#rescued.size === 0 || clock.now() < this.#nextRescueAt) return
     this.#nextRescueAt = Number.POSITIVE_INFINITY
     const files = [...this.#rescued.values()]
@@ -253,12 +253,12 @@ export class Purges {
    */
   #removeUnnamed(): void {
     const { contents, applied, logged, isProvisional, isClosed } = this.#ports
-    const { naming, here, records } = this.#files
+    const { pending, here, records } = this.#files
     if (this.#purged.size === 0 || isProvisional || here() === null || applied() < logged()) return
     if (this.isRescuing || isClosed()) return
     for (const { hash } of records()) this.#purged.delete(hash)
     for (const hash of this.#purged) {
-      if (naming.needsContent(hash) || contents.isReceiving(hash)) continue
+      if (pending.needsContent(hash) || contents.isReceiving(hash)) continue
       this.#purged.delete(hash)
       this.#remove(hash)
     }

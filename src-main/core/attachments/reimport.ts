@@ -24,14 +24,14 @@ import type { DataWriter } from './data-notes/data-writer.ts'
 import { isReadableFile } from './data-notes/file-identity.ts'
 import { formerContents } from './data-notes/file-versions.ts'
 import type { FileWriter } from './file-writer.ts'
-import type { Naming } from './naming.ts'
+import type { PendingChanges } from './pending/pending-changes.ts'
 
 type Ports = Pick<AttachmentsPorts, 'contents' | 'state'>
 
 type Address = Pick<NamedFile, 'source' | 'path'>
 
 interface Files extends Pick<FileWriter, 'replace' | 'store' | 'unpin'> {
-  readonly naming: Naming
+  readonly pending: PendingChanges
   readonly dataFiles: DataFiles
   readonly dataWriter: DataWriter
   fetchNow(hash: string): Promise<void>
@@ -64,8 +64,8 @@ export async function reimport(
   file: NamedFile,
   present: FileRecord,
 ): Result<Reimported> {
-  const { naming } = files
-  const all = [...ports.state().files.values(), ...naming.records, ...naming.replacements.records]
+  const { naming, replacements } = files.pending
+  const all = [...ports.state().files.values(), ...naming.records, ...replacements.records]
   const named = { ...file, source: present.source, path: present.path }
   const first = atFirstPath(files, present, file)
   const addresses = isDataFile(present) ? ownAddressesOf(files, present, first) : [named]
@@ -148,8 +148,8 @@ function isUndone(hashes: readonly (string | null)[], hash: string): boolean {
 }
 
 /** Keeps a stored content as the merge base for the next import. */
-async function keepAsBase({ naming, dataWriter }: Files, file: NamedFile): Promise<void> {
-  await naming.pendingTrash.add([await dataWriter.addCopy(file, 'imported')])
+async function keepAsBase({ pending, dataWriter }: Files, file: NamedFile): Promise<void> {
+  await pending.trash.add([await dataWriter.addCopy(file, 'imported')])
 }
 
 async function importIntoNote(

@@ -4,10 +4,10 @@ import { hasRecordOf, pathBeside } from '../../../src-shared/files/replacing.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { namesDir } from '../notes/stored-list.ts'
 import { applyChanges } from './changes/change.ts'
-import type { QueueFormat } from './durable-queue.ts'
 import { pendingRecordOf } from './file-commands.ts'
 import { shownFiles } from './former-paths.ts'
-import { batchFiles, changeFiles, commandFiles, replacementFiles } from './queue-formats.ts'
+import type { QueueFormat } from './pending/durable-queue.ts'
+import { batchFiles, changeFiles, commandFiles, replacementFiles } from './pending/formats.ts'
 
 /** The files of the table, followed by the pending ones, as the device showed them. A pending content whose name is taken becomes `NAME (saved DATE).EXT`. */
 export async function salvageFiles(disk: Disk, table: FileTable): Promise<readonly FileRecord[]> {

@@ -16,11 +16,11 @@ import type { Exchange } from './carried/exchange.ts'
 import type { FileChanges } from './changes/file-changes.ts'
 import { isDataFile } from './data-notes/data-files.ts'
 import type { Holders } from './holders.ts'
-import type { Naming } from './naming.ts'
 import type { NoteLinks } from './note-links.ts'
+import type { PendingChanges } from './pending/pending-changes.ts'
 
 interface VisibleFiles {
-  readonly naming: Naming
+  readonly pending: PendingChanges
   readonly changes: Pick<FileChanges, 'keys'>
   readonly links: NoteLinks
   readonly names: FileNames
@@ -53,12 +53,12 @@ export class Whereabouts {
    * new files are left out, because the edit of the note that links to them is counted already.
    */
   get unsentCount(): number {
-    const { hasPending, unshared, carried, replacements } = this.#files.naming
-    if (!hasPending) return 0
+    const { hasAny, naming, carried, replacements } = this.#files.pending
+    if (!hasAny) return 0
     const { selfId, memberIds } = this.#ports
     const shared = carried.records.filter((file) => file.client === selfId && isEditedInQuire(file))
     const added = [
-      ...unshared.filter(
+      ...naming.unshared.filter(
         (file) => isEditedInQuire(file) && this.#files.committedAt(addressOf(file)) === null,
       ),
       ...shared.filter((file) => !memberIds().some((id) => this.#parts.exchange.has(id, file))),
@@ -70,7 +70,7 @@ export class Whereabouts {
   /** Returns a test for whether a member holds every file that the note links to; null if no member can lack one. */
   hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
     // The usual case needs no parse of the note.
-    if (!this.#files.naming.hasPending && this.#parts.holders.isAllHeld) return null
+    if (!this.#files.pending.hasAny && this.#parts.holders.isAllHeld) return null
     return (member) =>
       this.#files.links
         .filesOf(note)

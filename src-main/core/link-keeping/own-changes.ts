@@ -200,7 +200,7 @@ export class OwnChanges {
         const note = machine.state.notes.get(change.id)
         if (documents.pending(change.id) === null)
           change.index = note?.seqs[selfId]?.index ?? machine.index
-      } else if (!isUnderWay && !attachments.naming.needsContent(change.hash)) {
+      } else if (!isUnderWay && !attachments.pending.needsContent(change.hash)) {
         indices ??= newestIndices(machine.state.files)
         change.index = indices.get(change.hash) ?? machine.index
       }

@@ -142,11 +142,11 @@ export class Repairs {
   /** The group has not decided yet which name the attachment gets. */
   #isUnnamed(target: Target | null): boolean {
     if (target === null || typeof target === 'string') return false
-    const { naming, names } = this.#ports.attachments
+    const { pending, names } = this.#ports.attachments
     const isChanged = (file: FileRecord) =>
       file.hash === target.hash && file.beforeChanges !== undefined
     return (
-      naming.needsContent(target.hash) || names.withName(fileNameOf(target.path)).some(isChanged)
+      pending.needsContent(target.hash) || names.withName(fileNameOf(target.path)).some(isChanged)
     )
   }
 

@@ -99,7 +99,7 @@ export class BackupApi {
 /** All in one turn, so that the state and the pending edits belong together. */
 function sourceOf(member: BackupParts): BackupSource {
   const { machine, documents, attachments, history, identity, replica, texts } = member
-  const pendingFiles = [...attachments.naming.pending, ...attachments.naming.replacements.copies]
+  const pendingFiles = attachments.pending.asNewFiles
   const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
   const counted = [...machine.state.notes.values()].filter(
     ({ fields }) => dataKindOf(fields) === null,

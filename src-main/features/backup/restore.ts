@@ -8,7 +8,7 @@ import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.t
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { isFormerData } from '../../core/attachments/data-notes/file-versions.ts'
-import { replacementFiles } from '../../core/attachments/queue-formats.ts'
+import { replacementFiles } from '../../core/attachments/pending/formats.ts'
 import { type FounderPorts, foundFrom } from '../../core/data-dir/founding.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.ts'
 import { pendingUnder, writeOutbox } from '../../core/data-dir/pending-edits.ts'

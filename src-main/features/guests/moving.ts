@@ -80,7 +80,8 @@ export async function moveFiles(
   { attachments, machine }: MovingGuest,
   { hasForked }: { readonly hasForked: boolean },
 ): Promise<void> {
-  const { unshared, carried } = from.attachments.naming
+  const { unshared } = from.attachments.naming
+  const { carried } = from.attachments.pending
   const here = await from.options.contents.hashes()
   const own = carried.additions.filter(({ client }) => client === from.selfId)
   const others = carried.additions.filter(
@@ -89,11 +90,11 @@ export async function moveFiles(
   const files = [...unshared]
   if (machine.state.members.has(from.hostId)) {
     // The group has the same history, so its table tells which of them were committed, and perhaps deleted since [P6].
-    await attachments.naming.carried.adopt([...own, ...others])
+    await attachments.pending.carried.adopt([...own, ...others])
   } else {
     // A join leaves the tombstones behind. Unless the host has lost something, what it lacks of the others' was deleted.
     if (hasForked)
-      await attachments.naming.carried.add(others.map((each) => ({ ...each, base: 0 })))
+      await attachments.pending.carried.add(others.map((each) => ({ ...each, base: 0 })))
     files.push(...own.map(({ file }) => file))
   }
   for (const file of files) {

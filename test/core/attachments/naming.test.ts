@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Naming } from '../../../src-main/core/attachments/naming.ts'
+import { PendingChanges } from '../../../src-main/core/attachments/pending/pending-changes.ts'
 import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
@@ -20,9 +20,9 @@ function alone(
   disk: LyingDisk,
   files = new Map<string, FileRecord>(),
   saved = { commit: 0 },
-): Naming {
+): PendingChanges {
   const clock = new ManualClock()
-  return new Naming({
+  return new PendingChanges({
     changing: (_files, work) => work(),
     disk,
     clock,
@@ -43,25 +43,25 @@ function alone(
 
 test('an uncommitted file name is proposed again after a restart', async () => {
   const disk = new LyingDisk()
-  await alone(disk).assignAll([soup])
+  await alone(disk).naming.assignAll([soup])
   const next = alone(disk.crash(() => false))
   await next.open()
-  expect(next.pending).toEqual([soup])
+  expect(next.naming.pending).toEqual([soup])
 })
 
 test('a committed name stays on disk until the local log records the commit', async () => {
   const disk = new LyingDisk()
   const files = new Map<string, FileRecord>()
   const saved = { commit: 6 }
-  const naming = alone(disk, files, saved)
+  const pending = alone(disk, files, saved)
   const afterTickAndCrash = async () => {
-    naming.tick()
+    pending.tick()
     await new Promise(setImmediate)
     const next = alone(disk.crash(() => false))
     await next.open()
-    return next.pending
+    return next.naming.pending
   }
-  await naming.assignAll([soup])
+  await pending.naming.assignAll([soup])
   files.set(fileKey(soup), { ...soup, state: 'active', client: '1', at: '', changedAt: 7 })
   expect(await afterTickAndCrash()).toEqual([soup])
   saved.commit = 7
@@ -70,8 +70,8 @@ test('a committed name stays on disk until the local log records the commit', as
 
 test('a file whose name was taken meanwhile gets its fallback name', async () => {
   const files = new Map<string, FileRecord>()
-  const naming = alone(new LyingDisk(), files)
-  await naming.assignAll([soup])
+  const pending = alone(new LyingDisk(), files)
+  await pending.naming.assignAll([soup])
   const theirs = {
     ...soup,
     hash: 'b'.repeat(64),
@@ -81,11 +81,11 @@ test('a file whose name was taken meanwhile gets its fallback name', async () =>
     changedAt: 7,
   }
   files.set(fileKey(soup), theirs as FileRecord)
-  naming.tick()
+  pending.tick()
   // Also while the new name is being written.
-  expect(naming.hasPending).toBe(true)
+  expect(pending.hasAny).toBe(true)
   await expect
-    .poll(() => naming.pending.map(({ path }) => path))
+    .poll(() => pending.naming.pending.map(({ path }) => path))
     .toEqual([`soup-${soup.hash.slice(0, 10)}.png`])
 })
 
@@ -98,21 +98,21 @@ test('purging an image does not purge another image that now has its name', asyn
     at: '',
     changedAt: 7,
   }
-  const naming = alone(new LyingDisk(), new Map([[fileKey(soup), theirs as FileRecord]]))
-  expect(await naming.mark(soup, 'purged')).toBe(false)
+  const pending = alone(new LyingDisk(), new Map([[fileKey(soup), theirs as FileRecord]]))
+  expect(await pending.naming.mark(soup, 'purged')).toBe(false)
 })
 
 test('a content that was replaced right after its addition gets no second name', async () => {
   const files = new Map<string, FileRecord>()
-  const naming = alone(new LyingDisk(), files)
-  await naming.assignAll([soup])
-  const [added] = naming.records
+  const pending = alone(new LyingDisk(), files)
+  await pending.naming.assignAll([soup])
+  const [added] = pending.naming.records
   const former = { ...added, path: 'soup (replaced).png', state: 'trashed', changedAt: 8 } as const
   files.set(fileKey(former), former)
   files.set(fileKey(soup), { ...added, hash: 'b'.repeat(64), client: '2', changedAt: 8 })
-  naming.tick()
+  pending.tick()
   await new Promise(setImmediate)
-  expect(naming.pending).toEqual([])
+  expect(pending.naming.pending).toEqual([])
 })
 
 test.each(['before', 'after'])(

@@ -5,7 +5,7 @@ import { fileOf, World } from './carried/world.ts'
 
 const saves = {
   name: ({ naming }, text: string) => naming.assignAll([fileOf(`${text}.png`, text)]),
-  replacement: ({ naming }, text: string) => naming.replacements.add(fileOf('a.png', text), ''),
+  replacement: ({ pending }, text: string) => pending.replacements.add(fileOf('a.png', text), ''),
 }
 
 async function startDevice() {
@@ -63,7 +63,7 @@ test('after a restart, names are committed in the order in which they were saved
 test('scheduling a file for the trash fails on a full disk, and can be retried', async () => {
   const world = await World.of(1)
   const [device] = world.devices
-  const trash = () => device.attachments.naming.pendingTrash.add([fileOf('old.png', 'Old')])
+  const trash = () => device.attachments.pending.trash.add([fileOf('old.png', 'Old')])
   await device.import('old.png', 'Old')
   device.disk.fault = ({ verb }) => (verb === 'write' ? { kind: 'fail', failure: 'full' } : null)
   await expect(trash()).rejects.toThrow('brought-trash.json')

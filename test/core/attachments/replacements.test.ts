@@ -1,8 +1,8 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Naming } from '../../../src-main/core/attachments/naming.ts'
-import { proposeAgainMs } from '../../../src-main/core/attachments/naming-ports.ts'
+import { PendingChanges } from '../../../src-main/core/attachments/pending/pending-changes.ts'
+import { proposeAgainMs } from '../../../src-main/core/attachments/pending/scheduler.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { newState, putFile } from '../../../src-main/logic/replicated/state.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
@@ -38,7 +38,7 @@ function newWorld(first = fileWith(0), ports = {}) {
       replacements: null,
       async restart() {
         device.disk = device.disk.crash(() => false)
-        const naming = new Naming({
+        const pending = new PendingChanges({
           changing: (_files, work) => work(),
           ...ports,
           catchUp: async () => device.index === world.log.length + 1,
@@ -54,8 +54,8 @@ function newWorld(first = fileWith(0), ports = {}) {
           changed: () => undefined,
           propose: (entry) => world.sent.push(entry),
         })
-        await naming.open()
-        device.replacements = naming.replacements
+        await pending.open()
+        device.replacements = pending.replacements
       },
       catchUp() {
         for (const entry of world.log.slice(device.index - 1))

@@ -92,7 +92,7 @@ function waitingOn(changes: Record<string, object>, { purges = 1, leaderId = nul
       pending: ['note.change', 'note.forget', ...Array(purges).fill('note.purge')].map(deletion),
     },
     attachments: {
-      naming: {
+      pending: {
         changes: { pending: actions.map((action) => ({ action, paths: ['a.png'] })) },
         replacements: { latest: [{ source: '', path: 'c.pdf' }] },
       },

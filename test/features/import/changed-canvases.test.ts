@@ -26,7 +26,7 @@ async function opened(context: Parameters<typeof household>[0], form = 'attachme
     if (file.kind !== 'text') throw new Error(`${name} is ${file.kind}`)
     return file
   }
-  const settled = () => until('the commit', () => !member.attachments.naming.hasPending)
+  const settled = () => until('the commit', () => !member.attachments.pending.hasAny)
   return {
     device,
     read,
@@ -48,9 +48,9 @@ async function opened(context: Parameters<typeof household>[0], form = 'attachme
     },
     async emptyTrash() {
       await settled()
-      const { pendingTrash } = member.attachments.naming
+      const { trash } = member.attachments.pending
       await until('the copies are in Trash', () =>
-        [...member.machine.state.files.values()].every((file) => !pendingTrash.has(file)),
+        [...member.machine.state.files.values()].every((file) => !trash.has(file)),
       )
       for (const file of await device.files.list({ note: null, unused: null }))
         if (file.isTrashed) value(await device.files.mark(file.path, 'purged'))

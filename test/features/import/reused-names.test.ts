@@ -124,7 +124,7 @@ test('a picture that was renamed in both keeps its notes, and notes and cards sh
   const device = await household(context).start('Laptop')
   await bring(device, {}, { 'Gas.md': '![[image.png]]', 'img/image.png': 'gas' })
   const { attachments } = await device.member()
-  await until('the commit', () => !attachments.naming.hasPending)
+  await until('the commit', () => !attachments.pending.hasAny)
   value(await attachments.renames.rename('Vault/img/image.png', 'img/gas.png'))
   await importVault(device, {
     'Gas.md': '![[gas.png]]',
@@ -272,7 +272,7 @@ class Story {
     const { attachments, machine, proposer } = await this.#device.member()
     await until('all is committed and converted', () => {
       const isWaiting = [...machine.state.files.values()].some(({ state }) => state === 'active')
-      return !isWaiting && !attachments.naming.hasPending && proposer.sizes.commands === 0
+      return !isWaiting && !attachments.pending.hasAny && proposer.sizes.commands === 0
     })
   }
 

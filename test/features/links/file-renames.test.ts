@@ -219,7 +219,7 @@ test('importing the vault again finds a renamed file, and does not take its new 
   value(await rename(device, 'Vault/a.png', 'Vault/Pics/b.png'))
   expect(await bring('Map')).toBe('Map')
   expect(await bring('New map')).toBe('New map')
-  await soon(async () => (await device.member()).attachments.naming.hasPending).toBe(false)
+  await soon(async () => (await device.member()).attachments.pending.hasAny).toBe(false)
   expect(await bring('Map')).toBe('New map')
 })
 

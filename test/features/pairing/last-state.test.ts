@@ -19,7 +19,7 @@ function midway(stored: readonly Uint8Array[]) {
     documents: { withPending: () => [] },
     renames: { unsent: [] },
     texts: { loadAll: async () => undefined },
-    attachments: { naming: { carried: {}, replacements: {}, changes: {} } },
+    attachments: { pending: { items: {} } },
     history: { frames: async () => machine.frames },
   }
   return { machine, member }

@@ -1,7 +1,7 @@
 /** Earlier releases read the small JSON files, so each is written exactly as they wrote it. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { batchFiles, replacementFiles } from '../../../src-main/core/attachments/queue-formats.ts'
+import { batchFiles, replacementFiles } from '../../../src-main/core/attachments/pending/formats.ts'
 import { chosenFile } from '../../../src-main/core/cluster/chosen-voters.ts'
 import { hintsFile } from '../../../src-main/core/cluster/discovery/address-hints.ts'
 import { lastingAddressesFile } from '../../../src-main/core/cluster/discovery/lasting-addresses.ts'

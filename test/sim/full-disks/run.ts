@@ -186,7 +186,7 @@ class Story {
         const status = await this.#statusOf(machine)
         if (!status?.cluster.leaderId || status.outbox.pending > 0 || status.trouble) return false
         if (status.members.filter(({ role }) => role === 'voter').length < 2) return false
-        if ((await this.#world.memberOf(machine))?.attachments.naming.hasPending) return false
+        if ((await this.#world.memberOf(machine))?.attachments.pending.hasAny) return false
         indices.add(status.cluster.appliedIndex)
       }
       return indices.size === 1

@@ -145,7 +145,7 @@ export async function unsettled(world: GuestsWorld, first = world.host): Promise
     digestHex(machine.state.digest) === digestHex(host.machine.state.digest) &&
     machine.index === host.machine.index &&
     [...documents.withPending()].length === 0 &&
-    !attachments.naming.hasPending
+    !attachments.pending.hasAny
   for (const machine of world.remaining) {
     const member = await world.memberOf(machine)
     if (member === null || !isLevel(member)) return machine.name

@@ -43,7 +43,7 @@ test('a committed note is only on the phone until the host has the bytes of its 
   await home.replace(current, 'tea', `tea ![](${file.path})`)
   current.options.contents.read = async () => null
   home.phone.connect()
-  await home.waitFor(() => !current.documents.pending(id) && !current.attachments.naming.hasPending)
+  await home.waitFor(() => !current.documents.pending(id) && !current.attachments.pending.hasAny)
   await home.run(5_000)
   expect(home.guest.badge(id)).toBe('only-here')
 

@@ -2,7 +2,7 @@ import type { Mutant } from './mutant.ts'
 
 const contents = 'src-main/storage/contents/contents.ts'
 const apply = 'src-main/logic/replicated/files/apply.ts'
-const naming = 'src-main/core/attachments/naming.ts'
+const naming = 'src-main/core/attachments/pending/naming.ts'
 const carried = 'src-main/core/attachments/carried'
 const carrying = ['test/core/attachments/carried/carrying.test.ts']
 
@@ -94,7 +94,7 @@ export const filesMutants: readonly Mutant[] = [
   },
   {
     name: 'a carrier proposes a file before it has caught up',
-    file: `${carried}/carried-names.ts`,
+    file: 'src-main/core/attachments/pending/carried-names.ts',
     from: 'const isCurrent = await catchUp()',
     to: 'const isCurrent = true',
     tests: carrying,

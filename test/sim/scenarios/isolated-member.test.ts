@@ -37,7 +37,7 @@ test.each(['leader', 'follower'] as const)(
       vi.spyOn(process.proposer, 'pending', 'get'),
       vi.spyOn(process.proposer, 'sizes', 'get'),
       vi.spyOn(process.documents, 'withPending'),
-      vi.spyOn(process.attachments.naming, 'tick'),
+      vi.spyOn(process.attachments.pending, 'tick'),
     ]
     await world.run(120_000)
     expect(ticks).toHaveBeenCalledTimes(60)

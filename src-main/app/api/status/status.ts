@@ -146,7 +146,7 @@ function copyField({ self }: StatusParts): Pick<Status, 'copy'> {
 
 /** The files whose new content waits. To a script, a canvas or a view spec is such a file even if it is a note. */
 function replacementsOf({ attachments, proposer }: StatusParts): readonly WaitingContent[] {
-  const { replacements } = attachments.naming
+  const { replacements } = attachments.pending
   const lines = new Map<string, WaitingContent>()
   for (const { document } of attachments.dataFiles.size === 0 ? [] : proposer.pending) {
     const file = attachments.dataFiles.of(document.noteId)
@@ -215,7 +215,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     })),
     leaderId: member.self.leaderId,
     isFileReplicating: member.attachments.isReplicating(away),
-    fileBlocker: member.attachments.naming.replacements.blocker,
+    fileBlocker: member.attachments.pending.replacements.blocker,
     isCalledByUnknown: unknownCaller !== null && input.isQueuedKey?.(unknownCaller) !== true,
     isFileInDoubt: member.attachments.isInDoubt,
     pending,

@@ -67,7 +67,7 @@ function listDeletions({ proposer }: OwnParts): WaitingChange[] {
 }
 
 function listFileChanges({ attachments }: OwnParts): WaitingChange[] {
-  const { changes, replacements } = attachments.naming
+  const { changes, replacements } = attachments.pending
   return [
     ...changes.pending.map(({ action, paths }) => ({ ...action, name: paths[0] ?? '' })),
     ...replacements.latest.map((file) => ({ kind: 'replace' as const, name: addressOf(file) })),

@@ -11,13 +11,13 @@ import type { PeerError } from '../../../network/transport/member-messages.ts'
 import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
 import type { GuestPeers } from '../../cluster/guest-peers.ts'
 import type { ApiError } from '../../requests/errors.ts'
-import type { Naming } from '../naming.ts'
-import type { NamingPorts } from '../naming-ports.ts'
-import { additionsPerBatch, batchSchema } from '../queue-formats.ts'
+import { additionsPerBatch, batchSchema } from '../pending/formats.ts'
+import type { PendingChanges } from '../pending/pending-changes.ts'
+import type { PendingPorts } from '../pending/ports.ts'
 import { type Addition, idOf, proposedNamesIn } from './addition.ts'
 
 export interface ExchangePorts
-  extends Pick<NamingPorts, 'clock' | 'log' | 'state' | 'applied' | 'changed'> {
+  extends Pick<PendingPorts, 'clock' | 'log' | 'state' | 'applied' | 'changed'> {
   readonly peers: Peers
   readonly guests?: Pick<GuestPeers, 'isAdmitted' | 'mayBring'>
   memberIds(): readonly DeviceId[]
@@ -30,7 +30,7 @@ export interface ExchangePorts
 }
 
 interface Files {
-  readonly naming: Pick<Naming, 'carried' | 'share'>
+  readonly pending: Pick<PendingChanges, 'naming' | 'carried'>
   /** Whether this device has the content's bytes. */
   isHere(hash: string): boolean
   /** Called after this device has accepted additions, so that their bytes get fetched. */
@@ -85,9 +85,9 @@ export class Exchange {
 
   /** The additions that the peer has declined, and whose bytes are on this device. */
   declinedBy(id: DeviceId): readonly Addition[] {
-    const { naming, isHere } = this.#files
+    const { pending, isHere } = this.#files
     const replies = this.#peers.get(id)?.replies
-    return naming.carried.additions.filter(
+    return pending.carried.additions.filter(
       (each) => replies?.get(idOf(each)) === 'declined' && isHere(each.file.hash),
     )
   }
@@ -106,7 +106,7 @@ export class Exchange {
       writeBlocker,
       maySend = () => writeBlocker() === null,
     } = this.#ports
-    const { carried } = this.#files.naming
+    const { carried } = this.#files.pending
     if (carried.size === 0) this.#peers.clear()
     if (carried.size === 0 && !isCutOff()) return
     const online = peers.online()
@@ -127,7 +127,7 @@ export class Exchange {
     const { clock, log } = this.#ports
     this.#nextShareAt = Number.POSITIVE_INFINITY
     try {
-      await this.#files.naming.share()
+      await this.#files.pending.naming.share()
       this.#nextShareAt = clock.now()
     } catch (error) {
       log.warn(`files: cannot share pending attachments; will retry: ${String(error)}`)
@@ -138,7 +138,7 @@ export class Exchange {
   /** Offers all that is new to the peer, and one batch of what it has not stored yet. One request is in flight at a time. */
   async #runRound(id: DeviceId, peer: Peer): Promise<void> {
     peer.nextRoundAt = Number.POSITIVE_INFINITY
-    const held = this.#files.naming.carried.byId
+    const held = this.#files.pending.carried.byId
     for (const key of peer.replies.keys()) if (!held.has(key)) peer.replies.delete(key)
     const fresh = [...held].flatMap(([key, { addition }]) =>
       peer.replies.has(key) ? [] : addition,
@@ -157,7 +157,7 @@ export class Exchange {
   /** Sends one batch and records the replies. Returns false if the request failed. */
   async #offer(id: DeviceId, { replies }: Peer, batch: readonly Addition[]): Promise<boolean> {
     const { peers, applied, changed } = this.#ports
-    const additions = batch.filter((each) => this.#files.naming.carried.has(idOf(each)))
+    const additions = batch.filter((each) => this.#files.pending.carried.has(idOf(each)))
     if (additions.length === 0) return true
     const offer = { index: applied(), additions }
     const response = await peers.request(id, offerRequest, offer, offerTimeoutMs)
@@ -177,8 +177,8 @@ export class Exchange {
     from: DeviceId,
   ): Promise<PeerReply> {
     const { state, memberIds, guests, writeBlocker, log } = this.#ports
-    const { naming, isHere, onAccepted } = this.#files
-    const { carried } = naming
+    const { pending, isHere, onAccepted } = this.#files
+    const { carried } = pending
     const isMember = !isTombstoned(state().members, from) && memberIds().includes(from)
     if (!isMember && !guests?.isAdmitted(from)) return fail(notMember)
     if (writeBlocker() !== null) return fail(cannotStore)

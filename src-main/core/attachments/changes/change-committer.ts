@@ -15,8 +15,9 @@ import type { AttachmentsPorts } from '../attachments-ports.ts'
 import { notCommitted } from '../errors.ts'
 import type { FileLookup } from '../file-lookup.ts'
 import type { FileRenames } from '../file-renames.ts'
-import type { Naming } from '../naming.ts'
-import { commitWaitMs, proposeAgainMs } from '../naming-ports.ts'
+import type { PendingChanges } from '../pending/pending-changes.ts'
+import { commitWaitMs } from '../pending/ports.ts'
+import type { Job } from '../pending/scheduler.ts'
 import { type DroppedChange, type FileChange, keysOf, subjectOf } from './change.ts'
 
 /** The value has the notes whose links were rewritten. An error means that the change was dropped. */
@@ -30,7 +31,7 @@ export interface LinkedRenames {
 }
 
 export interface CommitterParts {
-  readonly naming: Naming
+  readonly pending: PendingChanges
   readonly renames: FileRenames
   /** The files without the pending changes. */
   readonly lookup: Pick<FileLookup, 'at'>
@@ -44,19 +45,20 @@ export interface CommitterParts {
 /** The refusals of a rename that are about the new name, and would be repeated. */
 const nameErrors: readonly ApiError['kind'][] = ['name-taken', 'malformed', 'does-not-fit']
 
-export class ChangeCommitter {
+export class ChangeCommitter implements Job {
+  readonly activity = 'committing a change'
   readonly #ports: AttachmentsPorts
   readonly #parts: CommitterParts
   #renames: LinkedRenames | null = null
   /** For the changes whose outcome a caller waits for. Null: there is none yet. */
   readonly #outcomes = new Map<number, ChangeOutcome | null>()
-  /** `reaching`: it finds out whether there is a majority. */
-  #stage: 'idle' | 'reaching' | 'committing' = 'idle'
-  #nextRoundAt = 0
+  /** True from when a round has found a majority until it ends. */
+  #isCommitting = false
 
   constructor(ports: AttachmentsPorts, parts: CommitterParts) {
     this.#ports = ports
     this.#parts = parts
+    parts.pending.scheduler.schedule(this)
   }
 
   /** Call once the membership is the device's own. */
@@ -72,44 +74,43 @@ export class ChangeCommitter {
     const { conditions, mayPropose, isClosed } = this.#ports
     const isOver = (): boolean => this.#outcomes.get(number) !== null
     this.#outcomes.set(number, null)
-    this.tick()
+    this.#parts.pending.scheduler.runIfDue(this)
     await conditions.until(isOver, mayPropose() ? Math.max(ms, commitWaitMs) : ms)
-    while (!isOver() && this.#stage === 'committing' && mayPropose() && !isClosed())
+    while (!isOver() && this.#isCommitting && mayPropose() && !isClosed())
       await conditions.until(isOver, commitWaitMs)
     const outcome = this.#outcomes.get(number) ?? null
     this.#outcomes.delete(number)
     return outcome
   }
 
-  /** Call once per tick. */
-  tick(): void {
-    const { clock, log } = this.#ports
-    const renames = this.#renames
-    if (renames === null || this.#stage !== 'idle' || clock.now() < this.#nextRoundAt) return
-    if (this.#next() === null) return
-    this.#stage = 'reaching'
-    void this.#runRound(renames)
-      .catch((error: unknown) => {
-        log.warn(`files: cannot commit a change; will retry: ${String(error)}`)
-        return false
-      })
-      .then((isThrough) => {
-        this.#nextRoundAt = isThrough ? 0 : clock.now() + proposeAgainMs
-        this.#stage = 'idle'
-      })
+  isDue(): boolean {
+    return this.#renames !== null && this.#next() !== null
+  }
+
+  /** Only a round that fails is followed by a pause. */
+  async runRound(): Promise<void> {
+    const { scheduler } = this.#parts.pending
+    let isThrough = false
+    try {
+      isThrough = this.#renames !== null && (await this.#commitAll(this.#renames))
+    } finally {
+      this.#isCommitting = false
+      if (isThrough) scheduler.schedule(this)
+      else scheduler.postpone(this)
+    }
   }
 
   /** Returns false if the group did not answer. */
-  async #runRound(renames: LinkedRenames): Promise<boolean> {
+  async #commitAll(renames: LinkedRenames): Promise<boolean> {
     await renames.resumed()
     if (!(await this.#ports.catchUp())) return false
-    this.#stage = 'committing'
+    this.#isCommitting = true
     for (let next = this.#next(); next !== null; next = this.#next()) {
       const [number, change] = next
       const outcome = await this.#commit(change, renames)
       if (outcome === null) return false
       if (this.#outcomes.has(number)) this.#outcomes.set(number, outcome)
-      await this.#parts.naming.changes.finish(number)
+      await this.#parts.pending.changes.finish(number)
       this.#ports.conditions.check()
     }
     return true
@@ -118,12 +119,11 @@ export class ChangeCommitter {
   /** The oldest change that can be committed now. The name and the new contents of its file go first, and so do its earlier changes. */
   #next(): readonly [number, FileChange] | null {
     const { mayPropose, writeBlocker, isClosed } = this.#ports
-    const { naming, isRescuing } = this.#parts
-    if (naming.changes.size === 0 || !mayPropose()) return null
+    const { pending, isRescuing } = this.#parts
+    if (pending.changes.size === 0 || !mayPropose()) return null
     if (isClosed() || writeBlocker() !== null || isRescuing()) return null
-    const ahead = [...naming.pending, ...naming.replacements.latest, ...naming.pendingTrash.files]
-    const busy = new Set(ahead.map(fileKey))
-    for (const entry of naming.changes.waiting()) {
+    const busy = pending.keysAhead
+    for (const entry of pending.changes.waiting()) {
       const keys = keysOf(entry[1])
       if (!keys.some((key) => busy.has(key))) return entry
       for (const key of keys) busy.add(key)
@@ -180,7 +180,7 @@ export class ChangeCommitter {
   /** Whether the user has given the file yet another name since, so that this one no longer matters. */
   #isRenamedAgain({ at, source, hashes, action }: FileChange): boolean {
     if (action.kind !== 'rename') return false
-    return this.#parts.naming.changes.pending.some(
+    return this.#parts.pending.changes.pending.some(
       (later) =>
         later.at > at &&
         later.action.kind === 'rename' &&
@@ -192,9 +192,9 @@ export class ChangeCommitter {
 
   /** Links that were written to the new name meanwhile keep finding the file, unless another one has that name. */
   async #keepAsFormerPath(file: FileRecord, path: string): Promise<void> {
-    const { lookup, naming, renames } = this.#parts
+    const { lookup, pending, renames } = this.#parts
     if (file.note !== undefined || lookup.at(addressOf({ ...file, path })) !== null) return
     const marker = renames.paths.markerFor(path, file)
-    if (validatePath(marker.path) === null) await naming.assignAll([marker])
+    if (validatePath(marker.path) === null) await pending.naming.assignAll([marker])
   }
 }

@@ -64,9 +64,9 @@ export class FileChanges {
   }
 
   get #files(): ChangedFiles {
-    const { naming, lookup } = this.#parts
-    if (naming.changes.size === 0) return noChangedFiles
-    this.#cached ??= applyChanges(lookup.records(), naming.changes.pending)
+    const { pending, lookup } = this.#parts
+    if (pending.changes.size === 0) return noChangedFiles
+    this.#cached ??= applyChanges(lookup.records(), pending.changes.pending)
     return this.#cached
   }
 
@@ -153,7 +153,7 @@ export class FileChanges {
 
   /** Call before this device gives a file new content. Its pending changes then accept that content, and leave it restored. */
   async beforeReplacing(file: FileRecord, hash: string): Promise<void> {
-    const { changes } = this.#parts.naming
+    const { changes } = this.#parts.pending
     if (file.beforeChanges === undefined) return
     const first = fileKey(file.beforeChanges)
     await this.#lock.run(async () => {
@@ -183,8 +183,8 @@ export class FileChanges {
   }
 
   #errorOf(file: FileRecord, action: FileAction): ApiError | null {
-    const { naming, renames } = this.#parts
-    if (naming.changes.size >= pendingChangesMax) return tooManyChanges
+    const { pending, renames } = this.#parts
+    if (pending.changes.size >= pendingChangesMax) return tooManyChanges
     if (action.kind !== 'rename') return null
     const marker = renames.paths.markerFor(file.path, { ...file, path: action.to })
     if (validatePath(marker.path) !== null)
@@ -194,6 +194,6 @@ export class FileChanges {
 
   #add(file: FileRecord, action: FileAction, hashes = [file.hash]): Promise<number> {
     const paths = [...new Set([file.path, (file.beforeChanges ?? file).path])]
-    return this.#parts.naming.changes.add({ source: file.source, paths, hashes, action })
+    return this.#parts.pending.changes.add({ source: file.source, paths, hashes, action })
   }
 }

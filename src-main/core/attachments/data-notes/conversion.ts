@@ -27,7 +27,8 @@ import { dataNotesFormat, membersBehind, usesDataNotes } from '../../../logic/re
 import type { ApiError } from '../../requests/errors.ts'
 import type { AttachmentsPorts } from '../attachments-ports.ts'
 import type { FileRenames } from '../file-renames.ts'
-import { namesPerCommand, proposeAgainMs } from '../naming-ports.ts'
+import { namesPerCommand } from '../pending/ports.ts'
+import { type Job, proposeAgainMs } from '../pending/scheduler.ts'
 import type { DataFile } from './data-files.ts'
 import type { DataWriter, DataWriterParts } from './data-writer.ts'
 import { isReadableFile, noteIdsOf } from './file-identity.ts'
@@ -41,7 +42,8 @@ interface Parts extends DataWriterParts {
 /** How long a deletion or a rename waits for a conversion that is due, in ms. */
 const noteWaitMs = 10_000
 
-export class Conversion {
+export class Conversion implements Job {
+  readonly activity = 'converting'
   readonly #ports: AttachmentsPorts
   readonly #parts: Parts
   /** Caches the committed canvases and view specs, including the copies of their former contents. */
@@ -49,24 +51,23 @@ export class Conversion {
   readonly #unreadable = new WeakSet<FileRecord>()
   /** The notes that were purged in this run, by each `fileKey` that they had. Not every note's id can be derived from its path. */
   readonly #purgedNotes = new Map<string, NoteId>()
-  #isRunning = false
-  #nextRoundAt = 0
 
   constructor(ports: AttachmentsPorts, parts: Parts) {
     this.#ports = ports
     this.#parts = parts
+    parts.pending.scheduler.schedule(this)
   }
 
   /** Call after the table, or the bytes on this device, have changed. */
   onFilesChanged(): void {
     this.#records = null
-    this.#nextRoundAt = 0
+    this.#parts.pending.scheduler.schedule(this)
   }
 
   /** Call when a data note is purged, so that the copies of its former contents are purged too. */
   onPurging(id: NoteId, addresses: readonly Pick<NamedFile, 'source' | 'path'>[]): void {
     for (const address of addresses) this.#purgedNotes.set(fileKey(address), id)
-    this.#nextRoundAt = 0
+    this.#parts.pending.scheduler.schedule(this)
   }
 
   /**
@@ -102,7 +103,7 @@ export class Conversion {
   /** Waits for the conversions that are due among these files. Until they end, a note may lack its file's last save. */
   async awaitDue(isOfType: (file: NamedFile) => boolean): Promise<void> {
     const { state, conditions, mayPropose } = this.#ports
-    const { replacements } = this.#parts.naming
+    const { replacements } = this.#parts.pending
     const keys: string[] = []
     for (const record of mayPropose() ? [...state().files.values()].filter(isOfType) : []) {
       if (record.state === 'active' && (await this.willConvert(record))) keys.push(fileKey(record))
@@ -112,17 +113,8 @@ export class Conversion {
     if (keys.length > 0) await conditions.until(() => keys.every(isDone), noteWaitMs)
   }
 
-  /** Starts a round if one is due. Each round reads its work from the state, so it also finishes an interrupted one. */
-  tick(): void {
-    const { clock, log } = this.#ports
-    if (this.#isRunning || clock.now() < this.#nextRoundAt || !this.#mayWrite) return
-    this.#nextRoundAt = clock.now() + proposeAgainMs
-    this.#isRunning = true
-    void this.#runRound()
-      .catch((error: unknown) => log.warn(`files: converting; will retry: ${String(error)}`))
-      .finally(() => {
-        this.#isRunning = false
-      })
+  isDue(): boolean {
+    return this.#mayWrite
   }
 
   get #mayWrite(): boolean {
@@ -130,7 +122,7 @@ export class Conversion {
     return !isProvisional && !isClosed() && writeBlocker() === null
   }
 
-  async #runRound(): Promise<void> {
+  async runRound(): Promise<void> {
     const { state, isLeader, catchUp } = this.#ports
     await this.#mergeReplacements()
     if (!isLeader() || !usesDataNotes(state())) return
@@ -185,7 +177,7 @@ export class Conversion {
     const mayPurge =
       isDeleted ||
       (await (text === null ? this.#moveToConflictCopy(record) : this.#moveIntoNote(record, text)))
-    if (mayPurge && this.#isCurrent(record)) await this.#parts.naming.mark(record, 'purged')
+    if (mayPurge && this.#isCurrent(record)) await this.#parts.pending.naming.mark(record, 'purged')
   }
 
   #isCurrent(record: FileRecord): boolean {
@@ -264,9 +256,9 @@ export class Conversion {
   }
 
   async #keepAsConflict(file: NamedFile): Promise<void> {
-    const { naming, dataWriter } = this.#parts
+    const { pending, dataWriter } = this.#parts
     const active = this.#copiesOf(file).filter(({ state }) => state === 'active')
-    const isKept = [...active, ...naming.pending].some(
+    const isKept = [...active, ...pending.naming.pending].some(
       (copy) => copy.hash === file.hash && isConflictCopy(addressOf(copy), addressOf(file)),
     )
     if (!isKept) await dataWriter.addCopy(file, 'conflict')
@@ -274,9 +266,9 @@ export class Conversion {
 
   /** Merges this device's pending replacements into their notes. The leader cannot, because only this device knows their bases. */
   async #mergeReplacements(): Promise<void> {
-    const { naming, dataFiles, dataWriter } = this.#parts
+    const { pending, dataFiles, dataWriter } = this.#parts
     const queues = new Map<string, Replacement[]>()
-    for (const each of naming.replacements.pending) pushTo(queues, fileKey(each.file), each)
+    for (const each of pending.replacements.pending) pushTo(queues, fileKey(each.file), each)
     for (const [key, queue] of queues) {
       const { files } = this.#ports.state()
       const file = dataFiles.at(key)
@@ -289,7 +281,7 @@ export class Conversion {
           ? queue.slice(0, mergedCount)
           : await this.#mergeRun(file, firstRunOf(queue))
       await this.#ports.documents.whenDurable(file.note)
-      if (this.#mayWrite) await naming.replacements.drop(done)
+      if (this.#mayWrite) await pending.replacements.drop(done)
     }
   }
 

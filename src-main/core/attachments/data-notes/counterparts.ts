@@ -38,7 +38,7 @@ import { externalSaveOf, isMarked } from './merge-marks.ts'
 interface Group {
   readonly machine: { readonly state: NotesState }
   readonly documents: Pick<Documents, 'isIdTaken'>
-  readonly attachments: Pick<Attachments, 'naming' | 'records' | 'at' | 'dataFiles' | 'dataWriter'>
+  readonly attachments: Pick<Attachments, 'pending' | 'records' | 'at' | 'dataFiles' | 'dataWriter'>
 }
 
 export interface IncomingSide {
@@ -80,12 +80,12 @@ export class Counterparts {
   readonly #ambiguousIds = new Set<NoteId>()
 
   constructor(group: Group, side: IncomingSide, slice: Slice) {
-    const { naming, dataFiles, dataWriter } = group.attachments
+    const { pending, dataFiles, dataWriter } = group.attachments
     this.#group = group
     this.#side = side
     this.#twins = new MirrorTwins(group.attachments.records())
     this.#sources = {
-      records: () => [...group.machine.state.files.values(), ...naming.records],
+      records: () => [...group.machine.state.files.values(), ...pending.naming.records],
       readText: (content) => dataWriter.readText(content),
       slice,
     }
@@ -211,9 +211,9 @@ export class Counterparts {
   }
 
   async #versionsOf(file: FileRecord): Promise<readonly FileVersion[]> {
-    const { naming, dataWriter, dataFiles } = this.#group.attachments
+    const { pending, dataWriter, dataFiles } = this.#group.attachments
     if (!isDataFile(file)) {
-      const all = [...this.#sources.records(), ...naming.replacements.records]
+      const all = [...this.#sources.records(), ...pending.replacements.records]
       return attachmentVersions(
         this.#sources,
         all.filter((each) => fileKey(each) === fileKey(file)),

@@ -52,7 +52,7 @@ export interface IntakeGroup {
   readonly documents: Pick<Documents, 'isIdTaken' | 'migrate'>
   readonly attachments: Pick<
     Attachments,
-    'naming' | 'records' | 'at' | 'store' | 'unpin' | 'dataFiles' | 'dataWriter'
+    'naming' | 'pending' | 'records' | 'at' | 'store' | 'unpin' | 'dataFiles' | 'dataWriter'
   >
 }
 
@@ -174,9 +174,9 @@ export class DataIntake {
   }
 
   async #restoreFromTrash(ours: FileRecord, theirs: FileRecord): Promise<void> {
-    const { naming, dataFiles, dataWriter } = this.#group.attachments
+    const { pending, dataFiles, dataWriter } = this.#group.attachments
     if (!this.#rules.revives || ours.state !== 'active' || theirs.state === 'active') return
-    if (!isDataFile(theirs)) return naming.replacements.add(toNamedFile(theirs), theirs.hash)
+    if (!isDataFile(theirs)) return pending.replacements.add(toNamedFile(theirs), theirs.hash)
     const text = dataFiles.textOf(theirs) ?? ''
     unwrap(await dataWriter.merge(theirs, text, text))
   }
@@ -188,23 +188,23 @@ export class DataIntake {
     text: string,
     ours: NamedFile,
   ): Promise<void> {
-    const { naming, dataWriter } = this.#group.attachments
+    const { pending, dataWriter } = this.#group.attachments
     if (isDataFile(into)) {
       unwrap(await dataWriter.merge(into, base, text, [externalSaveOf(ours)]))
       return
     }
     await this.#withStored(into, base ?? emptyBase, ({ hash }) =>
       this.#withStored(into, text, async (file) => {
-        await naming.replacements.add(file, hash)
+        await pending.replacements.add(file, hash)
         if (hash !== into.hash)
-          await naming.pendingTrash.add([await dataWriter.addCopy(file, 'replaced')])
+          await pending.trash.add([await dataWriter.addCopy(file, 'replaced')])
       }),
     )
   }
 
   /** Adds the text as an attachment, for a group with an older member. */
   attach(note: FileRecord, text: string): Promise<NamedFile> {
-    const { naming } = this.#group.attachments
+    const { naming, pending } = this.#group.attachments
     return this.#withStored(note, text, async (file) => {
       const isFree = naming.statusOf(file) === 'free'
       if (isFree) await naming.assignAll([file])
@@ -212,7 +212,7 @@ export class DataIntake {
         ['taken', 'trashed'].includes(naming.statusOf({ ...file, path: tried })),
       )
       const named = isFree ? file : await naming.name({ ...file, path })
-      if (note.state === 'trashed') await naming.pendingTrash.add([named])
+      if (note.state === 'trashed') await pending.trash.add([named])
       return named
     })
   }

@@ -28,13 +28,13 @@ import type { Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { AttachmentsPorts } from '../attachments-ports.ts'
 import { addError, notCommitted } from '../errors.ts'
-import type { Naming } from '../naming.ts'
+import type { PendingChanges } from '../pending/pending-changes.ts'
 import type { DataFile, DataFiles } from './data-files.ts'
 import { creationOf, dataBytesMax, decodeData, isReadableFile, noteIdsOf } from './file-identity.ts'
 import { addMarks, isMarked, type Save } from './merge-marks.ts'
 
 export interface DataWriterParts {
-  readonly naming: Naming
+  readonly pending: PendingChanges
   readonly dataFiles: DataFiles
   fetchNow(hash: string): Promise<void>
 }
@@ -201,7 +201,7 @@ export class DataWriter {
         pushUnchecked(document, { changes: diff(document.text, text) }, at)
       return writes.change(note, edit, noWait)
     }
-    await this.#parts.naming.assignAll([content])
+    await this.#parts.pending.naming.assignAll([content])
     return marked
   }
 
@@ -213,7 +213,7 @@ export class DataWriter {
     if (!added.ok) return fail(addError(path, added.error))
     try {
       const copy = await this.addCopy({ source, path, ...added.value }, 'replaced')
-      await this.#parts.naming.pendingTrash.add([copy])
+      await this.#parts.pending.trash.add([copy])
       return ok(fileKey(copy))
     } finally {
       contents.unpin(added.value.hash)
@@ -223,7 +223,7 @@ export class DataWriter {
   /** Names a stored content as `NAME (KIND DATE).EXT`. */
   async addCopy({ source, path, hash, size, type }: NamedFile, kind: CopyKind): Promise<NamedFile> {
     const { state, clock } = this.#ports
-    const { naming } = this.#parts
+    const { naming } = this.#parts.pending
     const file = { source, path, hash, size, type }
     const pending = new Set(naming.pending.map(fileKey))
     const isTaken = (key: string): boolean => state().files.has(key) || pending.has(key)

@@ -28,7 +28,7 @@ import {
   unusablePath,
 } from '../../../core/attachments/errors.ts'
 import { isRenameMarker } from '../../../core/attachments/former-paths.ts'
-import { proposeAgainMs } from '../../../core/attachments/naming-ports.ts'
+import { proposeAgainMs } from '../../../core/attachments/pending/scheduler.ts'
 import { emptyPlan, type Subject } from '../../../core/notes/renaming/rename-job.ts'
 import { doesNotFit } from '../../../core/notes/writes/metadata-edit.ts'
 import type { ApiError, Result } from '../../../core/requests/errors.ts'

@@ -41,7 +41,7 @@ export interface OldGroup {
   readonly documents: Pick<Documents, 'withPending'>
   readonly renames: Pick<BulkRenames, 'unsent'>
   readonly texts: Pick<TextEviction, 'loadAll'>
-  readonly attachments: Pick<Attachments, 'naming'>
+  readonly attachments: Pick<Attachments, 'pending'>
   readonly links: { readonly keeper: Pick<LinkKeeper, 'handOver'> }
   readonly history: Pick<History, 'frames'>
   readonly logSamples: Pick<LogSamples, 'upTo'>
@@ -101,10 +101,7 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
     state,
     pending: rebasePending(state, member),
     renames: member.renames.unsent,
-    pendingFiles: attachments.naming.unshared,
-    carriedFiles: attachments.naming.carried.additions,
-    replacements: attachments.naming.replacements.pending,
-    fileChanges: attachments.naming.changes.pending,
+    ...attachments.pending.items,
     committedIndex,
     logEnd,
     isWhole,

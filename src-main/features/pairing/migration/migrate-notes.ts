@@ -6,7 +6,6 @@
 import { dataKindIn, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { isFormerData } from '../../../core/attachments/data-notes/file-versions.ts'
 import { migrateFiles } from '../../../core/attachments/migrate-files.ts'
 import { markLog } from '../../../core/cluster/forks/log-marks.ts'
 import { contradictsSamples } from '../../../core/cluster/forks/log-samples.ts'
@@ -208,11 +207,7 @@ async function historyFor(
 export async function migratePending(from: LastState, to: NewGroup): Promise<void> {
   await to.texts.loadAll()
   await to.renames.adopt(from.renames, Number.POSITIVE_INFINITY)
-  await to.attachments.naming.carried.adopt(from.carriedFiles)
-  await to.attachments.naming.assignAll(from.pendingFiles)
-  await to.attachments.naming.pendingTrash.add(from.pendingFiles.filter(isFormerData))
-  await to.attachments.naming.replacements.adopt(from.replacements)
-  await to.attachments.naming.changes.adopt(from.fileChanges)
+  await to.attachments.pending.adopt(from)
   const migrations = [...shownNotesOf(from)].map(async (migrated) => {
     if (await adoptUnsent({ from, to }, migrated)) return
     await migrateAsNew({ from, to }, migrated)

@@ -120,10 +120,7 @@ export async function importZip(device: Device, bytes: Uint8Array, source = 'qui
   const from = { source, name: `${source}.zip`, isConfirmed: true }
   const report = value(await importing.upload(Readable.from([Buffer.from(bytes)]), from))
   const { proposer, attachments } = await device.member()
-  await until(
-    'it is committed',
-    () => proposer.sizes.commands === 0 && !attachments.naming.hasPending,
-  )
+  await until('it is committed', () => proposer.sizes.commands === 0 && !attachments.pending.hasAny)
   return report
 }
 

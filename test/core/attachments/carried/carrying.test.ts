@@ -24,7 +24,7 @@ test('a pending file shows on the device that its author meets, and on a third o
   expect([await b.shows(name), await c.shows(name)]).toEqual(['soup', 'soup'])
   await world.reachGroup([c])
   expect(world.added).toMatchObject([{ path: name, client: '1' }])
-  expect(c.attachments.naming.hasPending).toBe(false)
+  expect(c.attachments.pending.hasAny).toBe(false)
   expect(await c.disk.names('names')).toEqual([])
 })
 
@@ -251,7 +251,7 @@ test('[P6] for any sequence of meetings, a file that a remaining device holds is
     const hashes = world.added.map(({ hash }) => hash)
     expect(hashes).toEqual([...new Set(hashes)])
     expect(hashes).toEqual(expect.arrayContaining(owed.map(({ hash }) => hash)))
-    for (const one of present) expect(one.attachments.naming.hasPending).toBe(false)
+    for (const one of present) expect(one.attachments.pending.hasAny).toBe(false)
   })
   await fc.assert(property, cases(60))
 })

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { checkUp } from '../../../../src-main/app/doctor/inspect.ts'
 import { fallbackNameOf } from '../../../../src-main/core/attachments/carried/addition.ts'
-import { commandsPerRound } from '../../../../src-main/core/attachments/carried/carried-names.ts'
 import { carriedMax, offerRequest } from '../../../../src-main/core/attachments/carried/exchange.ts'
+import { commandsPerRound } from '../../../../src-main/core/attachments/pending/carried-names.ts'
 import {
   additionsPerBatch,
   batchFiles,
-} from '../../../../src-main/core/attachments/queue-formats.ts'
+} from '../../../../src-main/core/attachments/pending/formats.ts'
 import { frameBytesMax } from '../../../../src-main/network/transport/limits.ts'
 import {
   makeDurableDir,
@@ -67,7 +67,7 @@ test.each([0, 1])('a full disk on device %i only delays the exchange', async (fu
 test('a pending file counts as its author’s until the author replies that it lacks the bytes', async () => {
   const world = await World.of(2)
   const [a, b] = world.devices
-  await b.attachments.naming.carried.add(additions(1))
+  await b.attachments.pending.carried.add(additions(1))
   const isFrom = (id: string) => b.attachments.isPendingFrom(id, b.attachments.at('0.png'))
   expect([isFrom('1'), isFrom('2')]).toEqual([true, false])
   await world.meet([a, b])
@@ -97,7 +97,7 @@ test('beside an earlier release the author keeps its file, rarely retries the of
 test('many files travel in bounded requests, and are proposed in bounded rounds', async () => {
   const world = await World.of(2)
   const [a, b] = world.devices
-  await a.attachments.naming.carried.add(additions(commandsPerRound + 1))
+  await a.attachments.pending.carried.add(additions(commandsPerRound + 1))
   await world.meet([a, b], 1)
   const offers = world.requests.filter(({ name }) => name === offerRequest)
   expect(offers.map(({ body }) => body.additions.length)).toEqual([64, 64, 64, 9])
@@ -110,7 +110,7 @@ test('many files travel in bounded requests, and are proposed in bounded rounds'
 
 test('a device takes no more than `carriedMax` additions', async () => {
   const [, b] = (await World.of(2)).devices
-  await b.attachments.naming.carried.add(additions(carriedMax - 1))
+  await b.attachments.pending.carried.add(additions(carriedMax - 1))
   const answer = await offer(b, [addition(carriedMax), addition(carriedMax + 1)])
   expect(answer.value).toEqual(['named', 'declined'])
 })

@@ -1,7 +1,7 @@
 /** [P17] Renaming, deleting and restoring attachments while the other device is off, and what becomes of it at the reunion. */
 import { expect, test } from 'vitest'
 import { pendingChangesMax } from '../../../../src-main/core/attachments/changes/file-changes.ts'
-import { changeFiles } from '../../../../src-main/core/attachments/queue-formats.ts'
+import { changeFiles } from '../../../../src-main/core/attachments/pending/formats.ts'
 import { salvageFiles } from '../../../../src-main/core/attachments/salvage-files.ts'
 import { errorOf, value } from '../../../app/support/devices.ts'
 import { canvasText, fileCard } from '../../../support/canvases.ts'
@@ -20,13 +20,13 @@ async function alone(seed = 1): Promise<Pair> {
 /** The other device makes its changes first, and gets them committed before this one's. */
 async function otherFirst(world: Pair, change: () => Promise<unknown>): Promise<void> {
   const { committer } = (await world.computer()).attachments.changes
-  const { tick } = committer
-  committer.tick = () => undefined
+  const { isDue } = committer
+  committer.isDue = () => false
   await world.switchOn(world.other)
   await world.waitFor(() => world.mayPropose(world.other))
   await change()
   await world.run(3_000)
-  committer.tick = tick
+  committer.isDue = isDue
   await world.settle()
 }
 

@@ -112,10 +112,7 @@ test('importing a vault again finds a file that was renamed, and restores one th
   const files = ['Vault/y.png', 'Vault/z.png', 'a.png', 'b.png', 'c.png']
   expect([await listed(laptop), await fileText(laptop, 'Vault/z.png')]).toEqual([files, 'New X'])
   const desktop = await startDesktop()
-  await until(
-    'all is committed',
-    async () => !(await laptop.member()).attachments.naming.hasPending,
-  )
+  await until('all is committed', async () => !(await laptop.member()).attachments.pending.hasAny)
   await soon(() => listed(desktop)).toEqual(files)
   await soon(() => fileText(desktop, 'Vault/z.png')).toBe('New X')
 })

@@ -67,7 +67,7 @@ export class Pair extends Home {
       if (!(await this.mayPropose(machine))) return false
       const { attachments, renames, proposer } = await this.memberOf(machine)
       const isRenamed = renames.log.jobs.every(({ stage }) => stage === 'done')
-      return isRenamed && !attachments.naming.hasPending && proposer.sizes.commands === 0
+      return isRenamed && !attachments.pending.hasAny && proposer.sizes.commands === 0
     }
     for (let round = 0; round < 2; round++) {
       for (const machine of this.remaining) await this.waitFor(() => isSettled(machine))

@@ -237,7 +237,7 @@ test('pending replacements merge from their base, up to the last readable one', 
   await save(device, board('ab'), board('abc'))
   const texts = [board('ab'), board('abd'), board('bd'), '{"nodes":[']
   for (const [at, text] of texts.slice(1).entries())
-    await member.attachments.naming.replacements.add(
+    await member.attachments.pending.replacements.add(
       await stored(device, text),
       textHash(texts[at]),
     )

@@ -78,7 +78,7 @@ class World extends Home {
       member?.machine.state.files.get('plan.canvas')?.state === 'purged' &&
       member.self.leaderId !== null &&
       member.machine.index === first.machine.index &&
-      !member.attachments.naming.hasPending &&
+      !member.attachments.pending.hasAny &&
       member.proposer.sizes.commands === 0
     this.wires.heal()
     await this.waitFor(async () => (await members()).every(isDone))

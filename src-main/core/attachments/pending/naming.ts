@@ -5,29 +5,25 @@
  * [E16] A name used in a text keeps finding its file: it is either committed first, or contains part of the content's hash.
  */
 
-import { addHashSuffix, numberUntilFree } from '../../../src-shared/files/choosing.ts'
-import type { AddFiles } from '../../../src-shared/files/command.ts'
+import { addHashSuffix, numberUntilFree } from '../../../../src-shared/files/choosing.ts'
+import type { AddFiles } from '../../../../src-shared/files/command.ts'
 import {
   addressOf,
   type FileRecord,
   fileKey,
   type NamedFile,
   validatePath,
-} from '../../../src-shared/files/file.ts'
-import { isEditedInQuire } from '../../../src-shared/files/media.ts'
-import { hasRecordOf } from '../../../src-shared/files/replacing.ts'
-import { syncFound } from '../../storage/disk/durable.ts'
-import { namesDir } from '../notes/stored-list.ts'
-import { type Addition, fallbackNameOf, idOf } from './carried/addition.ts'
-import { CarriedNames } from './carried/carried-names.ts'
-import { ChangeQueue } from './changes/change-queue.ts'
+} from '../../../../src-shared/files/file.ts'
+import { hasRecordOf } from '../../../../src-shared/files/replacing.ts'
+import { type Addition, fallbackNameOf, idOf } from '../carried/addition.ts'
+import { markFile, pendingRecordOf, proposeCommand } from '../file-commands.ts'
+import { FormerPaths } from '../former-paths.ts'
+import type { CarriedNames } from './carried-names.ts'
 import { DurableQueue } from './durable-queue.ts'
-import { markFile, pendingRecordOf, proposeCommand } from './file-commands.ts'
-import { FormerPaths } from './former-paths.ts'
-import { commitWaitMs, type NamingPorts, namesPerCommand, proposeAgainMs } from './naming-ports.ts'
-import { PendingTrash } from './pending-trash.ts'
-import { commandFiles } from './queue-formats.ts'
-import { Replacements } from './replacements.ts'
+import { commandFiles } from './formats.ts'
+import { commitWaitMs, namesPerCommand, type Store, type StorePorts } from './ports.ts'
+import type { Replacements } from './replacements.ts'
+import { proposeAgainMs } from './scheduler.ts'
 
 /** Attempts at a free name: another device may take a name between the check and the commit. */
 const nameAttemptsMax = 5
@@ -49,53 +45,38 @@ interface Pending {
   isBeingShared?: boolean
 }
 
-/** Also opens and ticks the other pending changes to attachments: replacements, carried names, the user's changes, and files to be trashed. */
-export class Naming {
-  readonly replacements: Replacements
-  readonly pendingTrash: PendingTrash
-  readonly carried: CarriedNames
-  readonly changes: ChangeQueue
-  readonly #ports: NamingPorts
+export class Naming implements Store {
+  readonly #ports: StorePorts
+  readonly #carried: CarriedNames
+  readonly #replacements: Replacements
   readonly #queue: DurableQueue<AddFiles>
   readonly #pending = new Map<number, Pending>()
   /** Decided commands that `#resolveCollisions` is working on. They count as pending until each of their files has a durable name. */
   readonly #resolving = new Set<Pending>()
 
-  constructor(ports: NamingPorts) {
+  constructor(ports: StorePorts, carried: CarriedNames, replacements: Replacements) {
     this.#ports = ports
+    this.#carried = carried
+    this.#replacements = replacements
     this.#queue = new DurableQueue(ports, commandFiles)
-    const isNamePending = (key: string) => this.records.some((file) => fileKey(file) === key)
-    const queuePorts = { ...ports, isNamePending }
-    this.replacements = new Replacements(queuePorts)
-    this.pendingTrash = new PendingTrash(queuePorts)
-    this.carried = new CarriedNames(ports)
-    this.changes = new ChangeQueue(ports)
   }
 
-  /** Loads the commands that an earlier run left uncommitted. */
-  async open(): Promise<void> {
-    const { disk } = this.#ports
-    await syncFound(disk, namesDir)
-    const listing = await disk.names(namesDir)
-    await this.replacements.open(listing)
-    await this.pendingTrash.open()
-    await this.carried.open()
-    await this.changes.open(listing)
+  async open(listing: readonly string[]): Promise<void> {
     await this.#queue.open(listing, (number, command) => this.#track(number, command))
     for (const { number, command } of this.#pending.values()) {
-      if (this.#additionsOf(command).every((each) => this.carried.has(idOf(each))))
+      if (this.#additionsOf(command).every((each) => this.#carried.has(idOf(each))))
         this.#handOver(number) // A crash interrupted `share`.
     }
   }
 
-  get hasPending(): boolean {
-    const count = this.#pending.size + this.#resolving.size + this.carried.size + this.changes.size
-    return count > 0 || this.replacements.hasPending
+  get status(): Store['status'] {
+    if (this.#pending.size > 0) return 'waiting'
+    return this.#resolving.size > 0 ? 'stalled' : 'empty'
   }
 
   /** The files whose names the group has not committed, including those that are carried for other devices. */
   get pending(): readonly NamedFile[] {
-    return this.carried.combineWith(this.unshared)
+    return this.#carried.combineWith(this.unshared)
   }
 
   /** The pending files that have not been offered to any peer. */
@@ -103,13 +84,8 @@ export class Naming {
     return [...this.#pending.values()].flatMap(({ command }) => command.files)
   }
 
-  /** Whether the bytes must be kept: a pending name points to them, or a pending replacement may need them as its merge base. */
   needsContent(hash: string): boolean {
-    if (
-      this.replacements.pending.some((each) => isEditedInQuire(each.file) && each.baseHash === hash)
-    )
-      return true
-    const open = [...this.#pending.values(), ...this.#resolving, this.carried]
+    const open = [...this.#pending.values(), ...this.#resolving]
     return open.some(({ records }) => records.some((record) => record.hash === hash))
   }
 
@@ -118,8 +94,8 @@ export class Naming {
     const local = [...this.#pending.values()]
       .filter(({ command }) => !this.#isDecided(command))
       .flatMap(({ records }) => records)
-    const keys = new Set(this.carried.size === 0 ? [] : local.map(fileKey))
-    const carried = this.carried.visible.filter((file) => !keys.has(fileKey(file)))
+    const keys = new Set(this.#carried.size === 0 ? [] : local.map(fileKey))
+    const carried = this.#carried.visible.filter((file) => !keys.has(fileKey(file)))
     return [...local, ...carried].filter((file) => this.#committedRecordOf(file) === undefined)
   }
 
@@ -131,7 +107,7 @@ export class Naming {
     const record = this.#visibleRecordOf(file)
     // An applied name stays pending until the next tick, and its content may be replaced by then.
     const findPending = () => this.pending.find((each) => fileKey(each) === key)
-    const waiting = this.replacements.latestAt(key) ?? (record ? undefined : findPending())
+    const waiting = this.#replacements.latestAt(key) ?? (record ? undefined : findPending())
     if (waiting !== undefined) return waiting.hash === file.hash ? 'has' : 'taken'
     return record === undefined ? 'free' : statusAgainst(record, file)
   }
@@ -148,7 +124,7 @@ export class Naming {
    * in time, the file gets one with a hash suffix.
    */
   async name(requested: NamedFile, { isAvoided, isLinked }: NameOptions = {}): Promise<NamedFile> {
-    const isReplacement = this.replacements.latestAt(fileKey(requested))?.hash === requested.hash
+    const isReplacement = this.#replacements.latestAt(fileKey(requested))?.hash === requested.hash
     if (isReplacement && this.statusOf(requested) === 'has') return requested
     let timedOut: NamedFile | null = null
     const isKnown = this.#visibleRecordOf(requested)?.hash === requested.hash
@@ -231,19 +207,14 @@ export class Naming {
     if (open.length === 0) return
     for (const pending of open) pending.isBeingShared = true
     try {
-      await this.carried.add(open.flatMap(({ command }) => this.#additionsOf(command)))
+      await this.#carried.add(open.flatMap(({ command }) => this.#additionsOf(command)))
       for (const pending of open) this.#handOver(pending.number)
     } finally {
       for (const pending of open) pending.isBeingShared = false
     }
   }
 
-  /** Call once per tick. */
   tick(): void {
-    this.replacements.tick()
-    this.pendingTrash.tick()
-    this.carried.tick()
-    this.changes.tick()
     const now = this.#ports.clock.now()
     this.#queue.sweep()
     for (const pending of this.#pending.values()) {

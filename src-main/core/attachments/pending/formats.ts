@@ -1,24 +1,24 @@
-/** The stored formats of the durable queues: new names, replacements, carried names and changes. See docs/formats.md. */
+/** The codecs of the stores: how each kind of pending change lies in `names/`. See docs/formats.md. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { type DeviceId, isDeviceId } from '../../../src-shared/basics/ids.ts'
-import { isWallTime, writeJson } from '../../../src-shared/basics/json.ts'
-import type { AddFiles } from '../../../src-shared/files/command.ts'
-import { isHash, validateFile, validatePath } from '../../../src-shared/files/file.ts'
-import type { Replacement } from '../../../src-shared/files/replacing.ts'
-import { decodeEntry, encodeCommand } from '../../logic/replicated/command-codec.ts'
-import { logIndexMax } from '../../network/transport/limits.ts'
-import { readSmallFile, removeForGood, replaceFile } from '../../storage/disk/durable.ts'
+import { type DeviceId, isDeviceId } from '../../../../src-shared/basics/ids.ts'
+import { isWallTime, writeJson } from '../../../../src-shared/basics/json.ts'
+import type { AddFiles } from '../../../../src-shared/files/command.ts'
+import { isHash, validateFile, validatePath } from '../../../../src-shared/files/file.ts'
+import type { Replacement } from '../../../../src-shared/files/replacing.ts'
+import { decodeEntry, encodeCommand } from '../../../logic/replicated/command-codec.ts'
+import { logIndexMax } from '../../../network/transport/limits.ts'
+import { readSmallFile, removeForGood, replaceFile } from '../../../storage/disk/durable.ts'
 import {
   type JsonFile,
   memberOf,
   readJsonFileOrNull,
   removeJsonFile,
   writeJsonFile,
-} from '../../storage/disk/json-file.ts'
-import { namesDir } from '../notes/stored-list.ts'
-import type { Addition } from './carried/addition.ts'
-import type { FileChange } from './changes/change.ts'
+} from '../../../storage/disk/json-file.ts'
+import { listFile, namesDir } from '../../notes/stored-list.ts'
+import type { Addition } from '../carried/addition.ts'
+import type { FileChange } from '../changes/change.ts'
 import type { QueueFormat } from './durable-queue.ts'
 
 const clientSchema = z.custom<DeviceId>((id) => typeof id === 'string' && isDeviceId(id))
@@ -106,6 +106,15 @@ export const batchFiles = jsonFormat<readonly Addition[]>('carried-', {
     .pipe(batchSchema),
   encode: (additions) => ({ additions, sha256: checksumOf(additions) }),
 })
+
+const trashItemSchema = z.object({ source: z.string(), path: z.string(), hash: z.string() })
+export type TrashItem = z.infer<typeof trashItemSchema>
+
+/** One list of the files that go to the trash once their names are committed. */
+export const pendingTrashFile = listFile('brought-trash.json', trashItemSchema)
+
+/** Those of the formats that have a version. */
+export const pendingJsonFiles = [pendingTrashFile, batchFiles, replacementFiles, changeFiles]
 
 /** Without a checksum, a damaged addition would be passed on to peers, and could take the name from an intact copy. */
 function checksumOf(additions: unknown): string {

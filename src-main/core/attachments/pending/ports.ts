@@ -1,23 +1,37 @@
-/** The dependencies and limits that the queues of pending attachment changes share. */
-import type { Clock } from '../../../src-shared/basics/clock.ts'
-import type { DeviceId } from '../../../src-shared/basics/ids.ts'
-import type { Outcome } from '../../../src-shared/basics/outcome.ts'
-import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
-import type { NotesState } from '../../logic/replicated/state.ts'
-import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
-import type { Contents } from '../../storage/contents/contents.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
-import type { DroppedChange } from './changes/change.ts'
+/** What a store of pending changes offers to its owner, and the dependencies and limits that all stores share. */
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
+import type { FileRecord, NamedFile } from '../../../../src-shared/files/file.ts'
+import type { Log } from '../../../consensus/replica/ports.ts'
+import type { NotesState } from '../../../logic/replicated/state.ts'
+import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
+import type { Contents } from '../../../storage/contents/contents.ts'
+import type { Disk } from '../../../storage/disk/disk.ts'
+import type { DroppedChange } from '../changes/change.ts'
+import type { Scheduler } from './scheduler.ts'
 
-/** Retry interval for an uncommitted name. Retrying is safe because the command is idempotent. */
-export const proposeAgainMs = 2_000
 /** How long a request waits to learn whether the group answers, before it goes on without the group. */
 export const commitWaitMs = 1_500
 /** This many names of maximum length fit into one log entry. */
 export const namesPerCommand = 16
 
-export interface NamingPorts {
+/** Keeps one kind of pending change on disk and in memory, until the file table shows it. */
+export interface Store {
+  /** `stalled`: it holds changes, but ticks at the full rate would not help them. */
+  readonly status: 'empty' | 'waiting' | 'stalled'
+  /** Loads what an earlier run has left. `listing` has the names of the files in `names/`. */
+  open(listing: readonly string[]): Promise<void>
+  tick?(): void
+  /** Called after each file command, with the records that it has changed. */
+  onApplied?(changed: readonly FileRecord[]): void
+  /** Called after a start or a snapshot has replaced the whole table. */
+  onStateReplaced?(): void
+  /** Whether these bytes must stay on this device, even if no file shows them. */
+  needsContent?(hash: string): boolean
+}
+
+export interface PendingPorts {
   /** The membership's directory, because names belong to one group. */
   readonly disk: Disk
   readonly contents: Pick<Contents, 'read' | 'add' | 'unpin'>
@@ -54,8 +68,8 @@ export interface NamingPorts {
   changed(): void
 }
 
-/** For changes to a file that must wait until the file's name is committed. */
-export interface QueuePorts extends NamingPorts {
+export interface StorePorts extends PendingPorts {
+  readonly scheduler: Scheduler
   /** Whether the `files.add` for this `fileKey` is still pending. */
   isNamePending(key: string): boolean
 }

@@ -12,22 +12,24 @@ import {
   type FileRecord,
   fileKey,
   type NamedFile,
-} from '../../../src-shared/files/file.ts'
+} from '../../../../src-shared/files/file.ts'
+import { isEditedInQuire } from '../../../../src-shared/files/media.ts'
 import {
   isCarriedOut,
   pathBeside,
   type Replacement,
   replaceCommand,
-} from '../../../src-shared/files/replacing.ts'
-import type { Text } from '../../../src-shared/i18n/fields.ts'
-import { encodeReplace } from '../../logic/replicated/command-codec.ts'
-import { membersBehind } from '../../logic/replicated/format.ts'
+} from '../../../../src-shared/files/replacing.ts'
+import type { Text } from '../../../../src-shared/i18n/fields.ts'
+import { encodeReplace } from '../../../logic/replicated/command-codec.ts'
+import { membersBehind } from '../../../logic/replicated/format.ts'
+import { waitsForGroup, waitsForUpdate } from '../errors.ts'
+import { pendingRecordOf } from '../file-commands.ts'
+import { type BasedFile, mayMerge, mergeAndStore } from '../merged-contents.ts'
 import { DurableQueue } from './durable-queue.ts'
-import { waitsForGroup, waitsForUpdate } from './errors.ts'
-import { pendingRecordOf } from './file-commands.ts'
-import { type BasedFile, mayMerge, mergeAndStore } from './merged-contents.ts'
-import { proposeAgainMs, type QueuePorts } from './naming-ports.ts'
-import { replacementFiles } from './queue-formats.ts'
+import { replacementFiles } from './formats.ts'
+import type { Store, StorePorts } from './ports.ts'
+import { proposeAgainMs } from './scheduler.ts'
 
 interface Pending {
   /** The replacement's number in the durable queue. */
@@ -43,8 +45,8 @@ interface Pending {
   unmergeableHash: string | null
 }
 
-export class Replacements {
-  readonly #ports: QueuePorts
+export class Replacements implements Store {
+  readonly #ports: StorePorts
   readonly #stored: DurableQueue<Replacement>
   /** By `fileKey`, oldest first. No queue is empty. */
   readonly #byName = new Map<string, Pending[]>()
@@ -53,18 +55,27 @@ export class Replacements {
   #lastOutdated = ''
   #hasReplayed = false
 
-  constructor(ports: QueuePorts) {
+  constructor(ports: StorePorts) {
     this.#ports = ports
     this.#stored = new DurableQueue(ports, replacementFiles)
   }
 
-  /** Loads what an earlier run left uncommitted. `listing` has the names of the files in `names/`. */
   open(listing: readonly string[]): Promise<void> {
     return this.#stored.open(listing, (number, replacement) => this.#enqueue(number, replacement))
   }
 
   get hasPending(): boolean {
     return this.#byName.size > 0
+  }
+
+  get status(): Store['status'] {
+    if (!this.hasPending) return 'empty'
+    return this.outdated.length > 0 ? 'stalled' : 'waiting'
+  }
+
+  /** A pending replacement may need its base for a merge. */
+  needsContent(hash: string): boolean {
+    return this.pending.some(({ file, baseHash }) => isEditedInQuire(file) && baseHash === hash)
   }
 
   /** All pending replacements, oldest first for each name. */
@@ -151,7 +162,10 @@ export class Replacements {
     this.#ports.changed()
   }
 
-  /** Call once per tick, and after a file command has been applied. */
+  onApplied(): void {
+    this.tick()
+  }
+
   tick(): void {
     const { applied, savedCommit, changed } = this.#ports
     this.#stored.sweep()

@@ -2,13 +2,13 @@
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import type { NamedFile } from '../../../../src-shared/files/file.ts'
 import { fileKey } from '../../../../src-shared/files/file.ts'
-import { DurableQueue } from '../durable-queue.ts'
-import type { NamingPorts } from '../naming-ports.ts'
-import { changeFiles } from '../queue-formats.ts'
-import { type FileChange, keysOf } from './change.ts'
+import { type FileChange, keysOf } from '../changes/change.ts'
+import { DurableQueue } from './durable-queue.ts'
+import { changeFiles } from './formats.ts'
+import type { Store, StorePorts } from './ports.ts'
 
-export class ChangeQueue {
-  readonly #ports: NamingPorts
+export class ChangeQueue implements Store {
+  readonly #ports: StorePorts
   readonly #stored: DurableQueue<FileChange>
   /** By their numbers in the durable queue, oldest first. */
   readonly #changes = new Map<number, FileChange>()
@@ -17,18 +17,21 @@ export class ChangeQueue {
   readonly #writeLock = new Lock()
   #lastTimestampMs = 0
 
-  constructor(ports: NamingPorts) {
+  constructor(ports: StorePorts) {
     this.#ports = ports
     this.#stored = new DurableQueue(ports, changeFiles)
   }
 
-  /** Loads what an earlier run has left. `listing` has the names of the files in `names/`. */
   async open(listing: readonly string[]): Promise<void> {
     await this.#stored.open(listing, (number, change) => {
       this.#hold(number, change)
       if (change.doneAt !== undefined) this.#replayed.add(number)
     })
     this.#retireReplayed()
+  }
+
+  get status(): Store['status'] {
+    return this.size > 0 ? 'waiting' : 'empty'
   }
 
   get size(): number {
@@ -96,7 +99,6 @@ export class ChangeQueue {
     })
   }
 
-  /** Call once per tick. */
   tick(): void {
     this.#retireReplayed()
     this.#stored.sweep()

@@ -1,7 +1,7 @@
 /**
  * Holds the carried names: pending additions of attachments that devices without a majority have passed to each other. They include this
  * device's own, once it has shared them. Each is saved in a durable queue, and proposed until the file table shows that some holder has
- * committed it [P6]. `exchange.ts` does the passing.
+ * committed it [P6]. `carried/exchange.ts` does the passing.
  */
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import {
@@ -9,15 +9,16 @@ import {
   type FileRecord,
   fileKey,
   type NamedFile,
+  toNamedFile,
 } from '../../../../src-shared/files/file.ts'
 import { aliasOf } from '../../../logic/edits/parcels/slots.ts'
 import { isTombstoned } from '../../../logic/replicated/members/table.ts'
-import { namesDir } from '../../notes/stored-list.ts'
-import { DurableQueue } from '../durable-queue.ts'
+import { type Addition, fallbackNameOf, idOf, proposedNamesIn } from '../carried/addition.ts'
 import { pendingRecordOf, proposeCommand } from '../file-commands.ts'
-import { type NamingPorts, namesPerCommand, proposeAgainMs } from '../naming-ports.ts'
-import { additionsPerBatch, batchFiles } from '../queue-formats.ts'
-import { type Addition, fallbackNameOf, idOf, proposedNamesIn } from './addition.ts'
+import { DurableQueue } from './durable-queue.ts'
+import { additionsPerBatch, batchFiles } from './formats.ts'
+import { namesPerCommand, type Store, type StorePorts } from './ports.ts'
+import type { Job } from './scheduler.ts'
 
 /** Bounds the proposals of one round. */
 export const commandsPerRound = 200
@@ -32,24 +33,32 @@ interface Held {
   key: string
 }
 
-export class CarriedNames {
-  readonly #ports: NamingPorts
+export class CarriedNames implements Store, Job {
+  readonly activity = 'proposing carried names'
+  readonly #ports: StorePorts
   /** By `idOf`. */
   readonly #held = new Map<string, Held>()
   readonly #queue: DurableQueue<readonly Addition[]>
   readonly #writeLock = new Lock()
   #visible: readonly FileRecord[] | null = null
   #appliedAtLastTick = 0
-  #nextRoundAt = Number.NEGATIVE_INFINITY
 
-  constructor(ports: NamingPorts) {
+  constructor(ports: StorePorts) {
     this.#ports = ports
     this.#queue = new DurableQueue(ports, batchFiles)
+    ports.scheduler.schedule(this)
   }
 
-  async open(): Promise<void> {
-    const listing = await this.#ports.disk.names(namesDir)
-    await this.#queue.open(listing, (batch, additions) => this.#hold(additions, batch))
+  open(listing: readonly string[]): Promise<void> {
+    return this.#queue.open(listing, (batch, additions) => this.#hold(additions, batch))
+  }
+
+  get status(): Store['status'] {
+    return this.size > 0 ? 'waiting' : 'empty'
+  }
+
+  needsContent(hash: string): boolean {
+    return this.records.some((record) => record.hash === hash)
   }
 
   get size(): number {
@@ -96,8 +105,8 @@ export class CarriedNames {
     if (this.#held.size === 0) return files
     const all = [...files]
     const hashes = new Map(files.map((file) => [fileKey(file), file.hash]))
-    for (const { source, path, hash, size, type } of [...this.visible, ...this.records]) {
-      const requested = { source, path, hash, size, type }
+    for (const requested of [...this.visible, ...this.records].map(toNamedFile)) {
+      const { hash } = requested
       const isTaken = (key: string) => (hashes.get(key) ?? hash) !== hash
       const file = isTaken(fileKey(requested)) ? fallbackNameOf(requested, isTaken) : requested
       if (!hashes.has(fileKey(file))) all.push(file)
@@ -124,7 +133,7 @@ export class CarriedNames {
     return this.add(additions.map((each) => ({ ...each, base: Math.min(each.base, applied) })))
   }
 
-  /** Call after each file command. A check at the next tick could be too late: another command may overwrite the addition's record. */
+  /** A check at the next tick could be too late: another command may overwrite the addition's record. */
   onApplied(changed: readonly FileRecord[]): void {
     if (this.#held.size === 0) return
     const hashes = new Set(changed.map(({ hash }) => hash))
@@ -132,21 +141,16 @@ export class CarriedNames {
     this.#reconcile(({ key, record }) => keys.has(key) || hashes.has(record.hash))
   }
 
-  /** Call after the whole state was replaced. */
   onStateReplaced(): void {
     this.#reconcile(() => true)
   }
 
-  /** Call once per tick. */
   tick(): void {
-    const { clock, applied, mayPropose } = this.#ports
     const before = this.#appliedAtLastTick
-    this.#appliedAtLastTick = applied()
+    this.#appliedAtLastTick = this.#ports.applied()
     if (before !== this.#appliedAtLastTick)
       this.#reconcile(({ addition }) => addition.base > before)
     this.#queue.sweep((batch) => this.#trim(batch))
-    if (this.#held.size === 0 || !mayPropose() || clock.now() < this.#nextRoundAt) return
-    void this.#proposeRound()
   }
 
   /** Compares additions with the file table. Retires the committed ones, and renames those whose name another content has taken. */
@@ -179,12 +183,15 @@ export class CarriedNames {
     this.#ports.changed()
   }
 
+  isDue(): boolean {
+    return this.size > 0 && this.#ports.mayPropose()
+  }
+
   /** Catches up first: another holder may have committed the file long ago, and the user may have deleted it since. */
-  async #proposeRound(): Promise<void> {
-    const { clock, catchUp, mayPropose, state } = this.#ports
-    this.#nextRoundAt = Number.POSITIVE_INFINITY
+  async runRound(): Promise<void> {
+    const { scheduler, catchUp, mayPropose, state } = this.#ports
     const isCurrent = await catchUp()
-    this.#nextRoundAt = clock.now() + proposeAgainMs
+    scheduler.postpone(this)
     if (!isCurrent || !mayPropose()) return
     this.#reconcile(() => true)
     for (const files of this.#groupIntoCommands().slice(0, commandsPerRound)) {

@@ -2,10 +2,10 @@
  * Keeps changes to attachments on disk until the group has committed them, as one numbered file in `names/` for each item. The owner
  * of a queue holds the items in memory, proposes them, and calls `retire` when the file table shows that one has been applied.
  */
-import type { Disk } from '../../storage/disk/disk.ts'
-import { makeDurableDir, SyncFailed } from '../../storage/disk/durable.ts'
-import { namesDir } from '../notes/stored-list.ts'
-import type { NamingPorts } from './naming-ports.ts'
+import type { Disk } from '../../../storage/disk/disk.ts'
+import { makeDurableDir, SyncFailed } from '../../../storage/disk/durable.ts'
+import { namesDir } from '../../notes/stored-list.ts'
+import type { PendingPorts } from './ports.ts'
 
 export interface QueueFormat<Item> {
   /** Picks this queue's numbers from a listing of `names/`, oldest first. */
@@ -19,14 +19,14 @@ export interface QueueFormat<Item> {
 }
 
 export class DurableQueue<Item> {
-  readonly #ports: NamingPorts
+  readonly #ports: PendingPorts
   readonly #format: QueueFormat<Item>
   /** For the number of each retired item, the log index that `savedCommit` must reach before its file may be removed. */
   readonly #retired = new Map<number, number>()
   #nextNumber = 1
   #syncFailure: SyncFailed | null = null
 
-  constructor(ports: NamingPorts, format: QueueFormat<Item>) {
+  constructor(ports: PendingPorts, format: QueueFormat<Item>) {
     this.#ports = ports
     this.#format = format
   }
