@@ -9,7 +9,7 @@ export const versionFields = () => ({
   index: int,
   term: int,
   deviceId: string,
-  /** Given if the version was migrated from another group, whose devices are no members here. */
+  /** Given if the version was brought from another group, whose devices are no members here. */
   deviceName: string.optional(),
   /** Its author's wall clock. */
   at: string,

@@ -30,7 +30,7 @@ const textAt = async (device: HeadlessDevice, id: string): Promise<string> =>
   (await device.call<{ body: string }>('GET', `/v1/notes/${id}`)).body.body
 const present = ({ members }: StatusBody) => members.filter(({ removed }) => !removed)
 
-test('after two of three are destroyed the third recovers, and a returning old member migrates its notes', async () => {
+test('after two of three are destroyed the third recovers, and a returning old member brings its notes', async () => {
   const [laptop, desktop, nas] = [0, 1, 2].map((at) => group.device(at)) as [
     HeadlessDevice,
     HeadlessDevice,

@@ -223,7 +223,7 @@ test('the same seed gives the same run of whole devices', async () => {
   expect(hashes[0]).toBe(hashes[1])
 })
 
-test('a restored backup’s offline edits migrate into the recovered group (seed 801736606)', async () => {
+test('a restored backup’s offline edits are brought into the recovered group (seed 801736606)', async () => {
   const { world, machines } = await twoMachines()
   const [host, joiner] = machines
   const backup = host.disk.copy()

@@ -203,7 +203,7 @@ export class CurrentMembership {
   async takeOver(
     joining: Membership,
     how: {
-      readonly migrate?: (before: Membership) => Promise<void>
+      readonly bring?: (before: Membership) => Promise<void>
       readonly archiveName: string
       readonly isErasing?: boolean
     },
@@ -213,7 +213,7 @@ export class CurrentMembership {
     before.self.isLeaving = true
     try {
       await this.ports.guests?.leave(before, how.isErasing === true)
-      await how.migrate?.(before)
+      await how.bring?.(before)
       // Or the notes would stay behind in the old membership.
       if (joining.proposer.isStopped)
         throw new TextError(message('joining.stopped', 'Syncing notes to the new group stopped.'))

@@ -7,6 +7,7 @@ import { writeHostAddress } from '../../core/cluster/discovery/lasting-addresses
 import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { ancestorsOf, readParent, writeParent } from '../../core/data-dir/parent-file.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
+import { bringNotes } from '../../features/pairing/bringing/bring-notes.ts'
 import {
   isQueued,
   readInvitation,
@@ -16,7 +17,6 @@ import {
 import { noResponseMessage, noRoom, revokedMessage } from '../../features/pairing/join-messages.ts'
 import { joinProgressOf, reportJoinProgress } from '../../features/pairing/join-progress.ts'
 import { bytesNeeded, isDiskFull, JoinRoom } from '../../features/pairing/join-room.ts'
-import { migrateNotes } from '../../features/pairing/migration/migrate-notes.ts'
 import type { JoinRequest } from '../../features/pairing/pairing-member.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import {
@@ -289,8 +289,8 @@ async function moveIn(join: Join): Promise<Outcome<null, Text>> {
         message('joining.closing', 'Quire is closing. Joining will continue at the next start.'),
       )
     log.info(`app: ${joining.selfId} is a member of ${joining.identity.clusterId}`)
-    const migrate = (before: Membership) => migrateInto(join, before)
-    await memberships.takeOver(joining, { migrate, archiveName: memberships.current.selfId })
+    const bring = (before: Membership) => bringInto(join, before)
+    await memberships.takeOver(joining, { bring, archiveName: memberships.current.selfId })
     return ok(null)
   } catch (error) {
     if (joining.self.isClosed || memberships.current.self.isClosed) throw error
@@ -303,17 +303,14 @@ async function moveIn(join: Join): Promise<Outcome<null, Text>> {
 }
 
 /** Even if this device had no notes when it paired: the user may have written one since. */
-async function migrateInto(
-  { memberships, joining, room }: Join,
-  before: Membership,
-): Promise<void> {
+async function bringInto({ memberships, joining, room }: Join, before: Membership): Promise<void> {
   const { events } = memberships.ports
   const parent = await readParent(room.disk)
   const ancestors = { from: ancestorsOf(memberships.parent), to: ancestorsOf(parent) }
   joining.unmet.recordFormerId(before.selfId)
   await before.overwritten.bringAll()
-  // A migration would wait for room without end.
-  const report = await Promise.race([migrateNotes(before, joining, ancestors), room.exhausted])
+  // Bringing the notes would wait for room without end.
+  const report = await Promise.race([bringNotes(before, joining, ancestors), room.exhausted])
   if (report === undefined || room.isExhausted) throw new TextError(noRoom)
   if (report.numbered.length > 0) events.numbered(report.numbered)
   if (report.revived.length > 0) events.revived(report.revived)

@@ -100,7 +100,7 @@ export function createNoteParts(
     },
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),
   )
-  // While notes are migrated to it, a pending note counts as migrated already.
+  // While notes are brought to it, a pending note counts as brought already.
   const mayCarry = () => !machine.isWaiting && !options.isProvisional
   const carrier = new Carrier({
     clock,

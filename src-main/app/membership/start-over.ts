@@ -8,8 +8,8 @@ import { samplesFile } from '../../core/cluster/forks/log-samples.ts'
 import { foundFrom } from '../../core/data-dir/founding.ts'
 import { copyFiles, forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { ancestorsOf } from '../../core/data-dir/parent-file.ts'
-import { isStillLast, lastStateOf } from '../../features/pairing/migration/last-state.ts'
-import { migratePending } from '../../features/pairing/migration/migrate-notes.ts'
+import { bringPending } from '../../features/pairing/bringing/bring-notes.ts'
+import { type LastState, lastStateOf } from '../../features/pairing/bringing/last-state.ts'
 import { createIdentity, type Identity, soloIdentity } from '../../network/identity/identity.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { writeJsonFile } from '../../storage/disk/json-file.ts'
@@ -50,9 +50,9 @@ export function recoverGroup(
     const awaited = before.self.isFenced ? [] : joiners
     const kept = isAfterCopy || awaited.length > 0 ? before.identity.credential : undefined
     const founding = await foundBeside(memberships, prepare, kept)
-    const migrate = async (): Promise<void> => {
+    const bring = async (): Promise<void> => {
       await founding.links.keeper.takeOver(await before.links.keeper.handOver(from.pending.keys()))
-      await migratePending(from, founding)
+      await bringPending(from, founding)
       for (const id of awaited) {
         const { typed } = before.files.hints.lasting.entryOf(id)
         if (typed !== null) await founding.memberAddresses.keep(id, typed)
@@ -61,7 +61,7 @@ export function recoverGroup(
       if (!isStillLast(from, before)) throw new TextError(deviceReturned)
     }
     const archiveName = `before-recovery-${before.selfId}`
-    return { backup: await memberships.takeOver(founding, { migrate, archiveName }) }
+    return { backup: await memberships.takeOver(founding, { bring, archiveName }) }
   })
 }
 
@@ -136,3 +136,14 @@ const updateFirst = message(
   'recover.update-first',
   'Some data on this device was written by a newer version of Quire. Update Quire on this device, then recover.',
 )
+
+/** True if the group cannot have committed anything since the state was taken. */
+function isStillLast({ committedIndex, logEnd }: LastState, member: Membership): boolean {
+  const { machine, replica } = member
+  const { leaderId } = member.self
+  const { index, term } = replica.logEnd
+  const isSame = machine.index === committedIndex && index === logEnd.index && term === logEnd.term
+  return (
+    isSame && (leaderId === null || member.isAlone() || member.self.failure?.kind === 'disputed')
+  )
+}

@@ -27,7 +27,7 @@ export interface AttachmentsPorts
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged' | 'format'>
   readonly documents: Pick<
     Documents,
-    'pending' | 'pendingCreations' | 'isIdTaken' | 'migrate' | 'whenDurable'
+    'pending' | 'pendingCreations' | 'isIdTaken' | 'bring' | 'whenDurable'
   >
   writes(): Writes
   /** The committed texts of a note that this device holds, the newest first. */

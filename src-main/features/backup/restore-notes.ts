@@ -45,7 +45,7 @@ import { isIntact, type OpenedBackup, refuseDamage } from './read.ts'
 export interface RestoreParts extends IntakeGroup {
   readonly identity: Pick<Identity, 'clusterId'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
-  readonly documents: Pick<Documents, 'withPending' | 'isIdTaken' | 'migrate'>
+  readonly documents: Pick<Documents, 'withPending' | 'isIdTaken' | 'bring'>
   readonly view: Pick<NotesView, 'summary'>
   readonly attachments: IntakeGroup['attachments'] &
     Pick<Attachments, 'changes' | 'names' | 'read' | 'stream'>

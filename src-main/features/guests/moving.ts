@@ -35,7 +35,7 @@ export interface MovingGuest extends Holder, Pick<IntakeGroup, 'clock'> {
   readonly selfId: DeviceId
   readonly hostId: DeviceId
   readonly options: { readonly contents: Pick<Contents, 'hashes'> }
-  readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'migrate' | 'isIdTaken'>
+  readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'bring' | 'isIdTaken'>
   readonly texts: Pick<TextEviction, 'load'>
   readonly links: { readonly keeper: Pick<LinkKeeper, 'handOver' | 'takeOver'> }
   readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'rescueAll'>
@@ -197,5 +197,5 @@ async function recreate(document: Document, rest: ParcelList, to: MovingGuest): 
   if (body !== '' && !rest.parcels.some(({ command }) => writesText(command))) return
   const { title = null, tags = [], fields = {}, origin = null, trashed = false } = shown ?? {}
   const at = rest.parcels.at(-1)?.command.at ?? ''
-  await to.documents.migrate(document.noteId, { title, body, tags, fields, origin, at }, trashed)
+  await to.documents.bring(document.noteId, { title, body, tags, fields, origin, at }, trashed)
 }

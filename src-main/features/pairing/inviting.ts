@@ -38,7 +38,7 @@ export interface JoinByCode {
   readonly paired: PairedJoiner
   /** The key used for pairing. It becomes this device's key as a member. */
   readonly credential: Credential
-  /** The user has agreed to migrate this device's notes into the group. */
+  /** The user has agreed to bring this device's notes into the group. */
   readonly bring: boolean
   /** This device may be made to wait for a majority. */
   readonly queue: boolean
@@ -50,7 +50,7 @@ export interface InviteRequest {
   /** The joiner's addresses, the most likely first. */
   readonly addresses: readonly string[]
   readonly code: string
-  /** The user has agreed to migrate the joiner's notes into the group. */
+  /** The user has agreed to bring the joiner's notes into the group. */
   readonly bring: boolean
   /** The user has agreed to a recovery, if the group is deadlocked by a copy [E12]. */
   readonly recover: boolean
@@ -176,7 +176,7 @@ function firewallError(name: string): ApiError {
 }
 
 /**
- * A warning that the joiner's notes would arrive without their history, or null. Only old releases omit `reads`, and they migrate none.
+ * A warning that the joiner's notes would arrive without their history, or null. Only old releases omit `reads`, and they bring none.
  */
 export function historyWarning({ name, hasNotes, reads }: JoinerInfo): Message | null {
   if (!hasNotes || reads !== undefined) return null

@@ -1,12 +1,15 @@
 /** What a joiner says about itself: to the host, and to its own user about the notes and the group that it has. */
 
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { sentences, type Text, textField, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { nameList } from '../../core/cluster/status-sentence.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
+import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import type { Invitation, JoinerInfo } from '../../network/identity/pairing.ts'
+import type { NewGroup } from './bringing/groups.ts'
 import type { CodePorts } from './code-ports.ts'
 import { collectionsText, describeJoin, mismatchWarning } from './collection-names.ts'
 import type { JoinByCode } from './inviting.ts'
@@ -30,11 +33,11 @@ export function describeJoiner(
   ports: JoinerInfoPorts,
   { id, pin, mayQueue }: Candidacy,
 ): JoinerInfo {
-  const { side, listener, hasNotes } = ports
+  const { side, listener } = ports
   const member = ports.member()
   const guests = member.outdatedGuests().toSorted((one, other) => one.reads - other.reads)
   const notes = {
-    hasNotes: hasNotes(),
+    hasNotes: ports.hasNotes(),
     reads: announcedFormat(guests),
     ...(guests[0] && { outdatedPhone: guests[0].name }),
   }
@@ -101,4 +104,20 @@ export function leaveFirst(member: PairingMember): Message {
 
 export function otherNames({ roster }: PairingMember): Text {
   return nameList(roster.members().filter(({ isSelf }) => !isSelf))
+}
+
+/** Whether the membership has a note with a title or text. Empty notes do not count, and neither do canvases and view specs. */
+export function hasNotes({ machine, documents }: Pick<NewGroup, 'machine' | 'documents'>): boolean {
+  const isWritten = (document: Document): boolean => {
+    const shown = shownNoteOf(document)
+    if (shown === null || shown.purged || dataKindOf(shown.fields) !== null) return false
+    return shown.title !== null || shown.text !== ''
+  }
+  for (const { id, title, body, fields } of machine.state.notes.values()) {
+    if (dataKindOf(fields) !== null) continue
+    const document = documents.get(id)
+    const isCommitted = document === undefined && (title !== null || body.length > 0)
+    if (isCommitted || (document !== undefined && isWritten(document))) return true
+  }
+  return [...documents.pendingCreations()].some(isWritten)
 }

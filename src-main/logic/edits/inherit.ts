@@ -5,7 +5,7 @@
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { unknownAuthor } from '../../../src-shared/ipc/steps.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
-import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import type { Note, Purged } from '../../../src-shared/notes/replicated/note.ts'
 import { advance } from './advance.ts'
 import { noneOffline } from './document.ts'
 import { openDocument } from './opening.ts'
@@ -13,6 +13,7 @@ import { handOverParcels } from './parcels/handover.ts'
 import type { PendingNote } from './pending.ts'
 import { translatePurges } from './preconditions.ts'
 import { raisesRev, withCommands } from './queue.ts'
+import { hasUnappliedText } from './rejected-commands.ts'
 
 /** The ids of a device before and after it was added to the same group again. */
 export interface Former {
@@ -45,18 +46,20 @@ export function inheritPending(queue: PendingNote, note: Note, former: Former): 
 
 /**
  * Like `inheritPending`, but also adjusts a pending purge to the log that the device has joined. Returns null if the group has no such
- * note. Parcels are kept even then if they create the note, or if it was purged: all their holders then rescue the text into the same
+ * note, and may lack the text. Parcels are kept even then if they create the note, or if it was purged: all their holders then rescue the text into the same
  * new note.
  */
 export function adoptPending(
   queue: PendingNote,
   note: Note | null,
   former: Former,
-  isPurged: boolean,
+  purged: Purged | null,
 ): PendingNote | null {
   if (note !== null) return translatePurges(inheritPending(queue, note, former), note)
-  const isKept = queue.carried !== undefined && (queue.base === 0 || isPurged)
-  return isKept ? handOverParcels(former.now, queue, null) : null
+  const isKept = queue.carried !== undefined && (queue.base === 0 || purged !== null)
+  if (isKept) return handOverParcels(former.now, queue, null)
+  const hasArrived = purged !== null && !hasUnappliedText(queue, null, purged)
+  return hasArrived ? { ...queue, commands: [], sentCount: 0 } : null
 }
 
 function inheritParcels(queue: PendingNote, note: Note, { now, history }: Former): PendingNote {

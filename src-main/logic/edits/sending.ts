@@ -9,7 +9,7 @@ import { isWithdrawable, keyOf } from './parcels/parcel.ts'
 import { assignSlot } from './parcels/proposal.ts'
 import type { PendingNote } from './pending.ts'
 
-/** A queue longer than this may have more commands in flight. Such queues arise when a note is migrated with all its versions. */
+/** A queue longer than this may have more commands in flight. Such queues arise when a note is brought to another group with all its versions. */
 export const longQueueMin = 256
 export const longQueueInFlightMax = 64
 

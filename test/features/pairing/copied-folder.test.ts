@@ -35,7 +35,7 @@ async function replace(device: Device, id: string, from: string, to: string): Pr
 }
 
 /** The new computer has synced and is off. The old one was then opened, and is refused; it has an unsent edit. */
-async function migrated(...names: string[]) {
+async function copiedLaptop(...names: string[]) {
   const dirs = await Promise.all(names.map(() => house.newDir()))
   const startGroup = () => Promise.all(names.map((name, at) => house.start(name, dirs[at])))
   const oldDir = await house.newDir()
@@ -77,7 +77,7 @@ async function expectEverywhere(devices: readonly Device[], id: string): Promise
 test.each([[['Desk']], [['Desk', 'NAS']]])(
   'with %j, the new computer stays writable, says why, and both come back with their edits',
   async (names) => {
-    const { group, desk, old, newDir, id } = await migrated(...names)
+    const { group, desk, old, newDir, id } = await copiedLaptop(...names)
     const retired = old.id
     expect((await old.status()).sentence).toMatch(/older copy.*new code/)
     let daily = await house.start('Laptop', newDir)
@@ -102,7 +102,7 @@ test.each([[['Desk']], [['Desk', 'NAS']]])(
 )
 
 test('in a group of two, the old laptop is added before the new computer has started, which is told later', async () => {
-  const { desk, old, newDir, id } = await migrated('Desk')
+  const { desk, old, newDir, id } = await copiedLaptop('Desk')
   const group = (await desk.status()).cluster.id
   expect((await desk.status()).sentence).toMatch(/older copy.*add it with a new code/)
   const { code, address } = value(await old.pairing.open())
@@ -128,7 +128,7 @@ test('in a group of two, the old laptop is added before the new computer has sta
 })
 
 test('what the new computer deletes, renames and attaches while it is out comes along', async () => {
-  const { desk, newDir, id } = await migrated('Desk', 'NAS')
+  const { desk, newDir, id } = await copiedLaptop('Desk', 'NAS')
   const daily = await house.start('Laptop', newDir)
   await until('it is told', async () => (await copyOf(daily)) === 'current')
   value(await daily.notes.create({ body: 'Plan', tags: ['home'] }, atOnce))

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { sideOf } from '../../../src-main/core/notes/diverged/note-side.ts'
 import {
-  judgeDeleted,
+  judgeCommitted,
   judgeUnsent,
-} from '../../../src-main/features/pairing/migration/migrate-deletions.ts'
-import type { Migration } from '../../../src-main/features/pairing/migration/migration.ts'
+} from '../../../src-main/features/pairing/bringing/deletions.ts'
 import { templateMark } from '../../../src-main/logic/edits/template-creation.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { at, change, create, Log, noteId, one, two } from '../../logic/replicated/commands.ts'
@@ -23,48 +23,49 @@ function verdictOn(
   const steps = commands.map((command, before) => {
     return { kind: 'step', index: before + 1, term: 1, command, removed: '' }
   })
-  const from = { state: log.state, frames: async () => steps }
+  const shown = { createdAt: lastAt }
+  const ours = { members: log.state.members, committed: sideOf(log.note, steps), shown }
   const split = { isRelated, index: 0, indexMax: 0, isKnown: true, mayBeCopy: false }
   const seqs = { [two]: { seq: 1, at: lastAt, rev: 1, index: 1 } }
   const tombstone = { id: noteId, index: 2, client: two, seq: 2, seqs }
-  return judgeDeleted({ from, split, parentIndex } as unknown as Migration, tombstone)
+  return judgeCommitted({ ours, theirs: { tombstone }, split, parentIndex })
 }
 
-test('[E25] a creation that was sent again under a new id is in doubt, because it may have other words by then', async () => {
-  expect(await verdictOn([create({ client: one })])).toBe('in-doubt')
-  expect(await verdictOn([create({ client: one })], at, { isRelated: false })).toBe('in-doubt')
+test('[E25] a creation that was sent again under a new id is in doubt, because it may have other words by then', () => {
+  expect(verdictOn([create({ client: one })])).toBe('in-doubt')
+  expect(verdictOn([create({ client: one })], at, { isRelated: false })).toBe('in-doubt')
 })
 
-test('[E25] a creation that the tombstone names, or that was committed before a first join, is not', async () => {
-  expect(await verdictOn([create({ client: two })])).toBe('unchanged')
+test('[E25] a creation that the tombstone names, or that was committed before a first join, is not', () => {
+  expect(verdictOn([create({ client: two })])).toBe('unchanged')
   const neverRecovered = { isRelated: false, parentIndex: Number.POSITIVE_INFINITY }
-  expect(await verdictOn([create({ client: one })], at, neverRecovered)).toBe('unchanged')
+  expect(verdictOn([create({ client: one })], at, neverRecovered)).toBe('unchanged')
 })
 
-test('[E25] another creation, or an edit after the same one, brings a deleted note back', async () => {
-  expect(await verdictOn([create({ at: later })])).toBe('edited')
-  expect(await verdictOn([create(), change({ at: later })])).toBe('edited')
+test('[E25] another creation, or an edit after the same one, brings a deleted note back', () => {
+  expect(verdictOn([create({ at: later })])).toBe('edited')
+  expect(verdictOn([create(), change({ at: later })])).toBe('edited')
 })
 
-test('[E25] edits that were sent again under a new id do not, unless ours go further or are another device’s', async () => {
+test('[E25] edits that were sent again under a new id do not, unless ours go further or are another device’s', () => {
   const edits = [create(), change({ at: later })]
-  expect(await verdictOn(edits, later)).toBe('unchanged')
+  expect(verdictOn(edits, later)).toBe('unchanged')
   const next = { seq: 3, base: 2 }
-  expect(await verdictOn([...edits, change({ ...next, at: latest })], later)).toBe('edited')
-  expect(await verdictOn([...edits, change({ ...next, at: later })], later)).toBe('edited')
+  expect(verdictOn([...edits, change({ ...next, at: latest })], later)).toBe('edited')
+  expect(verdictOn([...edits, change({ ...next, at: later })], later)).toBe('edited')
   const foreign = change({ client: three, seq: 1, base: 2, at: latest })
-  expect(await verdictOn([...edits, foreign], latest)).toBe('edited')
+  expect(verdictOn([...edits, foreign], latest)).toBe('edited')
 })
 
 /** A backup of device one, which knows device two, has these commands unsent. `last`: each id's last seq and time before the deletion. */
 function verdictOnUnsent(commands: NoteCommand[], last: Record<string, readonly [number, string]>) {
   const members = new Map([one, two].map((id) => [id, {}]))
-  const from = { selfId: one, state: { members }, pending: new Map([[noteId, { commands }]]) }
+  const ours = { selfId: one, members, pending: { commands } }
   const seqs = Object.fromEntries(
     Object.entries(last).map(([client, [seq, at]]) => [client, { seq, at, rev: 1, index: 1 }]),
   )
   const tombstone = { id: noteId, index: 2, client: two, seq: 2, seqs }
-  return judgeUnsent({ from } as unknown as Migration, tombstone)
+  return judgeUnsent({ ours, theirs: { tombstone }, split: { isRelated: true } })
 }
 
 const edit = change({ seq: 2, at: later })

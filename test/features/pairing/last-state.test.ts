@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lastStateOf } from '../../../src-main/features/pairing/migration/last-state.ts'
+import { lastStateOf } from '../../../src-main/features/pairing/bringing/last-state.ts'
 import { encodeBundle } from '../../../src-main/logic/replicated/bundle-codec.ts'
 import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
 import { create, noteId, one, versions } from '../../logic/replicated/commands.ts'

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import {
   failedProofsMax,
   skipMergedVersions,
-} from '../../../src-main/features/pairing/migration/merged-versions.ts'
+} from '../../../src-main/features/pairing/bringing/common-version.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 
 /** Each version is its time, followed by its lines. Both sides start with bread. */

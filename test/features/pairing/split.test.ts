@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findSplit } from '../../../src-main/features/pairing/migration/split.ts'
+import { findSplit } from '../../../src-main/features/pairing/bringing/split.ts'
 import { putMembers } from '../../../src-main/logic/replicated/state.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { change, create, Log, one, two } from '../../logic/replicated/commands.ts'

@@ -213,7 +213,7 @@ test('a command mapped by another version of the app is accepted as committed', 
   expect(log.note.body.match(/MINE/g)?.length).toBe(1)
 })
 
-test('migrating a note whose id the group already has changes nothing if the text is equal, and keeps both if not', () => {
+test('bringing a note whose id the group already has changes nothing if the text is equal, and keeps both if not', () => {
   const log = started('# List\nmilk\n')
   const same = Desk.create(log, one, '# List\nmilk\n').catchUp()
   expect(same.pending.commands).toEqual([])

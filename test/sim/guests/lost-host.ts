@@ -1,6 +1,6 @@
 /** Hosts that are put back from a system backup, restored from Quire's own, erased or removed. */
 import { foundFrom } from '../../../src-main/core/data-dir/founding.ts'
-import { lastStateOf } from '../../../src-main/features/pairing/migration/last-state.ts'
+import { lastStateOf } from '../../../src-main/features/pairing/bringing/last-state.ts'
 import { createIdentity, soloIdentity } from '../../../src-main/network/identity/identity.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { membersOn } from '../../app/support/operations.ts'

@@ -37,13 +37,13 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'Recover leaves out what was never sent',
     file: 'src-main/app/membership/start-over.ts',
-    from: '      await migratePending(from, founding)\n',
+    from: '      await bringPending(from, founding)\n',
     to: '',
     tests,
   },
   {
     name: 'what only the lost leader knew to be agreed is left behind',
-    file: 'src-main/features/pairing/migration/last-state.ts',
+    file: 'src-main/features/pairing/bringing/last-state.ts',
     from: '(!isToLogEnd || applyRest(',
     to: '(isToLogEnd || applyRest(',
     tests,
@@ -51,13 +51,13 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'the notes of a newcomer stay behind',
     file: 'src-main/app/membership/join.ts',
-    from: 'migrateNotes(before, joining, ancestors)',
+    from: 'bringNotes(before, joining, ancestors)',
     to: '{ numbered: [], revived: [] }',
     tests,
   },
   {
     name: 'what a copy of a directory agreed with itself counts as known to the group',
-    file: 'src-main/features/pairing/migration/migrate-notes.ts',
+    file: 'src-main/features/pairing/bringing/gather.ts',
     from: 'if (mine.index > split.index) return false',
     to: 'if (!split.isRelated) return false',
     tests,
@@ -78,7 +78,7 @@ export const joiningMutants: readonly Mutant[] = [
   },
   {
     name: 'a returning device brings a purged note that it has not edited',
-    file: 'src-main/features/pairing/migration/migrate-deletions.ts',
+    file: 'src-main/features/pairing/bringing/deletions.ts',
     from: "if (writes.some(isUnseen)) return 'edited'",
     to: "if (side.note.index > split.index) return 'edited'",
     world: 'returning',

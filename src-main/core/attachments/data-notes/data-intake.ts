@@ -49,7 +49,7 @@ export interface IntakeGroup {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly machine: { readonly state: NotesState }
-  readonly documents: Pick<Documents, 'isIdTaken' | 'migrate'>
+  readonly documents: Pick<Documents, 'isIdTaken' | 'bring'>
   readonly attachments: Pick<
     Attachments,
     'naming' | 'pending' | 'records' | 'at' | 'store' | 'unpin' | 'dataFiles' | 'dataWriter'
@@ -226,7 +226,7 @@ export class DataIntake {
     const { id, note } = this.place(incoming, next, creation)
     const fields = withField(note.fields, addMarks({}, selfId, [externalSaveOf(file)]))
     const at = file.at || clock.wall()
-    await documents.migrate(id, { ...note, fields, at }, file.state === 'trashed')
+    await documents.bring(id, { ...note, fields, at }, file.state === 'trashed')
     return attachments.dataFiles.of(id) ?? file
   }
 

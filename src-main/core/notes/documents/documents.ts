@@ -14,12 +14,11 @@ import { type TextStep, unknownAuthor } from '../../../../src-shared/ipc/steps.t
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { type Document, withSteps } from '../../../logic/edits/document.ts'
-import { adoptPending, type Former } from '../../../logic/edits/inherit.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { type Creation, createDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { withSeen } from '../../../logic/edits/preconditions.ts'
-import { hasUnappliedText, rescuePurged } from '../../../logic/edits/rejected-commands.ts'
+import { rescuePurged } from '../../../logic/edits/rejected-commands.ts'
 import {
   type PushError,
   push,
@@ -205,10 +204,10 @@ export class Documents {
   }
 
   /**
-   * Imports a note from another group under its id. If the note exists here, the texts are merged; if it was purged, the text
+   * Brings a note from another group under its id. If the note exists here, the texts are merged; if it was purged, the text
    * becomes a new note. Resolves when it is durable.
    */
-  async migrate(noteId: NoteId, note: Creation, isTrashed: boolean): Promise<void> {
+  async bring(noteId: NoteId, note: Creation, isTrashed: boolean): Promise<void> {
     const { client, state, proposer } = this.#ports
     const known = this.#notes.committedNote(noteId)
     const opening = { noteId, client, version: this.#notes.nextVersion() }
@@ -227,24 +226,6 @@ export class Documents {
         : created
     const { pending } = trashed.ok ? trashed.value : created.value
     await proposer.saveAndSend(this.#notes.addUnsaved(this.#notes.documentOf(noteId, pending)))
-  }
-
-  /**
-   * Takes over commands that this device left pending under a former id in this group. Resolves when they are durable; false:
-   * their text needs a new note, because the group has no such note and no parcel makes it.
-   */
-  async adopt(
-    left: PendingNote,
-    former: Omit<Former, 'now'>,
-    amend = (adopted: PendingNote): PendingNote => adopted,
-  ): Promise<boolean> {
-    const { client: now, state } = this.#ports
-    const note = this.#notes.committedNote(left.noteId)
-    const purged = state().purged.get(left.noteId)
-    const pending = adoptPending(left, note, { ...former, now }, purged !== undefined)
-    if (pending === null) return purged !== undefined && !hasUnappliedText(left, null, purged)
-    if (pending.commands.length > 0) await this.enqueue(amend(pending))
-    return true
   }
 
   /** Opens a note that is not open yet, with these pending commands. Resolves when they are durable. */

@@ -71,7 +71,7 @@ export class BulkRenames {
 
   /**
    * Takes over the unsent renames of the device's former membership, whose log is this one's up to `sharedIndex`. They are sent once
-   * this membership has taken over and is opened again, so that they change no note while it is migrated.
+   * this membership has taken over and is opened again, so that they change no note while it is brought.
    */
   async adopt(entries: readonly RenameEntry[], sharedIndex: number): Promise<void> {
     for (const each of entries) {

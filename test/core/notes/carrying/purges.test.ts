@@ -1,5 +1,6 @@
 /** Permanent deletions that meet pending edits, with and without parcels. */
 import { describe, expect, test } from 'vitest'
+import { adoptPending } from '../../../../src-main/logic/edits/inherit.ts'
 import { rescueIdOf } from '../../../../src-main/logic/edits/parcels/rescue.ts'
 import { encodeRename } from '../../../../src-main/logic/replicated/command-codec.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
@@ -334,6 +335,7 @@ test('edits from before a rejoining need a new note only if their text never arr
   await stage.write(a, add('Two.'))
   const longer = a.documents.get(id).pending
   await stage.purge(home)
-  const adopt = (pending) => home.documents.adopt(pending, { before: a.id })
-  expect([await adopt(sent), await adopt(longer)]).toEqual([true, false])
+  const tombstone = stage.log.state.purged.get(id)
+  const adopt = (pending) => adoptPending(pending, null, { before: a.id, now: home.id }, tombstone)
+  expect([adopt(sent)?.commands, adopt(longer)]).toEqual([[], null])
 })

@@ -1,9 +1,7 @@
 /**
- * Migrates canvases and view specs into another group. Each group may hold such a file as an attachment, or may have converted it into a
- * note (a data note). So they are matched and merged here first, by `DataIntake`. Those that need no such treatment are left to the
- * ordinary migration of notes and attachments.
+ * Brings canvases and view specs, before all other notes and files. Each group may hold one as an attachment or as a data note, so
+ * `DataIntake` matches and merges them one by one. Those without a counterpart are left to the plan, or to the other attachments.
  */
-
 import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import {
@@ -28,39 +26,43 @@ import { type MigratedData, placeholderMetadata } from '../../../core/attachment
 import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { historyOf } from '../../../storage/history-files/note-history.ts'
-import { addMissingMetadata, wasMigrated } from './migrate-metadata.ts'
-import type { MigratedNote, Migration, Sides } from './migration.ts'
+import { addMissingMetadata } from './apply.ts'
+import type { OldNote } from './facts.ts'
+import { type Join, theirsOf } from './gather.ts'
 
-export class DataMigration {
-  readonly #sides: Sides
-  readonly #isRelated: boolean
-  readonly #migratedNotes: ReadonlyMap<NoteId, MigratedNote>
+export class DataNotes {
+  readonly #join: Join
+  readonly #notes: ReadonlyMap<NoteId, OldNote>
   readonly #files: DataFiles
   readonly #intake: DataIntake
   readonly #sources: VersionSources
   /** The file in the new group for each old address, so that links can be repaired. */
   readonly #arrived = new Map<string, NamedFile>()
-  /** Replaces a note in the ordinary migration: by a renamed copy, or by null to skip it. */
-  readonly #overrides = new Map<NoteId, MigratedNote | null>()
-  /** The notes whose id the group has given to another note, by their new ids. */
-  readonly separated = new Map<NoteId, MigratedNote>()
+  /** The notes that `bring` leaves to the plan, some under a new name. */
+  readonly remaining: Map<NoteId, OldNote>
+  /** The notes that have got a numbered name, because the group has another canvas or view spec under theirs. */
+  readonly numbered: readonly NoteId[]
+  /** The notes whose id the group has given to another note, by that id. */
+  readonly separated = new Map<NoteId, { readonly note: OldNote; readonly newId: NoteId }>()
 
-  constructor(sides: Migration, migratedNotes: readonly MigratedNote[]) {
-    const { from, to, known } = sides
-    // After a common past, what the new group has deleted stays deleted.
-    const { isRelated } = sides.split
-    this.#sides = sides
-    this.#isRelated = isRelated
-    this.#migratedNotes = new Map(migratedNotes.map((migrated) => [migrated.id, migrated]))
-    this.#files = DataFiles.from(migratedNotes)
+  constructor(join: Join, all: readonly OldNote[]) {
+    const { from, to, histories } = join
+    const { isRelated } = join.split
+    const notes = all.filter(({ purged }) => !purged)
+    this.#join = join
+    this.remaining = new Map(all.map((note) => [note.id, note]))
+    this.#notes = new Map(notes.map((note) => [note.id, note]))
+    this.#files = DataFiles.from(notes)
     this.#intake = new DataIntake(to, {
-      history: async (id) => (await known.side(id))?.history ?? null,
+      history: async (id) => (await histories.side(id))?.history ?? null,
       files: from.state.files,
-      hasNote: (id) => this.#migratedNotes.has(id) || (isRelated && from.state.purged.has(id)),
+      hasNote: (id) => this.#notes.has(id) || (isRelated && from.state.purged.has(id)),
       hasName: (key) => this.#files.at(key) !== null || isNamed(from.state.files.get(key)),
-      mayShareCreation: (id) => isRelated || wasMigrated(to, id),
+      mayShareCreation: (id) => isRelated || theirsOf(to, id).wasBrought,
+      // After a common past, what the new group has deleted stays deleted.
       revives: !isRelated,
     })
+    this.numbered = this.#intake.numbered
     this.#sources = {
       records: () => from.state.files.values(),
       readText: (file) => to.attachments.dataWriter.readText(file),
@@ -68,37 +70,25 @@ export class DataMigration {
     }
   }
 
-  /** Migrates the data notes, and the canvases and view specs among `attachments`, which are all files that the group may lack. */
-  async run(attachments: readonly NamedFile[]): Promise<MigratedData> {
+  /** Brings the data notes, and the canvases and view specs among `attachments`, which are all files that the group may lack. */
+  async bring(attachments: readonly NamedFile[]): Promise<MigratedData> {
     const records = [...this.#files.records()]
     const shared = new Set<DataFile>()
     for (const file of records) {
       if (await this.#intake.isSameNote(this.#incomingOf(file))) shared.add(file)
     }
-    for (const file of records) await this.#migrateNote(file, shared.has(file))
+    for (const file of records) await this.#takeNote(file, shared.has(file))
     const done = new Set<NamedFile>()
     for (const file of attachments) {
       const isData = dataKindOfPath(file.path) !== null && originalPathOf(file.path) === null
-      if (isData && (await this.#migrateAttachment(file))) done.add(file)
+      if (isData && (await this.#takeAttachment(file))) done.add(file)
     }
     return { arrived: this.#arrived, isDone: (file) => done.has(file) }
   }
 
-  /** The notes that have got a numbered name, because the group has another canvas or view spec under theirs. */
-  get numbered(): readonly NoteId[] {
-    return this.#intake.numbered
-  }
-
-  /** The notes that still need the ordinary migration after `run`. */
-  filterRemaining(migratedNotes: Iterable<MigratedNote>): MigratedNote[] {
-    return [...migratedNotes].flatMap((migrated) =>
-      this.#overrides.has(migrated.id) ? (this.#overrides.get(migrated.id) ?? []) : migrated,
-    )
-  }
-
   #incomingOf(file: DataFile): IncomingFile {
-    const { from } = this.#sides
-    const { id, text, origin, createdAt } = this.#migratedNotes.get(file.note) as MigratedNote
+    const { from } = this.#join
+    const { id, text, origin, createdAt } = this.#notes.get(file.note) as OldNote
     const versions = async () => {
       const note = loadedNote(from.state, id)
       const history = note === undefined ? null : historyOf(note, await from.frames(id))
@@ -108,58 +98,59 @@ export class DataMigration {
   }
 
   /** `isShared`: the group has this note under its id. */
-  async #migrateNote(file: DataFile, isShared: boolean): Promise<void> {
-    const { to } = this.#sides
-    const migrated = this.#migratedNotes.get(file.note) as MigratedNote
-    const { id } = migrated
-    if (this.#isRelated && to.machine.state.purged.has(id)) return
-    if (isShared && this.#hasSameStart(migrated)) {
+  async #takeNote(file: DataFile, isShared: boolean): Promise<void> {
+    const { to, split } = this.#join
+    const ours = this.#notes.get(file.note) as OldNote
+    const { id } = ours
+    if (split.isRelated && to.machine.state.purged.has(id)) return
+    if (isShared && this.#hasSameStart(ours)) {
       // The group, or an attempt before a crash, may have given it another name.
-      if (!this.#isRelated)
+      if (!split.isRelated)
         this.#arrived.set(addressOf(file), to.attachments.dataFiles.of(id) ?? file)
       return
     }
-    if (this.#isDeletedInGroup(file, migrated)) return void this.#overrides.set(id, null)
+    if (this.#isDeletedInGroup(file, ours)) return void this.remaining.delete(id)
     const incoming = this.#incomingOf(file)
     const arrived = await this.#intake.migrate(incoming)
-    if (arrived === null) return this.#place(incoming, migrated)
-    this.#overrides.set(id, null)
+    if (arrived === null) return this.#place(incoming, ours)
+    this.remaining.delete(id)
     this.#arrived.set(addressOf(file), arrived)
     const into = to.attachments.at(addressOf(arrived))?.note
-    const fields = toStoredFields({ ...fieldsWithDefaults(migrated.fields), notebook: null })
-    if (into !== undefined) await addMissingMetadata(to, { ...migrated, id: into, fields })
+    const fields = toStoredFields({ ...fieldsWithDefaults(ours.fields), notebook: null })
+    if (into !== undefined) await addMissingMetadata(to, { ...ours, id: into, fields }, [])
   }
 
   /** Two groups that each convert one file get the same id, but the same first version only if neither had changed the file. */
-  #hasSameStart({ id, origin }: MigratedNote): boolean {
-    const theirs = this.#sides.to.attachments.dataWriter.metadataOf(id)
+  #hasSameStart({ id, origin }: OldNote): boolean {
+    const theirs = this.#join.to.attachments.dataWriter.metadataOf(id)
     return theirs.origin?.imported.text === origin?.imported.text
   }
 
   /** Whether a related group has deleted the file as an attachment, while the old group has only converted it, without an edit. */
-  #isDeletedInGroup(file: DataFile, { fields }: MigratedNote): boolean {
-    const { attachments, machine } = this.#sides.to
+  #isDeletedInGroup(file: DataFile, { fields }: OldNote): boolean {
+    const { attachments, machine } = this.#join.to
     const record = machine.state.files.get(fileKey(file))
-    const isGone = this.#isRelated && attachments.at(addressOf(file)) === null
+    const isGone = this.#join.split.isRelated && attachments.at(addressOf(file)) === null
     return isGone && record?.hash === file.hash && isMarked(fields, record)
   }
 
-  #place(incoming: IncomingFile, migrated: MigratedNote): void {
-    const { id, note, file } = this.#intake.place(incoming, migrated.id, migrated)
-    if (id !== migrated.id) this.separated.set(id, note)
-    this.#overrides.set(migrated.id, id === migrated.id ? note : null)
+  #place(incoming: IncomingFile, ours: OldNote): void {
+    const { id, note, file } = this.#intake.place(incoming, ours.id, ours)
     this.#arrived.set(addressOf(incoming.file), file)
+    if (id === ours.id) return void this.remaining.set(id, note)
+    this.remaining.delete(ours.id)
+    this.separated.set(ours.id, { note, newId: id })
   }
 
-  /** Returns false if the file is left to the ordinary migration. Its pending replacements are migrated either way. */
-  async #migrateAttachment(named: NamedFile): Promise<boolean> {
-    const record = this.#sides.from.state.files.get(fileKey(named))
+  /** Returns false if the file is left to go with the other attachments. Its pending replacements are brought either way. */
+  async #takeAttachment(named: NamedFile): Promise<boolean> {
+    const record = this.#join.from.state.files.get(fileKey(named))
     const isCommitted = record?.hash === named.hash && record.state !== 'purged'
     const file = isCommitted ? record : { ...named, ...placeholderMetadata }
-    const note = this.#migratedNotes.get(this.#files.at(fileKey(file))?.note ?? '')
+    const note = this.#notes.get(this.#files.at(fileKey(file))?.note ?? '')
     // The old group was converting the file, and its note already has this content.
     if (note !== undefined && isMarked(note.fields, file)) return true
-    const { machine, attachments } = this.#sides.to
+    const { machine, attachments } = this.#join.to
     if (note?.trashed === false && file.state === 'active' && usesDataNotes(machine.state)) {
       await attachments.naming.assignAll([named]) // the leader merges it into that note
       return true
@@ -168,13 +159,8 @@ export class DataMigration {
     // An uncommitted file is new: earlier contents under the same name are not its versions.
     const sources = isCommitted ? this.#sources : { ...this.#sources, records: () => [] }
     const versions = async () => attachmentVersions(sources, [file])
-    const arrived = await this.#intake.migrate({
-      file,
-      text,
-      origin: originOf(file),
-      createdAt: file.at,
-      versions,
-    })
+    const incoming = { file, text, origin: originOf(file), createdAt: file.at, versions }
+    const arrived = await this.#intake.migrate(incoming)
     if (arrived !== null) this.#arrived.set(addressOf(file), arrived)
     return arrived !== null
   }

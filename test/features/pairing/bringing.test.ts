@@ -1,4 +1,4 @@
-/** A device that moves to another group migrates all its current data, and nothing else. */
+/** A device that joins another group brings all its current data, and nothing else. */
 
 import { cp, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -68,7 +68,7 @@ class FillingDisk extends NodeDisk {
   }
 }
 
-test('a device whose join is revoked during migration keeps its notes, in whichever group it ends', async () => {
+test('a device whose join is revoked while it brings its notes keeps its notes, in whichever group it ends', async () => {
   const [a] = (await house.group('A', 'C')) as [Device]
   const dir = await house.newDir()
   const b = await house.start('B', dir, { disk: Object.assign(new FillingDisk(dir), { nth: 2 }) })

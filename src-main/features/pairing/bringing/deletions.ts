@@ -2,46 +2,39 @@
 import { noTrashRecord } from '../../../../src-shared/notes/edited-in-trash.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
+import type { NoteSide } from '../../../core/notes/diverged/note-side.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
-import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { setsRescueMarks } from '../../../logic/edits/parcels/rescue-marks.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { addCommand, textOf, writesText } from '../../../logic/edits/queue.ts'
 import { isBareTemplate } from '../../../logic/edits/template-creation.ts'
-import { loadedNote } from '../../../logic/replicated/state.ts'
-import type { LastState } from './last-state.ts'
-import { wasMigrated } from './migrate-metadata.ts'
-import type { MigratedNote, Migration } from './migration.ts'
+import type { JoinFacts, Ours, Relation } from './facts.ts'
 import { hasSeq, type Split } from './split.ts'
 
 /** Whether a note has words that the other side had not seen when it deleted the note permanently. */
 type Verdict = 'unchanged' | 'edited' | 'in-doubt'
 
+/** The verdict on our committed note. Null: the group has not deleted it permanently. */
+export function judgeCommitted(facts: JoinFacts): Verdict | null {
+  const { ours, split } = facts
+  const { committed } = ours
+  const purged = findTombstone(facts)
+  if (purged === null) return null
+  if (committed === null || committed.note.index <= split.index) return 'unchanged'
+  const verdict = judgeWrites(committed, purged, split, laterTimes(ours, purged))
+  const isInDoubt = verdict === 'unchanged' && mayHaveOtherWords(facts, committed, purged)
+  return isInDoubt ? 'in-doubt' : verdict
+}
+
 /**
  * The group's tombstone of our note. In an unrelated group, one with its id may be of another note from the same file or day. It is ours
  * if it shows that the note was brought there: our folder is then a backup from before that join.
  */
-export function findTombstone(
-  { from, to, split }: Migration,
-  { id, createdAt, updatedAt }: MigratedNote,
-): Purged | undefined {
-  const purged = to.machine.state.purged.get(id)
-  if (purged === undefined || split.isRelated) return purged
-  const wasBrought = laterTimes(from, purged).some((at) => at === createdAt || at === updatedAt)
-  return wasBrought ? purged : undefined
-}
-
-/** Of our committed note, which the group has deleted permanently. */
-export async function judgeDeleted(migration: Migration, purged: Purged): Promise<Verdict> {
-  const { from, split } = migration
-  const mine = loadedNote(from.state, purged.id)
-  if (mine === undefined || mine.index <= split.index) return 'unchanged'
-  const side = sideOf(mine, await from.frames(mine.id))
-  const verdict = judge(side, purged, split, laterTimes(from, purged))
-  return verdict === 'unchanged' && mayHaveOtherWords(migration, side, purged)
-    ? 'in-doubt'
-    : verdict
+function findTombstone({ ours, theirs: { tombstone }, split }: JoinFacts): Purged | null {
+  if (tombstone === null || split.isRelated) return tombstone
+  const { createdAt, updatedAt } = ours.shown
+  const isOurs = laterTimes(ours, tombstone).some((at) => at === createdAt || at === updatedAt)
+  return isOurs ? tombstone : null
 }
 
 /**
@@ -49,7 +42,7 @@ export async function judgeDeleted(migration: Migration, purged: Purged): Promis
  * its text on either side. One that was committed before a first join has reached the group as it is.
  */
 function mayHaveOtherWords(
-  { split, parentIndex }: Migration,
+  { split, parentIndex }: Relation,
   side: NoteSide,
   { seqs }: Purged,
 ): boolean {
@@ -62,11 +55,12 @@ function mayHaveOtherWords(
  * The times of the deleted note's last commands under ids that we do not know. If our folder is a backup, its device may have been added
  * again since, and a command that it sent under its new id has kept its time.
  */
-function laterTimes({ state }: LastState, { seqs = {} }: Purged): readonly string[] {
-  return Object.entries(seqs).flatMap(([client, { at }]) => (state.members.has(client) ? [] : at))
+function laterTimes({ members }: Ours, { seqs = {} }: Purged): readonly string[] {
+  return Object.entries(seqs).flatMap(([client, { at }]) => (members.has(client) ? [] : at))
 }
 
-function judge(
+/** The verdict on one side's writes since the split, given the other side's tombstone. */
+export function judgeWrites(
   side: NoteSide,
   { seqs, index, client, seq }: Purged,
   split: Split,
@@ -108,21 +102,24 @@ function writesAfter({ note, steps, knowsAllAfter }: NoteSide, index: number) {
 }
 
 /**
- * Of our unsent text, which the tombstone does not name by its id and seq. If the queue is from a backup, the device may have sent it
+ * The verdict on our unsent text, which the tombstone does not name by its id and seq. If the queue is from a backup, the device may have sent it
  * afterwards, and then more: a tombstone has only the last command of each id.
  */
-export function judgeUnsent({ from }: Migration, purged: Purged): Verdict {
-  const commands = from.pending.get(purged.id)?.commands ?? []
+export function judgeUnsent(facts: JoinFacts): Verdict | null {
+  const { ours } = facts
+  const purged = findTombstone(facts)
+  if (purged === null) return null
+  const commands = ours.pending?.commands ?? []
   const position = commands.findLastIndex(writesText)
   const write = commands[position]
   if (write === undefined) return 'edited'
-  const times = laterTimes(from, purged)
+  const times = laterTimes(ours, purged)
   const sent = commands.slice(position).filter(({ at }) => times.includes(at))
   // Typing goes into an unsent creation and leaves its time, and one edit may give its time to several commands.
   const provesWrite = ({ kind, at }: NoteCommand): boolean =>
     kind !== 'note.create' && commands.findIndex((each) => each.at === at) >= position
   if (sent.some(provesWrite)) return 'unchanged'
-  const own = purged.seqs?.[from.selfId]
+  const own = purged.seqs?.[ours.selfId]
   const hasGoneOn = own !== undefined && own.seq >= write.seq && own.at > write.at
   // Only this queue can have brought the note to the group.
   const wasBrought = isOwnCreation(commands) && times.some((at) => at >= write.at)
@@ -134,35 +131,6 @@ function isOwnCreation(commands: readonly NoteCommand[]): boolean {
   const [first] = commands
   if (first?.kind !== 'note.create') return false
   return !isBareTemplate(first) && !isFromFile(first) && !commands.some(setsRescueMarks)
-}
-
-/** Repeats our permanent deletions, unless the group has edited the note since. In doubt, it goes to Trash. */
-export async function migratePurges(
-  migration: Migration,
-  pending: readonly MigratedNote[],
-): Promise<void> {
-  const { from, to, split, known } = migration
-  const unsent = pending.map(({ id }) => ({
-    id,
-    index: Number.POSITIVE_INFINITY,
-    client: '',
-    seq: 0,
-  }))
-  const purging = [...from.state.purged.values(), ...unsent].map(async (purged) => {
-    const theirs = await to.texts.note(purged.id)
-    if (theirs === undefined || wasMigrated(to, purged.id)) return
-    const isUntouched = theirs.index <= split.index
-    const side = isUntouched ? null : await known.side(purged.id)
-    if (side !== null && (split.isKnown || judge(side, purged, split) === 'edited')) return
-    await to.texts.load(purged.id)
-    const open = to.documents.find(purged.id)
-    if (open === null) return
-    const kind = isUntouched && split.isKnown ? 'purge' : 'trash'
-    const deleted = applyMetadataEdit(open.document, { kind }, theirs.updatedAt)
-    if (deleted.ok && deleted.value !== open.document) await to.documents.edit(open, deleted.value)
-    else to.documents.release(open)
-  })
-  await Promise.all(purging)
 }
 
 interface Edited {
@@ -194,18 +162,18 @@ export function restoringEdited(
   ]
 }
 
-/** The same for unsent edits. Within one group they are offline edits, which stay in Trash and are marked there. */
+/** `restoringEdited` for unsent edits. Within one group they are offline edits, which stay in Trash and are marked there. */
 export function keptOutOfTrash(
-  { from, to }: Migration,
-  { id, text, trashed, updatedAt: at }: MigratedNote,
+  { ours, theirs, isSameGroup }: JoinFacts,
   adopted: PendingNote,
 ): PendingNote {
-  const theirs = loadedNote(to.machine.state, id)
-  const baseText = from.pending.get(id)?.baseText ?? ''
-  if (theirs === undefined || from.clusterId === to.identity.clusterId) return adopted
+  const { note, selfId: client } = theirs
   const { commands } = adopted
-  if (commands.some(({ kind }) => kind === 'note.purge')) return adopted
-  const ours = { text: textOf(adopted) === theirs.body ? baseText : text, trashed, commands }
-  const header = { noteId: id, client: to.selfId, seq: 0, at }
-  return restoringEdited(ours, theirs, baseText, header).reduce(addCommand, adopted)
+  if (note === null || isSameGroup || commands.some(({ kind }) => kind === 'note.purge'))
+    return adopted
+  const { id: noteId, text, trashed, updatedAt: at } = ours.shown
+  const baseText = ours.pending?.baseText ?? ''
+  const edited = { text: textOf(adopted) === note.body ? baseText : text, trashed, commands }
+  const header = { noteId, client, seq: 0, at }
+  return restoringEdited(edited, note, baseText, header).reduce(addCommand, adopted)
 }

@@ -14,15 +14,11 @@ import { isIdle } from '../../../../src-shared/notes/replicated/splice.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { withCommands } from '../../../logic/edits/queue.ts'
-import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import { authorField, authorValue, broughtField } from '../../../storage/history-files/authors.ts'
-import { type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
-import {
-  keptVersions,
-  type LocalNote,
-  type LocalVersion,
-  textOfVersions,
-} from './local-versions.ts'
+import type { NoteHistory } from '../../../storage/history-files/note-history.ts'
+import type { CommonVersion } from './common-version.ts'
+import type { Ours } from './facts.ts'
+import { keptVersions, type LocalVersion, localNote, textOfVersions } from './local-versions.ts'
 
 /** The note, and this device's id in the new group. */
 export interface Target {
@@ -30,71 +26,15 @@ export interface Target {
   readonly client: DeviceId
 }
 
-/** The newest version that both groups have. */
-export interface CommonVersion {
-  /** How many of our versions lead to it. */
-  readonly count: number
-  /** Its number in the new group. */
-  readonly rev: number
-  readonly text: string
-  /** The group has it only merged with changes of its own. `rev` is then an earlier version, with another text. */
-  readonly isMerged?: true
-}
-
-/** Limits the search, because each comparison rebuilds two texts. Versions with equal times nearly always match at the first try. */
-const comparisonsMax = 32
-
-/** Compares times and texts, because the numbers and authors of replayed versions differ between groups. */
-export function commonVersion(
-  local: readonly LocalVersion[],
-  theirs: NoteHistory,
-): CommonVersion | null {
-  const revsAt = new Map<string, number[]>()
-  for (const [rev, { version }] of theirs.known) {
-    revsAt.set(version.at, [rev, ...(revsAt.get(version.at) ?? [])])
-  }
-  let comparisons = 0
-  for (let count = local.length; count > 0; count--) {
-    for (const rev of revsAt.get((local[count - 1] as LocalVersion).at) ?? []) {
-      if (++comparisons > comparisonsMax) return null
-      const text = textOfVersions(local.slice(0, count))
-      if (textAt(theirs, rev) === text) return { count, rev, text }
-    }
-  }
-  return null
-}
-
-/** The first version, if both notes were created independently from the same file. Their times differ, so only the texts are compared. */
-export function commonFirstVersion(
-  local: readonly LocalVersion[],
-  theirs: NoteHistory,
-): CommonVersion | null {
-  const text = textOfVersions(local.slice(0, 1))
-  return textAt(theirs, 1) === text ? { count: 1, rev: 1, text } : null
-}
-
-/** Our version with this revision, which the group is known to have had, even if its history no longer shows that. */
-export function versionAtRev(local: readonly LocalVersion[], rev: number): CommonVersion | null {
-  const count = local.findIndex((version) => version.rev === rev) + 1
-  return count === 0 ? null : { count, rev, text: textOfVersions(local.slice(0, count)) }
-}
-
 /** Creates a note that the group does not have. Null if a version is too large for one command. */
-export function replayWhole(
-  target: Target,
-  local: LocalNote,
-  shown: ShownNote,
-): PendingNote | null {
+export function replayWhole(target: Target, ours: Ours): PendingNote | null {
+  const { shown } = ours
+  const local = localNote(ours)
   const [first, ...later] = keptVersions(local) as readonly [LocalVersion, ...LocalVersion[]]
   const { title, tags, createdAt, updatedAt, trashed } = shown
   const head = { ...target, seq: 0, at: first.at }
   const revs = new Map([[first.rev, 1]])
-  const changes = changeCommands(target, later, {
-    rev: 1,
-    revs,
-    author: first.author,
-    at: first.at,
-  })
+  const changes = changeCommands(target, later, { ...first, rev: 1, revs })
   const value = first.author && authorValue(target.client, first.author)
   const imported = shown.origin && {
     ...shown.origin.imported,
@@ -153,12 +93,8 @@ export function replaySince(
   const { versions, conflict } = isBehind
     ? mergeVersions(target, later, group, isTakenBack)
     : { versions: later }
-  const changes = changeCommands(target, versions, {
-    rev: note.rev,
-    revs,
-    author: null,
-    at: note.updatedAt,
-  })
+  const start = { rev: note.rev, revs, author: null, at: note.updatedAt }
+  const changes = changeCommands(target, versions, start)
   const last = changes.findLastIndex(({ kind }) => kind === 'note.change')
   if (conflict && last >= 0) changes[last] = { ...(changes[last] as ChangeNote), receipt: conflict }
   const steps = [...changes, ...metadata.map((command) => ({ ...command, ...target }))]

@@ -1,17 +1,17 @@
 /** The versions of a note in the old membership, as a sequence of changes that another group can apply. */
+
+import { isPhoneId } from '../../../../src-shared/basics/ids.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { MergedFrom } from '../../../../src-shared/notes/replicated/command.ts'
-import type { ConflictRecord, Note } from '../../../../src-shared/notes/replicated/note.ts'
+import type { ConflictRecord } from '../../../../src-shared/notes/replicated/note.ts'
 import { type Changes, replacing } from '../../../../src-shared/notes/replicated/splice.ts'
-import type { AuthorOf } from '../../../logic/edits/parcels/authors.ts'
+import { authorIn } from '../../../logic/edits/parcels/authors.ts'
 import { withoutParcels } from '../../../logic/edits/parcels/unsealing.ts'
-import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { resolvedConflictOf } from '../../../logic/edits/resolving.ts'
-import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import { spliceAll } from '../../../logic/edits/text.ts'
 import { type Author, Authors } from '../../../storage/history-files/authors.ts'
-import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
+import type { Ours } from './facts.ts'
 
 export interface LocalVersion {
   /** Its number in the old group. */
@@ -34,32 +34,17 @@ export interface LocalNote {
   readonly lostTitle: string | null
 }
 
-export interface LocalSources {
-  readonly note: Note | null
-  readonly frames: readonly HistoryFrame[]
-  readonly pending: PendingNote | null
-  /** The note as this device shows it. The last version must have its text. */
-  readonly shown: ShownNote
-  readonly authorOf?: AuthorOf
-  /** Adds the device's name to an author. Returns null for this device, under any of its ids. */
-  nameAuthor(author: Author): Required<Author> | null
-}
-
-export function localNote(sources: LocalSources): LocalNote {
-  const { note, frames, pending, shown, nameAuthor, authorOf } = sources
-  const applied = frames.filter((frame) => frame.kind === 'step')
+export function localNote(ours: Ours): LocalNote {
+  const { committed, pending, shown, members } = ours
+  const { note = null, frames = [], steps: applied = [] } = committed ?? {}
   const unsent = pending === null ? [] : withoutParcels(pending).commands
   const resolved = new Set(unsent.map(resolvedConflictOf))
   const conflicts = (note?.conflicts ?? []).filter(({ index }) => !resolved.has(index))
-  const history = note === null ? null : historyOf(note, frames, authorOf)
-  const versions = history === null ? [] : appliedVersions(history, conflicts, nameAuthor)
+  const history = note === null ? null : historyOf(note, frames, authorIn(members))
+  const versions = history === null ? [] : appliedVersions(history, conflicts, ours)
   let rev = note?.rev ?? 0
-  let text = textOfVersions(versions)
-  const addVersion = (
-    requested: string,
-    at: string,
-    author: LocalVersion['author'] = null,
-  ): void => {
+  const addVersion = (requested: string, at: string, author: LocalVersion['author']): void => {
+    const text = textOfVersions(versions)
     if (versions.length > 0 && requested === text) return
     versions.push({ rev, at, author, changes: diffVersions(text, requested) })
   }
@@ -69,23 +54,36 @@ export function localNote(sources: LocalSources): LocalNote {
   const start = isCreation ? first.body : (pending?.baseText ?? note?.body ?? '')
   const creator = isCreation ? pending?.carried?.parcels[0]?.command.client : undefined
   const startAt = isCreation ? first.at : (note?.updatedAt ?? shown.createdAt)
-  addVersion(start, startAt, creator === undefined ? null : nameAuthor({ deviceId: creator }))
+  addVersion(
+    start,
+    startAt,
+    creator === undefined ? null : namedAuthor(ours, { deviceId: creator }),
+  )
   const authors = new Authors()
   for (const { command } of applied) authors.of(command)
   for (const command of unsent) {
-    const author = nameAuthor(authors.of(command))
+    const author = namedAuthor(ours, authors.of(command))
     if (command.kind !== 'note.change') continue
     const { at, changes, receipt: conflict } = command
     versions.push({ rev: ++rev, at, author, changes, ...(conflict && { conflict }) })
   }
-  text = textOfVersions(versions)
   rev++
-  addVersion(shown.text, shown.updatedAt)
+  addVersion(shown.text, shown.updatedAt, null)
   return {
     versions,
     keptRev: Math.max(0, ...unsent.map((each) => (each.kind === 'note.forget' ? each.before : 0))),
     lostTitle: conflicts.find((conflict) => conflict.kind === 'title')?.lost ?? null,
   }
+}
+
+/** Adds the device's name. Null for this device, under any of its ids. */
+function namedAuthor({ members, selfId }: Ours, author: Author): LocalVersion['author'] {
+  const { deviceId } = author
+  // Phones are not members, so they have no name here. A placeholder is enough, because a window names a phone by its id.
+  const placeholder = isPhoneId(deviceId) ? 'Phone' : undefined
+  const deviceName = author.deviceName ?? members.get(deviceId)?.name ?? placeholder
+  const isUnnamed = deviceName === undefined || deviceName === members.get(selfId)?.name
+  return isUnnamed ? null : { deviceId, deviceName }
 }
 
 /** The versions without those that wait for their deletion. There is at least one. */
@@ -98,17 +96,15 @@ export function keptVersions({ versions, keptRev }: LocalNote): readonly LocalVe
 }
 
 export function textOfVersions(versions: readonly LocalVersion[]): string {
-  return spliceAll(
-    '',
-    versions.map(({ changes }) => changes),
-  )
+  const allChanges = versions.map(({ changes }) => changes)
+  return spliceAll('', allChanges)
 }
 
 /** Where versions are missing or forgotten, the next known one follows as a difference. */
 function appliedVersions(
   history: NoteHistory,
   conflicts: readonly ConflictRecord[],
-  nameAuthor: LocalSources['nameAuthor'],
+  ours: Ours,
 ): LocalVersion[] {
   const versions: LocalVersion[] = []
   for (const [rev, { version, changes: local }] of [...history.known].sort(([a], [b]) => a - b)) {
@@ -124,7 +120,7 @@ function appliedVersions(
     versions.push({
       rev,
       at: version.at,
-      author: nameAuthor(version),
+      author: namedAuthor(ours, version),
       changes,
       ...(conflict && { conflict }),
     })

@@ -1,20 +1,12 @@
-/** Captures all that a device holds of its old group, as the source for recovering that group or migrating into another [E10]. */
+/** Captures all that a device holds of its old group, for recovering that group or joining another [E10]. */
 import { assert } from '../../../../src-shared/basics/assert.ts'
 import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../../src-shared/files/file.ts'
 import type { Replacement } from '../../../../src-shared/files/replacing.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
-import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Addition } from '../../../core/attachments/carried/addition.ts'
 import type { FileChange } from '../../../core/attachments/changes/change.ts'
-import type { LogSamples } from '../../../core/cluster/forks/log-samples.ts'
-import type { LocalMember } from '../../../core/cluster/local-member.ts'
-import type { LinkKeeper } from '../../../core/link-keeping/link-keeper.ts'
-import type { Documents } from '../../../core/notes/documents/documents.ts'
-import type { BulkRenames } from '../../../core/notes/renaming/bulk-renames.ts'
 import type { RenameEntry } from '../../../core/notes/renaming/rename-job.ts'
-import type { StateMachine } from '../../../core/state/machine.ts'
-import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { applyEntry } from '../../../logic/replicated/apply-entry.ts'
@@ -26,27 +18,9 @@ import {
   type NotesState,
   putSeries,
 } from '../../../logic/replicated/state.ts'
-import type { Identity } from '../../../network/identity/identity.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
-import type { History } from '../../../storage/history-files/history.ts'
 import { LogTail } from '../../../storage/history-files/log-tail.ts'
-
-/** The membership that is being replaced. */
-export interface OldGroup {
-  readonly selfId: DeviceId
-  readonly identity: Pick<Identity, 'clusterId'>
-  readonly self: Pick<LocalMember, 'leaderId' | 'failure'>
-  readonly machine: Pick<StateMachine, 'state' | 'index' | 'isWaiting'>
-  readonly replica: Pick<Replica, 'logEnd' | 'logAfter'>
-  readonly documents: Pick<Documents, 'withPending'>
-  readonly renames: Pick<BulkRenames, 'unsent'>
-  readonly texts: Pick<TextEviction, 'loadAll'>
-  readonly attachments: Pick<Attachments, 'pending'>
-  readonly links: { readonly keeper: Pick<LinkKeeper, 'handOver'> }
-  readonly history: Pick<History, 'frames'>
-  readonly logSamples: Pick<LogSamples, 'upTo'>
-  isAlone(): boolean
-}
+import type { OldGroup } from './groups.ts'
 
 /** The final state of a membership that is being replaced. All texts are in memory; `state` is a copy that the caller may change. */
 export interface LastState {
@@ -115,17 +89,6 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
       return [...applied, ...tail.steps(id)]
     },
   }
-}
-
-/** True if the group cannot have committed anything since the state was taken. */
-export function isStillLast({ committedIndex, logEnd }: LastState, member: OldGroup): boolean {
-  const { machine, replica } = member
-  const { leaderId } = member.self
-  const { index, term } = replica.logEnd
-  const isSame = machine.index === committedIndex && index === logEnd.index && term === logEnd.term
-  return (
-    isSame && (leaderId === null || member.isAlone() || member.self.failure?.kind === 'disputed')
-  )
 }
 
 /** Skips configuration changes. Returns false at an entry from a newer version, because later entries may depend on it. */

@@ -1,0 +1,266 @@
+/** The plan for one note, from its facts. Device one has joined under the id `self`, and device two is a member of the group. */
+import { expect, test } from 'vitest'
+import { tagKey } from '../../../src-main/core/notes/diverged/details.ts'
+import { sideOf } from '../../../src-main/core/notes/diverged/note-side.ts'
+import {
+  planJoined,
+  planPurge,
+  planRecovered,
+} from '../../../src-main/features/pairing/bringing/plan.ts'
+import { textOf } from '../../../src-main/logic/edits/queue.ts'
+import { withPendingCommands } from '../../../src-main/logic/edits/shown-note.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
+import {
+  at,
+  change,
+  command,
+  create,
+  Log,
+  noteId,
+  one,
+  two,
+} from '../../logic/replicated/commands.ts'
+
+const self = '1003'
+const newId = 'b'.repeat(32)
+const later = '2026-11-21T10:00:00.000Z'
+const latest = '2026-11-22T10:00:00.000Z'
+
+const known = { isRelated: true, index: 1, indexMax: 1, isKnown: true, mayBeCopy: false }
+const guessed = { ...known, isKnown: false, mayBeCopy: true }
+const unrelated = { isRelated: false, index: 0, indexMax: 0, isKnown: false, mayBeCopy: false }
+
+const list = 'bread\n\nmilk\n'
+const withJam = 'bread\njam\n\nmilk\n'
+const withTea = 'bread\n\nmilk\ntea\n'
+const withBoth = 'bread\njam\n\nmilk\ntea\n'
+const created = create({ body: list })
+const jam = change({ at: later, changes: diff(list, withJam) })
+const tea = change({ client: two, seq: 1, at: latest, changes: diff(list, withTea) })
+const tagged = command('note.tags', { client: two, seq: 1, add: ['shop'], remove: [] })
+const purge = command('note.purge', { seq: 2 })
+/** Another device's note under the same id. */
+const namesake = (body: string) => create({ client: two, at: latest, body })
+
+function sideAfter(commands) {
+  if (commands.length === 0) return null
+  const log = new Log()
+  const frames = commands.map((command) => {
+    log.apply(command)
+    return { kind: 'step', index: log.index, term: 1, command, removed: '' }
+  })
+  return sideOf(log.note, frames)
+}
+
+/** Of a note whose last command from device one was this one. */
+function tombstoneAfter({ seq, at }) {
+  return {
+    id: noteId,
+    index: 9,
+    client: two,
+    seq: 9,
+    seqs: { [one]: { seq, at, rev: 1, index: 1 } },
+  }
+}
+
+function factsOf({
+  ours = [],
+  unsent = [],
+  theirs = [],
+  deletedAfter,
+  wasBrought = false,
+  isNewIdTaken = false,
+  ...rest
+}) {
+  const committed = sideAfter(ours)
+  const note = committed?.note ?? null
+  const queue = {
+    noteId,
+    base: note?.rev ?? 0,
+    baseText: note?.body ?? '',
+    commands: unsent,
+    sentCount: 0,
+  }
+  const pending = unsent.length === 0 ? null : queue
+  const shown = { id: noteId, ...withPendingCommands(note, pending) }
+  const theirSide = sideAfter(theirs)
+  const tombstone = deletedAfter ? tombstoneAfter(deletedAfter) : null
+  const freeId = theirSide || isNewIdTaken ? null : tombstone ? newId : noteId
+  const { split = known } = rest
+  return {
+    ours: {
+      selfId: one,
+      members: new Map([one, two].map((id) => [id, {}])),
+      shown,
+      committed,
+      pending,
+    },
+    theirs: {
+      selfId: self,
+      id: noteId,
+      note: theirSide?.note ?? null,
+      tombstone,
+      freeId,
+      wasBrought,
+    },
+    theirSide,
+    split,
+    isContained: note !== null && note.index <= split.index,
+    isSameGroup: false,
+    parentIndex: Number.POSITIVE_INFINITY,
+    wasRevived: false,
+    ...rest,
+  }
+}
+
+/** Each step's kind, with the text that it leaves and what else is special. */
+function summaryOf(plan) {
+  return plan.map(({ kind, pending, note }) => {
+    if (pending === undefined) return kind === 'add-text' ? [kind, note.text] : kind
+    const moves = pending.commands
+      .map(({ kind }) => kind)
+      .filter((kind) => /trash|restore/.test(kind))
+    return [kind, textOf(pending), ...(pending.noteId === newId ? ['new id'] : []), ...moves]
+  })
+}
+
+const edited = [created, jam]
+const trashed = command('note.trash', { client: two, seq: 1 })
+
+test.each([
+  ['is unchanged', { ours: [created], theirs: [created, tea] }, []],
+  [
+    'has an unsent edit',
+    { ours: [created], unsent: [jam], theirs: [created, tea] },
+    [['resend', withBoth]],
+  ],
+  ['has an unsent edit that has arrived', { ours: [created], unsent: [jam], theirs: edited }, []],
+  [
+    'has an unsent edit, and is in their Trash',
+    { ours: [created], unsent: [jam], theirs: [created, trashed] },
+    [['resend', withJam, 'note.restore']],
+  ],
+  [
+    'has an unsent edit, and is in the Trash of its own group',
+    { ours: [created], unsent: [jam], theirs: [created, trashed], isSameGroup: true },
+    [['resend', withJam]],
+  ],
+  [
+    'was resent before a crash',
+    { ours: [created], unsent: [jam], theirs: [created], wasBrought: true },
+    [],
+  ],
+  ['both have edited', { ours: edited, theirs: [created, tea] }, [['merge', withBoth]]],
+  ['both have edited alike', { ours: edited, theirs: edited }, []],
+  ['was merged before a crash', { ours: edited, theirs: [created, tea], wasBrought: true }, []],
+])('after a common past, a note that %s', (_what, story, plan) => {
+  expect(summaryOf(planJoined(factsOf(story)))).toEqual(plan)
+})
+
+test.each([
+  ['only we have', { ours: edited }, [['create', withJam], 'add-metadata']],
+  ['we have never sent', { unsent: edited }, [['create', withJam], 'add-metadata']],
+  ['was created before a crash', { ours: edited, wasBrought: true }, ['add-metadata']],
+  ['is blank', { ours: [create({ body: '' })] }, []],
+  [
+    'was emptied',
+    { ours: [created, change({ changes: diff(list, '') })] },
+    [['create', ''], 'add-metadata'],
+  ],
+  ['waits for its purge', { ours: [created], unsent: [purge] }, []],
+  [
+    'another joiner has brought',
+    { ours: edited, theirs: [created, tea] },
+    [['merge', withBoth], 'add-metadata'],
+  ],
+  [
+    'they have with another text',
+    { ours: edited, theirs: [namesake('soap')] },
+    [['add-text', withJam], 'add-metadata'],
+  ],
+  ['they have with the same text', { ours: edited, theirs: [namesake(withJam)] }, ['add-metadata']],
+  [
+    'they had with our text',
+    { ours: [created], theirs: [namesake(list), { ...tea, seq: 2 }] },
+    ['add-metadata'],
+  ],
+  [
+    'has the id of another, deleted one',
+    { ours: [created], deletedAfter: created },
+    [['create', list, 'new id'], 'add-metadata'],
+  ],
+])('in an unrelated group, a note that %s', (_what, story, plan) => {
+  expect(summaryOf(planJoined(factsOf({ ...story, split: unrelated })))).toEqual(plan)
+})
+
+const revived = [['create', withJam, 'new id'], 'add-metadata']
+const inTrash = [['create', withJam, 'new id', 'note.trash'], 'add-metadata']
+
+test.each([
+  ['we have not edited', { ours: [created], deletedAfter: created }, []],
+  ['had our edit', { ours: edited, deletedAfter: jam }, []],
+  ['lacked our edit', { ours: edited, deletedAfter: created }, revived],
+  ['may have had our edit', { ours: edited, deletedAfter: jam, split: guessed }, inTrash],
+  ['had our unsent edit', { ours: [created], unsent: [jam], deletedAfter: jam }, []],
+  ['lacked our unsent edit', { ours: [created], unsent: [jam], deletedAfter: created }, revived],
+  [
+    'may have had our unsent edit',
+    { ours: [created], unsent: [jam], deletedAfter: { seq: 3, at: latest } },
+    inTrash,
+  ],
+  [
+    'we have purged too',
+    { ours: [created], unsent: [jam, { ...purge, seq: 3 }], deletedAfter: created },
+    [],
+  ],
+  [
+    'another joiner has brought back',
+    { ours: edited, deletedAfter: created, wasRevived: true },
+    [],
+  ],
+  [
+    'we brought back before a crash',
+    { ours: edited, deletedAfter: created, isNewIdTaken: true },
+    [],
+  ],
+])('[E25] a note that the group has deleted permanently, and that %s', (_what, story, plan) => {
+  expect(summaryOf(planJoined(factsOf(story)))).toEqual(plan)
+})
+
+test('what the group has changed is not added again', () => {
+  const theirs = [
+    namesake(list),
+    { ...tagged, seq: 2 },
+    command('note.tags', { client: two, seq: 3, add: [], remove: ['shop'] }),
+  ]
+  const [step] = planJoined(factsOf({ ours: [created], theirs, split: unrelated }))
+  expect(step.changed).toContain(tagKey('shop'))
+})
+
+test.each([
+  ['an edit', { ours: [created], unsent: [jam], theirs: [created] }, [['resend', withJam]]],
+  ['a creation', { unsent: edited }, [['create', withJam], 'add-metadata']],
+  ['a creation and its purge', { unsent: [created, purge] }, []],
+  ['nothing', { ours: [created], theirs: [created] }, []],
+])('[E10] after a recovery with %s unsent', (_what, story, plan) => {
+  expect(summaryOf(planRecovered(factsOf(story)))).toEqual(plan)
+})
+
+test.each([
+  ['lacks the note', {}, []],
+  ['has not touched it', { theirs: [created] }, ['purge']],
+  ['has not touched it, as far as we can tell', { theirs: [created], split: guessed }, ['trash']],
+  ['has tagged it', { theirs: [created, tagged] }, []],
+  [
+    'has tagged it, perhaps before the split',
+    { theirs: [created, tagged], split: guessed },
+    ['trash'],
+  ],
+  ['has edited it', { theirs: [created, tea], split: guessed }, []],
+  ['got the deletion before a crash', { theirs: [created], wasBrought: true }, []],
+])('[E25] our permanent deletion, if the group %s', (_what, story, plan) => {
+  const { theirs, theirSide, split } = factsOf(story)
+  expect(summaryOf(planPurge(tombstoneAfter({ seq: 1, at }), theirs, theirSide, split))).toEqual(
+    plan,
+  )
+})
