@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { bomb, hashOf } from '../features/pdf-text/support.ts'
+import { bomb, hashOf } from '../features/attachment-text/support.ts'
 import {
   type Group,
   type HeadlessDevice,

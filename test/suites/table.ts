@@ -302,8 +302,8 @@ const gate = [
   'features/pairing/returning.test.ts',
   'features/pairing/revoked-join.test.ts',
   'features/pairing/typed-address.test.ts',
-  'features/pdf-text/accents.test.ts',
-  'features/pdf-text/search.test.ts',
+  'features/attachment-text/accents.test.ts',
+  'features/attachment-text/search.test.ts',
   'features/upgrade/convert.test.ts',
   'features/upgrade/directory.test.ts',
   'features/upgrade/imports.test.ts',
@@ -500,11 +500,11 @@ const sweep = [
   'features/pairing/data-notes.test.ts',
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',
-  'features/pdf-text/cache.test.ts',
-  'features/pdf-text/library.test.ts',
-  'features/pdf-text/pictures.test.ts',
-  'features/pdf-text/reader.test.ts',
-  'features/pdf-text/real-scans.test.ts',
+  'features/attachment-text/cache.test.ts',
+  'features/attachment-text/library.test.ts',
+  'features/attachment-text/pictures.test.ts',
+  'features/attachment-text/reader.test.ts',
+  'features/attachment-text/real-scans.test.ts',
 ]
 
 export const suites = { quick, gate, sweep }

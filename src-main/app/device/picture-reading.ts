@@ -1,6 +1,6 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { type PictureLanguage, pictureLanguages } from '../../../src-shared/files/picture-text.ts'
-import type { PictureChoice } from '../../features/pdf-text/pdf-texts.ts'
+import type { PictureChoice } from '../../features/attachment-text/attachment-texts.ts'
 import type { StoredSettings } from './stored-settings.ts'
 
 /** How long reading may go on after the computer was unplugged, where the system sends no event. */

@@ -18,7 +18,7 @@ import { staleFilesIn } from '../../core/data-dir/stale-files.ts'
 import { lossMessage, unsentMissing } from '../../core/data-dir/unsent-mark.ts'
 import { namesDir } from '../../core/notes/stored-list.ts'
 import { activityFile, readActivity } from '../../features/activity/activity-file.ts'
-import { textDir } from '../../features/pdf-text/text-dir.ts'
+import { textDir } from '../../features/attachment-text/text-dir.ts'
 import { readOldOutbox } from '../../features/upgrade/old-outbox.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { isFirstRelease, readFirstIdentity, readIdentity } from '../../network/identity/identity.ts'
@@ -63,7 +63,7 @@ export async function checkUp(disk: Disk): Promise<Examination> {
     ...(await catchReadError(settingsFile.path, () => settingsFindings(disk))),
     ...(await pausedFindings(disk)),
     ...(await catchReadError(activityFile, () => activityFindings(disk))),
-    ...(await catchReadError(textDir, () => pdfTextFindings(disk))),
+    ...(await catchReadError(textDir, () => attachmentTextFindings(disk))),
     ...(await catchReadError('.', () => topFindings(disk))),
   ]
   const others = findings.filter(({ file }) => !newer.some((each) => each.file === file))
@@ -247,8 +247,8 @@ async function activityFindings(disk: Disk): Promise<JournalFinding[]> {
 }
 
 /** Never damage: it is a cache. */
-async function pdfTextFindings(disk: Disk): Promise<JournalFinding[]> {
-  const { unusableTexts } = await import('../../features/pdf-text/text-check.ts')
+async function attachmentTextFindings(disk: Disk): Promise<JournalFinding[]> {
+  const { unusableTexts } = await import('../../features/attachment-text/text-check.ts')
   const message = 'This cached text of a PDF is unusable. Quire reads the PDF again.'
   return (await unusableTexts(disk)).map((file) => note(file, message))
 }

@@ -13,6 +13,7 @@ import { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
+import { AttachmentTexts } from '../../features/attachment-text/attachment-texts.ts'
 import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { Forgetter } from '../../features/history/forgetter.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
@@ -20,7 +21,6 @@ import { HistoryView } from '../../features/history/history-view.ts'
 import { LazyPast } from '../../features/history/past/load-past.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
-import { PdfTexts } from '../../features/pdf-text/pdf-texts.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
 import { ViewSpecRenames } from '../../features/views/view-spec-renames.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
@@ -71,7 +71,7 @@ export function createFeatureParts(parts: NoteParts) {
     },
     changing: (files, work) => links.keeper.changingFiles(files, work),
   })
-  const pdfs: PdfTexts = new PdfTexts({
+  const pdfs: AttachmentTexts = new AttachmentTexts({
     disk,
     clock,
     log,

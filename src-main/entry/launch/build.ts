@@ -10,7 +10,7 @@ import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { BuildEnvironmentOptions } from 'vite'
 import { appVersion } from '../../app/version.ts'
-import { tesseractFiles } from '../../features/pdf-text/pictures/tesseract-files.ts'
+import { tesseractFiles } from '../../features/attachment-text/pictures/tesseract-files.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
 import { loadCached, writeCaches } from './cached-code.ts'
 import { modulesFile, workerModulesFile, writeLicenses } from './licenses.ts'
@@ -158,7 +158,7 @@ async function build(into: string): Promise<void> {
   // As an entry of its own, a thread or a child process loads only the code that it shares with the main program.
   const workers = {
     worker: join(root, 'src-main/app/threads/worker.ts'),
-    'pdf-reader': join(root, 'src-main/features/pdf-text/program.ts'),
+    'pdf-reader': join(root, 'src-main/features/attachment-text/program.ts'),
     'import-reader': join(root, 'src-main/features/import/reader/program.ts'),
   }
   await buildCacheable('headless', {

@@ -23,7 +23,9 @@ export interface PictureChoice {
   readonly isPaused: boolean
 }
 
-export interface PdfTextsPorts extends LinkPorts, Pick<CachePorts, 'disk' | 'clock' | 'changed'> {
+export interface AttachmentTextsPorts
+  extends LinkPorts,
+    Pick<CachePorts, 'disk' | 'clock' | 'changed'> {
   readonly contents: Pick<Contents, 'read' | 'stream' | 'hashes'>
   readonly log: { warn(line: string): void }
   /** Undefined: no PDFs are read, as for a membership that is made ready beside the current one. */
@@ -44,8 +46,8 @@ export const busyMsMax = 30_000
 export const retryMs = 30_000
 
 /** The text of a device's PDFs and pictures. The code that reads and searches them is loaded when there is one. */
-export class PdfTexts {
-  readonly #ports: PdfTextsPorts
+export class AttachmentTexts {
+  readonly #ports: AttachmentTextsPorts
   #pdfs: ReadonlyMap<string, Pdf> | null = null
   #cache: Promise<TextCache> | null = null
   readonly #lock = new Lock()
@@ -54,7 +56,7 @@ export class PdfTexts {
   #isClosed = false
   #busy = { from: 0, to: 0 }
 
-  constructor(ports: PdfTextsPorts) {
+  constructor(ports: AttachmentTextsPorts) {
     this.#ports = ports
   }
 

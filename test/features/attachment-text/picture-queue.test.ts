@@ -1,11 +1,14 @@
 /** Which picture is read when. The test plays the reader's process, and a file's bytes are its name. */
 import { afterEach, expect, test } from 'vitest'
 import type { StartProcess } from '../../../src-main/core/subprocess/parent.ts'
-import { pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
-import { changeDelayMs, PdfTexts } from '../../../src-main/features/pdf-text/pdf-texts.ts'
-import type { Report, Request } from '../../../src-main/features/pdf-text/read-pages.ts'
-import { attemptsMax, overtakeMs } from '../../../src-main/features/pdf-text/text-cache.ts'
-import { textDir, textFileOf } from '../../../src-main/features/pdf-text/text-dir.ts'
+import {
+  AttachmentTexts,
+  changeDelayMs,
+} from '../../../src-main/features/attachment-text/attachment-texts.ts'
+import { pdfLimits } from '../../../src-main/features/attachment-text/limits.ts'
+import type { Report, Request } from '../../../src-main/features/attachment-text/read-pages.ts'
+import { attemptsMax, overtakeMs } from '../../../src-main/features/attachment-text/text-cache.ts'
+import { textDir, textFileOf } from '../../../src-main/features/attachment-text/text-dir.ts'
 import type { PictureLanguage } from '../../../src-shared/files/picture-text.ts'
 import type { UnreadReason } from '../../../src-shared/ipc/files.ts'
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
@@ -14,7 +17,7 @@ import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { hashOf } from './support.ts'
 
-const opened: PdfTexts[] = []
+const opened: AttachmentTexts[] = []
 afterEach(() => Promise.all(opened.splice(0).map((pdfs) => pdfs.close())))
 
 const hashOfName = (name: string): string => hashOf(Buffer.from(name))
@@ -52,7 +55,7 @@ function setUp(names: string[], languages: PictureLanguage[], disk = new Watched
       size: path.length,
       at: `2027-01-1${at}`,
     }))
-  const pdfs = new PdfTexts({
+  const pdfs = new AttachmentTexts({
     disk,
     clock,
     pictures,
@@ -184,7 +187,7 @@ test('a scan is recognized once, also over a restart, and is marked again when t
   expect(await pdfs.pictureStatus()).toMatchObject({ total: 1, pending: 0 })
 })
 
-const stateOf = async (pdfs: PdfTexts, path: string) =>
+const stateOf = async (pdfs: AttachmentTexts, path: string) =>
   (await pdfs.addSearchability([{ path, hash: hashOfName(path) } as never]))[0].search
 
 test('a scan with typed words is partly searchable until it is recognized', async () => {

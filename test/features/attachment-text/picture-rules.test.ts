@@ -8,10 +8,10 @@ import {
   linesNotAmong,
   sureConfidenceMin,
   wordConfidenceMin,
-} from '../../../src-main/features/pdf-text/pictures/confident-lines.ts'
-import { whiteImage } from '../../../src-main/features/pdf-text/pictures/gray-image.ts'
-import { lineAngleOf } from '../../../src-main/features/pdf-text/pictures/line-angle.ts'
-import { turnOf } from '../../../src-main/features/pdf-text/pictures/orientation.ts'
+} from '../../../src-main/features/attachment-text/pictures/confident-lines.ts'
+import { whiteImage } from '../../../src-main/features/attachment-text/pictures/gray-image.ts'
+import { lineAngleOf } from '../../../src-main/features/attachment-text/pictures/line-angle.ts'
+import { turnOf } from '../../../src-main/features/attachment-text/pictures/orientation.ts'
 import {
   inkOf,
   levelled,
@@ -19,7 +19,7 @@ import {
   sheetOf,
   sheetPixelsMax,
   sheetSideMax,
-} from '../../../src-main/features/pdf-text/pictures/sheet.ts'
+} from '../../../src-main/features/attachment-text/pictures/sheet.ts'
 import { pictureTextOf, readingsOf } from '../../../src-shared/files/page-text.ts'
 import { samplePicture, withOrientation } from '../../support/sample-pictures.ts'
 

@@ -1,24 +1,24 @@
 /** The cache of PDF texts, on an inspectable disk and a manual clock. */
 import { afterEach, expect, test } from 'vitest'
 import { WordTable } from '../../../src-main/core/derived/word-table.ts'
-import { pdfLimits } from '../../../src-main/features/pdf-text/limits.ts'
 import {
+  AttachmentTexts,
   busyMsMax,
   changeDelayMs,
   idleMs,
-  PdfTexts,
   retryMs,
   startDelayMs,
-} from '../../../src-main/features/pdf-text/pdf-texts.ts'
+} from '../../../src-main/features/attachment-text/attachment-texts.ts'
+import { pdfLimits } from '../../../src-main/features/attachment-text/limits.ts'
 import {
   arrivalMsMax,
   attemptsMax,
   overtakeMs,
   slowAttemptsMax,
-} from '../../../src-main/features/pdf-text/text-cache.ts'
-import { unusableTexts } from '../../../src-main/features/pdf-text/text-check.ts'
-import { encodeText } from '../../../src-main/features/pdf-text/text-codec.ts'
-import { textDir, textFileOf } from '../../../src-main/features/pdf-text/text-dir.ts'
+} from '../../../src-main/features/attachment-text/text-cache.ts'
+import { unusableTexts } from '../../../src-main/features/attachment-text/text-check.ts'
+import { encodeText } from '../../../src-main/features/attachment-text/text-codec.ts'
+import { textDir, textFileOf } from '../../../src-main/features/attachment-text/text-dir.ts'
 import { writeAll } from '../../../src-main/storage/disk/durable.ts'
 import { SearchTerm } from '../../../src-shared/notes/text-memo.ts'
 import { until } from '../../app/support/devices.ts'
@@ -30,7 +30,7 @@ import { hashOf } from './support.ts'
 
 const lease = pdfOf(['The rent.', 'The deposit.'])
 const leaseFile = textFileOf(hashOf(lease))
-const opened: PdfTexts[] = []
+const opened: AttachmentTexts[] = []
 afterEach(() => Promise.all(opened.splice(0).map((pdfs) => pdfs.close())))
 
 function setUp(
@@ -58,7 +58,7 @@ function setUp(
     await holds.get(hash)
     yield files.find((bytes) => hashOf(bytes) === hash) ?? Buffer.alloc(0)
   }
-  const pdfs = new PdfTexts({
+  const pdfs = new AttachmentTexts({
     disk,
     clock,
     limits,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { linesOf } from '../../../src-main/features/pdf-text/page-lines.ts'
+import { linesOf } from '../../../src-main/features/attachment-text/page-lines.ts'
 import { pageTextOf, readingsOf } from '../../../src-shared/files/page-text.ts'
 
 test.each([

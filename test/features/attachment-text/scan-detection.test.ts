@@ -1,13 +1,13 @@
 /** Which page counts as a scan. The page is 100 by 100 points, so an area of 100 is one percent. */
 import { expect, test } from 'vitest'
-import type { PagePicture } from '../../../src-main/features/pdf-text/page-pictures.ts'
+import type { PagePicture } from '../../../src-main/features/attachment-text/page-pictures.ts'
 import {
   densePageShare,
   isScanned,
   printOf,
   scannedShareMin,
   typedPictureShare,
-} from '../../../src-main/features/pdf-text/scan-detection.ts'
+} from '../../../src-main/features/attachment-text/scan-detection.ts'
 
 const view = [0, 0, 100, 100]
 

@@ -1,5 +1,5 @@
 /** Writes a gray picture in the kinds of file that are hard to read. */
-import type { GrayImage } from '../../../src-main/features/pdf-text/pictures/gray-image.ts'
+import type { GrayImage } from '../../../src-main/features/attachment-text/pictures/gray-image.ts'
 import { pngChunk, pngOf } from '../../support/sample-pictures.ts'
 
 function rowsOf({ width, height, pixels }: GrayImage): number[][] {

@@ -1,8 +1,8 @@
 /** A program: reads the PDF on its standard input with the reader's pdf.js, and prints what the library did meanwhile. */
 import { buffer } from 'node:stream/consumers'
-import { loadLibrary } from '../../../src-main/features/pdf-text/library.ts'
-import { picturesOn } from '../../../src-main/features/pdf-text/page-pictures.ts'
-import { scanOf } from '../../../src-main/features/pdf-text/pictures/scanned-page.ts'
+import { loadLibrary } from '../../../src-main/features/attachment-text/library.ts'
+import { picturesOn } from '../../../src-main/features/attachment-text/page-pictures.ts'
+import { scanOf } from '../../../src-main/features/attachment-text/pictures/scanned-page.ts'
 
 export interface Observed {
   readonly texts: readonly string[]
