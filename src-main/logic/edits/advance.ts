@@ -11,7 +11,7 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import type { AppliedChange, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, splice, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
 import { type Document, inFlightMax, nextHeader, noneOffline, withSteps } from './document.ts'
-import { mergesLength, sharesLines } from './merge-versions.ts'
+import { mergeWorkOf, sharesLines } from './merge-versions.ts'
 import { advanceCarried, estimateMergeLength } from './parcels/carrying.ts'
 import { advancePurge } from './parcels/covering.ts'
 import type { Stamp } from './parcels/parcel.ts'
@@ -89,7 +89,7 @@ export function needsLongMerge(
   const length = Math.max(pending.baseText.length, note.body.length, document.text.length)
   // Live typing has up to `inFlightMax` commands besides the open one, and its merges are frequent.
   const count = Math.max(1, pending.commands.length - inFlightMax)
-  if (mergesLength(count, length) < longTextLength) return false
+  if (mergeWorkOf(count, length) < longTextLength) return false
   const isData = dataKindOf(note.fields) !== null || isDrawing(note.body)
   const upTo = isData ? Number.POSITIVE_INFINITY : Math.max(before, offlineUpTo)
   const isOffline = pending.commands.some(({ kind, seq }) => kind === 'note.change' && seq <= upTo)
@@ -183,7 +183,7 @@ function finishWalk(document: Document, walk: Walk): Document {
     offlineUpTo: nextOfflineUpTo(walk),
     pendingSource: pending.commands.length === 0 ? undefined : document.pendingSource,
     proposedSeq: isMapped ? 0 : document.proposedSeq,
-    isSeqConfirmed: document.isSeqConfirmed || (confirmed > 0 && pending.sentCount === 0),
+    mayPipeline: document.mayPipeline || (confirmed > 0 && pending.sentCount === 0),
   }
 }
 

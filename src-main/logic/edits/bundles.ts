@@ -32,13 +32,13 @@ export function markBundle(document: Document): Document {
   const sentCount = bundleLengthOf(upToReviewChoice(pending.commands))
   if (sentCount === 0) return document
   const marked = sentCount > pending.sentCount ? { ...pending, sentCount } : pending
-  return { ...document, pending: marked, isSeqConfirmed: false }
+  return { ...document, pending: marked, mayPipeline: false }
 }
 
 /** Whether nothing is sent, and the queue has several versions that waited: in the outbox, behind parcels, or offline. */
-export function beginsBacklog({ pending, isSeqConfirmed, offlineUpTo }: Document): boolean {
+export function beginsBacklog({ pending, mayPipeline, offlineUpTo }: Document): boolean {
   const { sentCount, commands } = pending
-  if (sentCount > 0 || (isSeqConfirmed && offlineUpTo === noneOffline)) return false
+  if (sentCount > 0 || (mayPipeline && offlineUpTo === noneOffline)) return false
   return commands.findLastIndex(raisesRev) > commands.findIndex(raisesRev)
 }
 
@@ -56,11 +56,11 @@ export function takeBundle(
   durable: PendingNote,
   isRemoved: (client: DeviceId) => boolean,
 ): { readonly document: Document; readonly bundle: Bundle } | 'waiting' | null {
-  const { pending, proposedSeq, isSeqConfirmed, note, replay } = document
+  const { pending, proposedSeq, mayPipeline, note, replay } = document
   const { carried } = pending
   if (proposedSeq > 0) return null
   if (carried === undefined) {
-    const length = isSeqConfirmed ? 0 : bundleLengthOf(pending.commands.slice(0, pending.sentCount))
+    const length = mayPipeline ? 0 : bundleLengthOf(pending.commands.slice(0, pending.sentCount))
     if (length === 0) return null
     const commands = takeProposals(document, durable).commands.slice(0, length)
     if (commands.length < length) return 'waiting'

@@ -55,10 +55,10 @@ export interface Document {
   /** Up to this seq the commands were proposed in their present form; 0: none was. */
   readonly proposedSeq: number
   /**
-   * The first command since the document was opened is confirmed, so our seqs are known to be right. Until then nothing else is sent.
-   * The same holds for a bundle.
+   * Several commands may be in flight. False until the first command since the document was opened is confirmed, because only that shows
+   * our seqs to be right. False again from a bundle until it is confirmed.
    */
-  readonly isSeqConfirmed: boolean
+  readonly mayPipeline: boolean
   /** The result of merging the note's parcels. Absent if it has none. */
   readonly replay?: Replay
 }

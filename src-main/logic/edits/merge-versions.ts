@@ -48,7 +48,7 @@ export const wholeMergesLengthMax = 1_000_000
 const mergeOverheadLength = 2_000
 
 /** Estimates the work of merging this many versions whole, in UTF-16 units. */
-export function mergesLength(count: number, textLength: number): number {
+export function mergeWorkOf(count: number, textLength: number): number {
   return count * (textLength + mergeOverheadLength) - mergeOverheadLength
 }
 
@@ -68,7 +68,7 @@ export function mergeVersions(
   const last = mergeEdit([start, theirs, ours], rules, { commands, textAfter })
   // Some lines of a canvas, a view spec or a drawing cannot be merged without the rest.
   const isPlain = kind === null && !isDrawing(theirs) && !isDrawing(ours)
-  const isByLines = isPlain && mergesLength(versions.length, longest) > wholeMergesLengthMax
+  const isByLines = isPlain && mergeWorkOf(versions.length, longest) > wholeMergesLengthMax
   let pair: Pair = { ours: start, merged: theirs, differences: null }
   let base = start
   const merged = versions.map(({ command, written }, at): MergedVersion => {

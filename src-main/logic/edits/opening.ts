@@ -53,7 +53,7 @@ export function openDocument(opening: Opening): Document {
     version,
     steps: [],
     proposedSeq: 0,
-    isSeqConfirmed: false,
+    mayPipeline: false,
   }
   // Commands found in the outbox count as offline edits, which `advance` merges by words instead of mapping them by characters.
   const offlineUpTo = opening.pending === null ? noneOffline : Number.POSITIVE_INFINITY

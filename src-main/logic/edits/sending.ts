@@ -26,12 +26,12 @@ export function markSent(
   inFlight: number = inFlightLimitOf(document),
   hasLeader = true,
 ): Document {
-  const { pending, isSeqConfirmed } = document
+  const { pending, mayPipeline } = document
   // While the note has parcels, they are proposed first [G6].
   if (pending.carried !== undefined) return document
   // After opening, the first command is sent alone: our seqs are certain only once the group has applied one of them.
   // (Power may fail before a confirmation reaches our disk.)
-  const limit = isSeqConfirmed ? inFlight : 1
+  const limit = mayPipeline ? inFlight : 1
   const first = pending.commands.slice(0, limit)
   const ready = upToReviewChoice(first).length
   // Without a leader, stop before a command that cannot become a parcel. Once sent, it would block the note's exchange of parcels.

@@ -2,6 +2,7 @@
  * Decides which format of log entries a group may use. Members can run different releases, so a newer format is used only when all
  * have announced that they read it. See "Formats" in README.md.
  */
+import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import { bundleFormat } from './command-codec.ts'
 import { currentMembers, hasSpoken } from './members/table.ts'
 import type { NotesState } from './state.ts'
@@ -14,7 +15,7 @@ export function isSoleMember({ members }: Pick<NotesState, 'members'>): boolean 
 }
 
 /** The former members that could be added again as they are. A recovery keeps them in the table. */
-function possibleReturners({ members, format }: Group) {
+function possibleReturners({ members, format }: Group): readonly MemberEntry[] {
   return [...members.values()].filter(
     ({ removedAt, reads = 0 }) => removedAt !== null && reads >= format,
   )

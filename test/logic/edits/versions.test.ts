@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { advance, needsLongMerge, withLaterTyping } from '../../../src-main/logic/edits/advance.ts'
 import { inheritPending } from '../../../src-main/logic/edits/inherit.ts'
-import { mergesLength, wholeMergesLengthMax } from '../../../src-main/logic/edits/merge-versions.ts'
+import { mergeWorkOf, wholeMergesLengthMax } from '../../../src-main/logic/edits/merge-versions.ts'
 import { versionPauseMs } from '../../../src-main/logic/edits/queue.ts'
 import { longQueueInFlightMax } from '../../../src-main/logic/edits/sending.ts'
 import { correctedBytesMax, correctedWordsMax } from '../../../src-main/logic/edits/versions.ts'
@@ -203,7 +203,7 @@ test('[D10] typing after a merge is merged with the versions before it as one ed
 test('[D10] above `wholeMergesLengthMax`, each version still has its own words and the other side’s', () => {
   const filler = `${'A line that nobody changes.\n'.repeat(1_200)}\n`
   const count = Math.ceil(wholeMergesLengthMax / filler.length) + 1
-  expect(mergesLength(count, filler.length)).toBeGreaterThan(wholeMergesLengthMax)
+  expect(mergeWorkOf(count, filler.length)).toBeGreaterThan(wholeMergesLengthMax)
   const base = `Top\n\n${filler}We meet at six.\n\nEnd\n`
   const theirs = `${base.replace('Top', 'Top of theirs').replace('six', 'nine')}\nTheir day.\n`
   const writer = Writer.on(base)

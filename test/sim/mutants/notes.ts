@@ -148,8 +148,8 @@ const notes: readonly Mutant[] = [
   {
     name: 'the first command after a start does not wait alone',
     file: 'src-main/logic/edits/sending.ts',
-    from: 'const limit = isSeqConfirmed ? inFlight : 1',
-    to: 'const limit = isSeqConfirmed ? inFlight : inFlight',
+    from: 'const limit = mayPipeline ? inFlight : 1',
+    to: 'const limit = mayPipeline ? inFlight : inFlight',
     tests: ['test/logic/edits/document.test.ts', 'test/logic/edits/document-sync.test.ts'],
   },
   {

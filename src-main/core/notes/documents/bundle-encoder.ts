@@ -1,7 +1,7 @@
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { commandBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { type Bundle, encodeContents } from '../../../logic/edits/bundles.ts'
-import { mergesLength } from '../../../logic/edits/merge-versions.ts'
+import { mergeWorkOf } from '../../../logic/edits/merge-versions.ts'
 import type { EncodedBundle } from '../../../logic/replicated/bundle-codec.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { commandLength } from '../../../storage/outbox/update.ts'
@@ -84,5 +84,5 @@ function workOf(bundle: Bundle): number {
     return bundle.commands.reduce((sum, each) => sum + commandLength(each), 0)
   const { note, list } = bundle
   const inserted = list.parcels.reduce((sum, { command }) => sum + commandLength(command), 0)
-  return mergesLength(list.parcels.length, (note?.body.length ?? 0) + inserted)
+  return mergeWorkOf(list.parcels.length, (note?.body.length ?? 0) + inserted)
 }

@@ -338,7 +338,7 @@ function buildDocument(
   // If the note and the first parcel are unchanged, as after another holder's duplicate, the proposal need not be repeated.
   const proposedSeq = isSame && carried ? document.proposedSeq : 0
   const moved = { ...rest, noteId, client, note, pending, text, proposedSeq, baseChange: null }
-  const plain = withSteps({ ...moved, offlineUpTo: 0, isSeqConfirmed: false }, steps)
+  const plain = withSteps({ ...moved, offlineUpTo: 0, mayPipeline: false }, steps)
   return carried ? { ...plain, replay: { ...replay, next } } : plain
 }
 
