@@ -219,8 +219,8 @@ export function convertFootnotes(root: HtmlElement, taken: Iterable<string> = []
   for (const side of selectAll(root, sideNotes).filter(isSideNote)) {
     const shown = takeMarkBefore(side)
     // Wide windows show the note at the side, and narrow ones at the foot.
-    const twin = texts.get(side.previousElementSibling?.getAttribute(referenceAttribute) ?? '')
-    if (letters(twin) === letters(textIn(side))) {
+    const footnote = texts.get(side.previousElementSibling?.getAttribute(referenceAttribute) ?? '')
+    if (letters(footnote) === letters(textIn(side))) {
       remove(side)
       continue
     }

@@ -17,8 +17,8 @@ function write(formula: HtmlElement, source: string): void {
     isBlock ||= hasClass(up, 'katex-display')
   }
   // A copy of a formula alone may lack the element around its two forms.
-  const twin = whole.nextElementSibling
-  if (twin && hasClass(twin, 'katex-html')) remove(twin)
+  const rendered = whole.nextElementSibling
+  if (rendered && hasClass(rendered, 'katex-html')) remove(rendered)
   place({ element: whole, tex: source, isBlock })
 }
 

@@ -496,7 +496,7 @@ const sweep = [
   'features/import/two-devices.test.ts',
   'features/links/link-repairs.test.ts',
   'features/mirror/group-names.test.ts',
-  'features/mirror/twins.test.ts',
+  'features/mirror/duplicates.test.ts',
   'features/pairing/data-notes.test.ts',
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',

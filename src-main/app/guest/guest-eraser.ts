@@ -34,7 +34,7 @@ export class GuestEraser {
       disk: parts.options.disk,
       file: scrubbedFile('scrubbed.json'),
       journal: parts.files.journal,
-      hasTwin: false,
+      hasSecondCopy: false,
     })
   }
 

@@ -13,7 +13,7 @@ export function createEraser(parts: FeatureParts & GroupParts): Eraser {
     disk,
     file: memberScrubbedFile,
     journal: parts.files.journal,
-    hasTwin: true,
+    hasSecondCopy: true,
   })
   const blocker = (): NotErased | null => {
     const { failure } = parts.self

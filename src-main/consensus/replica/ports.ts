@@ -30,7 +30,7 @@ export interface Scrub {
   /** The newest snapshot must cover this index. */
   readonly upTo: number
   /** A second file of the snapshot takes the place of the spare. */
-  readonly hasTwin: boolean
+  readonly hasSecondCopy: boolean
 }
 
 /** The log on disk. A write is durable when its promise resolves. A rejection is fatal unless the disk is full or read-only. */
@@ -52,7 +52,7 @@ export interface Journal {
   reachesBackTo(index: number): boolean
   /** Leaves only the newest snapshot, in one part, and the entries after it. False: something older is left, so try again later. */
   scrub(scrub: Scrub): Promise<boolean>
-  /** The same without a twin, and only if the snapshot has one part already. So nothing large is written. */
+  /** The same without a second copy, and only if the snapshot has one part already. So nothing large is written. */
   dropCoveredLog(): Promise<void>
   /** Starts receiving another member's snapshot. The current snapshot and log are not affected. */
   receiveSnapshot(metadata: SnapshotMetadata): Promise<SnapshotReceiver>

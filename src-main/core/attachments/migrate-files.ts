@@ -14,7 +14,7 @@ import {
   validatePath,
 } from '../../../src-shared/files/file.ts'
 import { originalPathOf } from '../../../src-shared/files/replacing.ts'
-import { MirrorTwins } from '../../logic/matching/mirror-twins.ts'
+import { MirrorCounterparts } from '../../logic/matching/mirrored-files.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import { filesLinkedFrom } from '../note-files/export-files.ts'
 import type { Attachments } from './attachments.ts'
@@ -151,7 +151,7 @@ function createTwinTest(
   to: FilesTo,
   { newNotes }: Divergence,
 ): (file: NamedFile) => boolean {
-  const twins = new MirrorTwins(to.attachments.records())
+  const twins = new MirrorCounterparts(to.attachments.records())
   let linked: ReadonlySet<string> | undefined
   return (file) => {
     if (twins.has(file)) return true

@@ -38,7 +38,7 @@ export interface LogScrubberPorts {
   readonly journal: Pick<Journal, 'scrub' | 'reachesBackTo' | 'openSnapshot'>
   readonly history: Pick<History, 'sweep' | 'sync'>
   readonly room: Pick<Room, 'spare'>
-  readonly hasTwin: boolean
+  readonly hasSecondCopy: boolean
 }
 
 export class LogScrubber {
@@ -77,7 +77,7 @@ export class LogScrubber {
    * disk does, and with `HistoryIncomplete`.
    */
   async scrub(eraseStores = async (): Promise<boolean> => true): Promise<boolean> {
-    const { disk, file, machine, replica, journal, history, hasTwin } = this.#ports
+    const { disk, file, machine, replica, journal, history, hasSecondCopy } = this.#ports
     // Counted first: a later deletion may be too late for some of the steps.
     const deletions = deletionsIn(machine.state)
     const repeats = this.#repeats.applied
@@ -87,7 +87,7 @@ export class LogScrubber {
     // [ER2] A start replays nothing that a snapshot covers.
     await replica.snapshot(() => history.sync())
     await this.#checkRoom()
-    const isLogErased = await journal.scrub({ upTo: deletions.upTo, hasTwin })
+    const isLogErased = await journal.scrub({ upTo: deletions.upTo, hasSecondCopy })
     if (!isLogErased || !areStoresErased) return false
     return this.#fileLock.run(async () => {
       if (repeats < this.#repeats.applied) return false
@@ -97,10 +97,10 @@ export class LogScrubber {
     })
   }
 
-  /** The reserve has room for one copy of the snapshot. The twin must not take that of the edits. */
+  /** The reserve has room for one copy of the snapshot. The second copy must not take that of the edits. */
   async #checkRoom(): Promise<void> {
-    const { journal, room, hasTwin } = this.#ports
-    const snapshot = hasTwin ? await journal.openSnapshot() : null
+    const { journal, room, hasSecondCopy } = this.#ports
+    const snapshot = hasSecondCopy ? await journal.openSnapshot() : null
     await snapshot?.close()
     if (snapshot !== null && snapshot.size > (await room.spare('own')))
       throw new DiskFailed('full', 'snap', 'the rest of the disk is reserved')

@@ -3,7 +3,7 @@ import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { addHashSuffix } from '../../../src-shared/files/choosing.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import { isSamePath } from '../../../src-shared/links/note-names.ts'
-import { originalField } from '../../logic/matching/mirror-twins.ts'
+import { originalField } from '../../logic/matching/mirrored-files.ts'
 import type { Destination, Meaning } from './meanings.ts'
 import type { Target } from './meanings-file.ts'
 import { nameKeyOf } from './name-changes.ts'
@@ -35,7 +35,7 @@ export function opens(ports: Ports, meaning: Meaning | undefined, target: Target
 export function destinationOf(ports: Ports, target: Target): Destination | undefined {
   if (typeof target !== 'string') return findFile(ports, target)
   const { index, notes, attachments } = ports
-  // A mirror's twin is succeeded by the note that it was folded into.
+  // A mirror's duplicate is succeeded by the note that it was folded into.
   const chain = new Set([target])
   for (const id of chain) {
     const names = index.names.get(id)

@@ -15,7 +15,7 @@ import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { MetadataEdit } from '../../logic/edits/metadata-edits.ts'
-import { originalField } from '../../logic/matching/mirror-twins.ts'
+import { originalField } from '../../logic/matching/mirrored-files.ts'
 import { unwrap } from './errors.ts'
 
 /** A hash of the install whose mirror took the file in. */
@@ -84,28 +84,32 @@ export class Folding {
   }
 
   /**
-   * The twin goes to Trash only when its edits are durable in the original. A crash in between repeats the merge, which changes nothing
+   * The duplicate goes to Trash only when its edits are durable in the original. A crash in between repeats the merge, which changes nothing
    * more. False: the original cannot hold them, so both notes stay.
    */
-  async fold(twin: ExportedNote, original: ExportedNote, base: string): Promise<boolean> {
-    if (base !== twin.body) {
-      const merged = await this.#writes.mergeText(original.id, { base, body: twin.body }, saved)
+  async fold(duplicate: ExportedNote, original: ExportedNote, base: string): Promise<boolean> {
+    if (base !== duplicate.body) {
+      const merged = await this.#writes.mergeText(
+        original.id,
+        { base, body: duplicate.body },
+        saved,
+      )
       if (!merged.ok && ['too-large', 'does-not-fit'].includes(merged.error.kind)) return false
       unwrap(merged)
     }
-    const tags = twin.tags.filter((tag) => !original.tags.includes(tag))
+    const tags = duplicate.tags.filter((tag) => !original.tags.includes(tag))
     const chosen = settingsOf(fieldsIn(original)).flatMap(({ field, value }) =>
       value === null ? [] : field,
     )
-    const settings = settingsOf(fieldsIn(twin)).filter(
+    const settings = settingsOf(fieldsIn(duplicate)).filter(
       ({ field, value }) => value !== null && !chosen.includes(field),
     )
     await this.#edit(original.id, [
       { kind: 'tags', add: tags.slice(0, Math.max(0, tagsMax - original.tags.length)), remove: [] },
       ...settings.map(settingEdit),
     ])
-    await this.#edit(twin.id, [
-      settingEdit(trashRecordOf({ title: twin.title, text: twin.body })),
+    await this.#edit(duplicate.id, [
+      settingEdit(trashRecordOf({ title: duplicate.title, text: duplicate.body })),
       settingEdit({ field: originalField, value: original.id }),
       { kind: 'trash' },
     ])

@@ -13,6 +13,7 @@ import {
   removeDeletedAttachments,
   removeDeletedTexts,
 } from './deleted-texts.ts'
+import { foldDuplicates } from './duplicates.ts'
 import { MirrorError, messageOf } from './errors.ts'
 import type { FileSystem } from './file-system.ts'
 import type { MirrorFolder } from './folder.ts'
@@ -26,7 +27,6 @@ import { writeChanges } from './outgoing.ts'
 import { Records } from './records.ts'
 import { Session } from './session.ts'
 import type { MirrorSettings } from './settings.ts'
-import { foldTwins } from './twins.ts'
 
 /** From an edit to its file, and between two checks of a file that is changing. */
 const settleMs = 500
@@ -260,7 +260,8 @@ export class Mirror {
     const isWaiting = incoming.held !== null || (isFirst && incoming.hasDoubts)
     const changing = incoming.changingNotes()
     // No note may enter the layout between this check and the writing.
-    while (!isWaiting && (await foldTwins(session, changing))) await session.layout.update(pause)
+    while (!isWaiting && (await foldDuplicates(session, changing)))
+      await session.layout.update(pause)
     const { scanner } = incoming
     const isInDoubt = (path: string) => scanner.doubts.has(path) || scanner.isUnreadable(path)
     const hasMore = !isWaiting && (await writeChanges(session, isInDoubt, changing))

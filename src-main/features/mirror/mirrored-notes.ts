@@ -56,7 +56,7 @@ import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { deriveId } from '../../logic/matching/derived-id.ts'
-import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { continues, writingOf } from '../../logic/matching/writing.ts'
 import { PeriodicNotes, periodicNoteId } from '../../logic/periodic/periodic-notes.ts'
 import { recordsIn } from '../../logic/periodic/setting-records.ts'
@@ -161,12 +161,12 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     const address = { source: mirrorSource, path }
     const { given, next } = noteIdsOf(address, (id) => documents.isIdTaken(id))
     const made = isShared ? given.findLast(lacksFile) : undefined
-    const twin = made === undefined ? null : await capture(member.source, made)()
-    if (twin !== null && preferredPath(twin) === portablePath(path)) {
-      if (await hasVersion(twin, text)) return twin.id
-      if (continues(writingOf(kind, twin.body), writingOf(kind, text))) {
-        unwrap(await writes.mergeText(twin.id, { base: '', body: text }, saved))
-        return twin.id
+    const namesake = made === undefined ? null : await capture(member.source, made)()
+    if (namesake !== null && preferredPath(namesake) === portablePath(path)) {
+      if (await hasVersion(namesake, text)) return namesake.id
+      if (continues(writingOf(kind, namesake.body), writingOf(kind, text))) {
+        unwrap(await writes.mergeText(namesake.id, { base: '', body: text }, saved))
+        return namesake.id
       }
     }
     const creation = creationOf(kind, address, text)

@@ -12,7 +12,7 @@ import { isDefaultData } from '../../core/attachments/data-notes/file-identity.t
 import { withOriginalLinks } from '../../core/note-files/export-links.ts'
 import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import type { FileToMatch } from '../../logic/matching/match-files.ts'
-import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { writingOf } from '../../logic/matching/writing.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import { ensureWhole, readData, unreadableData } from './data-files.ts'

@@ -15,7 +15,7 @@ import {
   preferredPath,
   splitEnding,
 } from '../../core/note-files/export-paths.ts'
-import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 
 /** A path that a note has or recently had. */
 export interface OwnedPath {
@@ -101,7 +101,7 @@ function keptPath(
         ((isNamedByText && title === note.title) || hasNameOf(path, preferred))),
   )
   if (fitting !== undefined) {
-    // [I10] A note that has taken over its twin's file gives up a numbered one.
+    // [I10] A note that has taken over its duplicate's file gives up a numbered one.
     const isNumbered = fitting.address === undefined && hasNameOf(fitting.path, preferred)
     const hasPreferred = owned.some(({ path, isFormer }) => path === preferred && !isFormer)
     return isNumbered && hasPreferred ? preferred : fitting.path

@@ -67,7 +67,7 @@ export class FrameIndex {
       // Without a frame behind them, bytes with no frame would be measured anew.
       if (piece.to === size && piece.filler === undefined) {
         cut = piece.end
-        // Its twin stays too.
+        // Its second copy stays too.
         if (isSizeRecord(piece)) break
       }
       if (piece.from < size) break

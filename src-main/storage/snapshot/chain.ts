@@ -4,7 +4,7 @@ import type { StateRecord } from '../../consensus/replica/ports.ts'
 import type { Disk } from '../disk/disk.ts'
 import { FrameReader, SnapshotDamaged, type SnapshotFileFrame } from './frame-reader.ts'
 import { decodeFootParent, frameTypes } from './snapshot-format.ts'
-import { type Pointer, snapshotName, twinOf } from './snapshot-set.ts'
+import { otherNameOf, type Pointer, snapshotName } from './snapshot-set.ts'
 
 /** One verified part of a snapshot file. */
 export interface SnapshotPart {
@@ -114,7 +114,7 @@ export async function readChain(
   for (let next: Pointer | null = pointer; next !== null; ) {
     const first = snapshotName(next)
     const name: string =
-      !known.sizes.has(first) && known.sizes.has(twinOf(first)) ? twinOf(first) : first
+      !known.sizes.has(first) && known.sizes.has(otherNameOf(first)) ? otherNameOf(first) : first
     const size = known.sizes.get(name)
     if (size === undefined) throw new SnapshotDamaged({ file: name, offset: 0 }, 'it is missing')
     const before = onRecord === null ? known.files.get(name) : undefined

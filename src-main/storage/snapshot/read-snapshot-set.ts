@@ -10,11 +10,11 @@ import {
 } from './chain.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import {
+  otherNameOf,
   type Pointer,
   parseSnapshotName,
   type SnapshotPointers,
   snapshotName,
-  twinOf,
 } from './snapshot-set.ts'
 
 /** Called once per snapshot tried, until one is intact. Each call must discard the records of the previous attempt. Null: only verify. */
@@ -27,7 +27,7 @@ export interface SnapshotsRead {
   /** Snapshot files that the log does not name: a step that was interrupted. */
   readonly orphans: readonly string[]
   /** The second files of these snapshots. They are read only when the first fails. */
-  readonly twins: readonly string[]
+  readonly secondCopies: readonly string[]
   /** The snapshot behind the newest was left for later, and so were most orphans: see `checkSpare`. */
   readonly isSpareUnread: boolean
 }
@@ -44,7 +44,7 @@ export interface SnapshotSetToRead {
   readonly known?: readonly SnapshotFile[]
 }
 
-/** Finds the newest snapshot that is whole. A twin serves for its file, and an older snapshot as long as the log reaches back to it. */
+/** Finds the newest snapshot that is whole. A second copy serves for its file, and an older snapshot as long as the log reaches back to it. */
 export async function readSnapshotSet(
   disk: Disk,
   { snapshotSet, base, snap, restore, known = [] }: SnapshotSetToRead,
@@ -53,9 +53,9 @@ export async function readSnapshotSet(
   const files = new Map(known.map((file) => [file.name, file]))
   const chains: Chain[] = []
   const damagedSnapshots: SnapshotDamaged[] = []
-  /** Each was replaced by its twin, which has the same state in one part. */
+  /** Each was replaced by its second copy, which has the same state in one part. */
   const replaced: string[] = []
-  const twins = () => [...files.keys()].map(twinOf).filter((name) => sizes.has(name))
+  const secondCopies = () => [...files.keys()].map(otherNameOf).filter((name) => sizes.has(name))
 
   const read = async (pointer: Pointer): Promise<Outcome<Chain | null, JournalError>> => {
     const onRecord = chains.length === 0 && restore !== null ? restore() : null
@@ -64,11 +64,11 @@ export async function readSnapshotSet(
     } catch (cause) {
       if (!(cause instanceof SnapshotDamaged)) throw cause
       if (cause.kind === 'newer-format') return fail(newerFormat(cause))
-      const hasTwin = sizes.has(cause.file) && sizes.has(twinOf(cause.file))
-      if (hasTwin && cause instanceof OtherSnapshot) replaced.push(cause.file)
+      const hasSecondCopy = sizes.has(cause.file) && sizes.has(otherNameOf(cause.file))
+      if (hasSecondCopy && cause instanceof OtherSnapshot) replaced.push(cause.file)
       else if (!damagedSnapshots.some(({ file }) => file === cause.file))
         damagedSnapshots.push(cause)
-      if (!hasTwin) return ok(null)
+      if (!hasSecondCopy) return ok(null)
       sizes.delete(cause.file)
       return read(pointer)
     }
@@ -82,7 +82,7 @@ export async function readSnapshotSet(
         chains,
         damagedSnapshots,
         orphans: replaced,
-        twins: twins(),
+        secondCopies: secondCopies(),
         isSpareUnread: true,
       })
     const chain = await read(pointer)
@@ -95,10 +95,20 @@ export async function readSnapshotSet(
     const message = `The snapshot is damaged: ${first.message}. The log alone does not reach back far enough to do without it.`
     return failDamaged(first, message)
   }
-  const needed = new Set([...files.keys(), ...twins(), ...damagedSnapshots.map((one) => one.file)])
+  const needed = new Set([
+    ...files.keys(),
+    ...secondCopies(),
+    ...damagedSnapshots.map((one) => one.file),
+  ])
   const unnamed = [...sizes.keys()].filter(
     (name) => parseSnapshotName(name.slice('snap/'.length)) !== null && !needed.has(name),
   )
   const orphans = [...replaced, ...unnamed]
-  return ok({ chains, damagedSnapshots, orphans, twins: twins(), isSpareUnread: false })
+  return ok({
+    chains,
+    damagedSnapshots,
+    orphans,
+    secondCopies: secondCopies(),
+    isSpareUnread: false,
+  })
 }

@@ -44,11 +44,13 @@ export function snapshotName({ index, term }: { index: number; term: number }): 
   return `snap/${String(index).padStart(16, '0')}-${String(term).padStart(16, '0')}`
 }
 
-const twinSuffix = '.twin'
+const otherNameSuffix = '.twin'
 
 /** The other of the two names that a snapshot's file can have. Either file serves, if it is whole and the log names its checksum. */
-export function twinOf(file: string): string {
-  return file.endsWith(twinSuffix) ? file.slice(0, -twinSuffix.length) : file + twinSuffix
+export function otherNameOf(file: string): string {
+  return file.endsWith(otherNameSuffix)
+    ? file.slice(0, -otherNameSuffix.length)
+    : file + otherNameSuffix
 }
 
 const namePattern = /^([0-9]{16})-([0-9]{16})(?:\.twin)?$/

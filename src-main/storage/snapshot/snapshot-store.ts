@@ -12,7 +12,7 @@ import {
 import { type Chain, type SnapshotFile, verifyFile } from './chain.ts'
 import { SnapshotDamaged } from './frame-reader.ts'
 import { ChainReader } from './snapshot-reader.ts'
-import { type SnapshotPointers, snapshotName, snapshotSetMax, twinOf } from './snapshot-set.ts'
+import { otherNameOf, type SnapshotPointers, snapshotName, snapshotSetMax } from './snapshot-set.ts'
 import { copySnapshot, writeSnapshot } from './snapshot-writer.ts'
 
 /** Tracks which snapshot files are current, which are being read, and which can be deleted. */
@@ -26,13 +26,13 @@ export class SnapshotStore {
   /** Files that have their final name but no record in the log yet. */
   readonly #awaited = new Set<string>()
   /** The second files of current snapshots. */
-  readonly #twins = new Set<string>()
+  readonly #secondCopies = new Set<string>()
   #copies = 0
 
-  constructor(disk: Disk, chains: readonly Chain[], twins: readonly string[] = []) {
+  constructor(disk: Disk, chains: readonly Chain[], secondCopies: readonly string[] = []) {
     this.#disk = disk
     this.#chains = chains
-    this.adopt(chains, twins)
+    this.adopt(chains, secondCopies)
   }
 
   /** Empty when there is none. */
@@ -87,7 +87,7 @@ export class SnapshotStore {
    * place. The log does not reference it yet.
    */
   async flatten(head: SnapshotFile): Promise<readonly [Chain, ...Chain[]]> {
-    const name = twinOf(head.name)
+    const name = otherNameOf(head.name)
     const temporary = `${name}${temporarySuffix}`
     const file = await this.#writeFlat(temporary, this.newest, head.metadata)
     await this.#writing(temporary, verifyFile(this.#disk, file))
@@ -96,8 +96,8 @@ export class SnapshotStore {
   }
 
   /** Durably copies a current file to its other name, and verifies the copy. False: a reader still needs another file of that name. */
-  async writeTwin(file: SnapshotFile): Promise<boolean> {
-    const name = twinOf(file.name)
+  async writeSecondCopy(file: SnapshotFile): Promise<boolean> {
+    const name = otherNameOf(file.name)
     if ([...this.#readers.values()].flat().some((each) => each.name === name)) return false
     const temporary = `${name}${temporarySuffix}`
     await this.#writing(temporary, copySnapshot(this.#disk, file, temporary))
@@ -135,10 +135,10 @@ export class SnapshotStore {
     return (isAlone ? [chain] : [chain, ...this.#chains]).slice(0, snapshotSetMax)
   }
 
-  /** Call once the log references these snapshots. `twins`: second files of them that were not known. */
-  adopt(chains: readonly Chain[], twins: readonly string[] = []): void {
+  /** Call once the log references these snapshots. `secondCopies`: those of them that were not known. */
+  adopt(chains: readonly Chain[], secondCopies: readonly string[] = []): void {
     this.#chains = chains
-    for (const name of twins) this.#twins.add(name)
+    for (const name of secondCopies) this.#secondCopies.add(name)
     for (const name of this.#currentFiles()) {
       this.#files.add(name)
       this.#awaited.delete(name)
@@ -147,7 +147,10 @@ export class SnapshotStore {
 
   #currentFiles(): ReadonlySet<string> {
     const names = this.#chains.flat().map(({ name }) => name)
-    return new Set([...names, ...names.map(twinOf).filter((name) => this.#twins.has(name))])
+    return new Set([
+      ...names,
+      ...names.map(otherNameOf).filter((name) => this.#secondCopies.has(name)),
+    ])
   }
 
   /** Call when the log will never reference this snapshot, so that `sweep` may delete it. */
@@ -176,7 +179,7 @@ export class SnapshotStore {
       for (const name of idle) {
         await removeIfThere(this.#disk, name)
         this.#files.delete(name)
-        this.#twins.delete(name)
+        this.#secondCopies.delete(name)
       }
       if (idle.length > 0) await syncDirOrFail(this.#disk, 'snap')
     } catch (cause) {

@@ -117,13 +117,13 @@ export class DiskJournal implements Journal {
     return snapshotStore.oldestIndex < index || segments.some((it) => it.firstIndex <= index)
   }
 
-  async scrub({ upTo, hasTwin }: Scrub): Promise<boolean> {
+  async scrub({ upTo, hasSecondCopy }: Scrub): Promise<boolean> {
     this.#checkOpen()
     return this.#inTurn(async () => {
       const { snapshotStore, notify } = this.#parts
       if (snapshotStore.newestIndex < Math.max(1, upTo)) return false
       try {
-        if (!(await this.#makeSufficient(hasTwin))) return false
+        if (!(await this.#makeSufficient(hasSecondCopy))) return false
       } catch (cause) {
         if (!(cause instanceof SnapshotDamaged)) throw cause
         const message = `It is damaged (${cause.message}), so the log is kept.`
@@ -144,15 +144,15 @@ export class DiskJournal implements Journal {
     })
   }
 
-  /** [J12] Makes the newest snapshot one verified part. False: it cannot have its twin yet. */
-  async #makeSufficient(hasTwin: boolean): Promise<boolean> {
+  /** [J12] Makes the newest snapshot one verified part. False: it cannot have its second copy yet. */
+  async #makeSufficient(hasSecondCopy: boolean): Promise<boolean> {
     const { disk, snapshotStore } = this.#parts
     const head = (): SnapshotFile => snapshotStore.newest[0] as SnapshotFile
     if (!isFlat(snapshotStore.newest)) {
       await this.#record(await snapshotStore.flatten(head()))
       await snapshotStore.sweep()
-    } else if (!hasTwin) await verifyFile(disk, head())
-    return !hasTwin || snapshotStore.writeTwin(head())
+    } else if (!hasSecondCopy) await verifyFile(disk, head())
+    return !hasSecondCopy || snapshotStore.writeSecondCopy(head())
   }
 
   /** Removes the older snapshot, and the log that the newest one covers. */

@@ -122,7 +122,7 @@ async function reopen(
     end,
     recovered,
     segments: [...scan.segments],
-    snapshotStore: new SnapshotStore(disk, scan.chains, scan.twins),
+    snapshotStore: new SnapshotStore(disk, scan.chains, scan.secondCopies),
     unread: scan.isSpareUnread ? { snapshotSet, base } : null,
     repair: isRepaired ? null : repair,
   })
@@ -200,8 +200,8 @@ async function checkSpare(disk: Disk, check: SpareCheck): Promise<void> {
   const known = snapshotStore.newest
   const read = await readSnapshotSet(disk, { ...unread, snap, restore: null, known })
   if (!read.ok) throw new DiskFailed('broken', read.error.file, read.error.message)
-  const { chains, damagedSnapshots, orphans, twins } = read.value
-  snapshotStore.adopt(chains, twins)
+  const { chains, damagedSnapshots, orphans, secondCopies } = read.value
+  snapshotStore.adopt(chains, secondCopies)
   for (const notice of snapshotNotices(read.value, unread.snapshotSet)) notify(notice)
   try {
     await clean(disk, orphans)

@@ -3,7 +3,7 @@ import type { StateRecord } from '../../consensus/replica/ports.ts'
 import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { type Chain, chainRecords, readChain, readSnapshotFile } from '../snapshot/chain.ts'
 import { SnapshotDamaged } from '../snapshot/frame-reader.ts'
-import { parseSnapshotName, twinOf } from '../snapshot/snapshot-set.ts'
+import { otherNameOf, parseSnapshotName } from '../snapshot/snapshot-set.ts'
 import { readLog } from './read-log.ts'
 import { segmentsIn } from './scan.ts'
 
@@ -40,7 +40,7 @@ async function newestWhole(disk: Disk): Promise<Chain> {
   return []
 }
 
-/** Null: neither a file that it needs nor that one's twin is whole. */
+/** Null: neither a file that it needs nor that one's second copy is whole. */
 async function chainFrom(
   disk: Disk,
   newest: DiskEntry,
@@ -51,8 +51,8 @@ async function chainFrom(
     return await readChain(disk, file.pointer, { sizes, files: new Map([[newest.name, file]]) })
   } catch (cause) {
     if (!(cause instanceof SnapshotDamaged)) throw cause
-    const hasTwin =
-      cause.file !== newest.name && sizes.delete(cause.file) && sizes.has(twinOf(cause.file))
-    return hasTwin ? chainFrom(disk, newest, sizes) : null
+    const hasSecondCopy =
+      cause.file !== newest.name && sizes.delete(cause.file) && sizes.has(otherNameOf(cause.file))
+    return hasSecondCopy ? chainFrom(disk, newest, sizes) : null
   }
 }

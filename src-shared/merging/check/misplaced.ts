@@ -130,12 +130,15 @@ function inferItemFacts([base, committed, ours]: Three<List>): readonly Fact[] {
   )
   return [committed, ours].flatMap((list, side) => {
     const other = side === 0 ? ours : committed
-    const twinOf = ({ at }: Item) => other[across[side]?.get(at) ?? -1]
+    const counterpartOf = ({ at }: Item) => other[across[side]?.get(at) ?? -1]
     return list.flatMap((parent) => {
       if (parent.items.length === 0) return []
-      const twin = twinOf(parent)
-      const names = twin === undefined ? [parent] : [parent, twin]
-      const texts = parent.items.flatMap((item) => [item.text, twinOf(item)?.text ?? item.text])
+      const counterpart = counterpartOf(parent)
+      const names = counterpart === undefined ? [parent] : [parent, counterpart]
+      const texts = parent.items.flatMap((item) => [
+        item.text,
+        counterpartOf(item)?.text ?? item.text,
+      ])
       return names.flatMap((each) =>
         texts.map((text) => ({ value: firstLine(text), parent: parentWordsOf(each) })),
       )

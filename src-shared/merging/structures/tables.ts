@@ -44,7 +44,7 @@ function versionsOf(tables: Three<Table>, one: TableReading, other: TableReading
     const columnIds = idsOf(head.cells.length, columns, (at) => head.values[at] as string)
     const rowIds = idsOf(rows.length, reading?.rows ?? same(rows), (at) => {
       const values = shared.map((column) => rows[at]?.values[columns.get(column) as number] ?? '')
-      // Both sides may add the same row, but rows without content are nobody's twins.
+      // Both sides may add the same row, but rows without content never count as the same.
       return values.join('') === '' ? `${side}|` : values.join('|').toLowerCase()
     })
     const positions = (ids: readonly Id[]) => new Map(ids.map((id, at) => [id, at]))

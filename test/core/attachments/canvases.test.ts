@@ -136,8 +136,8 @@ test.each(forms)(
     value(await run(device, 'names/rename', { what: 'notebook', from: 'Trip', to: 'Italy/2026' }))
     expect(await textAt(device)).toBe(withRome('Italy/2026/Rome.md', 'Rome'))
     // Another note has the path that this one is about to get.
-    const twin = { title: 'Rome', body: '[[Italy/2026/Rome]]', notebook: 'Italy/Old/2026' }
-    applied(await device.notes.create(twin, wait))
+    const namesake = { title: 'Rome', body: '[[Italy/2026/Rome]]', notebook: 'Italy/Old/2026' }
+    applied(await device.notes.create(namesake, wait))
     value(await run(device, 'names/rename', { what: 'notebook', from: 'Italy', to: 'Italy/Old' }))
     expect(await textAt(device)).toBe(withRome('Italy/Old/2026/Rome.md', 'Rome'))
     expect(await textAt(device, 'Other.canvas')).toBe('{ "nodes": [] }')

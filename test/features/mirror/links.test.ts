@@ -183,14 +183,18 @@ const spellings = [
   (from: string, to: string) => `[a](${encodeURI(posix.relative(posix.dirname(from), to))}#Part)`,
   (from: string, to: string) => `[a](<${posix.relative(posix.dirname(from), to)}>)`,
 ]
-const twin = {
+const namesake = {
   name: fc.constantFrom('Plan', 'Plan', 'Plan', 'Plan (2)', 'Plan?'),
   notebook: fc.constantFrom('', '', 'Work'),
 }
 const link = { from: fc.nat(1), to: fc.nat(20), spell: fc.constantFrom(...spellings) }
 const step = fc.oneof(
-  fc.record({ kind: fc.constant('arrive'), ...twin, year: fc.integer({ min: 1990, max: 1999 }) }),
-  fc.record({ kind: fc.constant('add file'), ...twin }),
+  fc.record({
+    kind: fc.constant('arrive'),
+    ...namesake,
+    year: fc.integer({ min: 1990, max: 1999 }),
+  }),
+  fc.record({ kind: fc.constant('add file'), ...namesake }),
   fc.record({ kind: fc.constant('trash'), to: link.to }),
   { weight: 2, arbitrary: fc.record({ kind: fc.constant('link in Quire'), ...link }) },
   { weight: 2, arbitrary: fc.record({ kind: fc.constant('link in folder'), ...link }) },

@@ -7,7 +7,7 @@ import {
   noteIdsOf,
 } from '../../../src-main/core/attachments/data-notes/file-identity.ts'
 import { emptyFileMs } from '../../../src-main/features/mirror/scanner.ts'
-import { mirrorSource } from '../../../src-main/logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../../src-main/logic/matching/mirrored-files.ts'
 import { pluginFile, shape } from '../../shared/drawings/scenes.ts'
 import { cases } from '../../support/volume.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'

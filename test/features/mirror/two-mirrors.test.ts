@@ -1,7 +1,7 @@
 /** Two mirrors that another tool keeps in sync: a file, and the note that the other device has made of it, race to this device. */
 import { beforeEach, expect, test } from 'vitest'
 import { deriveId } from '../../../src-main/logic/matching/derived-id.ts'
-import { mirrorSource } from '../../../src-main/logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../../src-main/logic/matching/mirrored-files.ts'
 import { trashRecordOf } from '../../../src-shared/notes/edited-in-trash.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
@@ -131,7 +131,7 @@ test('a version that arrives while two notes are compared does not count as take
   expect([live(), device.histories.get(own)]).toEqual([[own], ['', text, withTea]])
 })
 
-test('a twin that an earlier release has moved to Trash before its edits came passes them on', async () => {
+test('a duplicate that an earlier release has moved to Trash before its edits came passes them on', async () => {
   const own = await saveTwice()
   await arrive(text, otherId, '2001-01-01T00:00:00.000Z')
   await device.choose(null)

@@ -6,7 +6,7 @@ import {
   matchFiles,
   type NoteToMatch,
 } from '../../../src-main/logic/matching/match-files.ts'
-import { MirrorTwins } from '../../../src-main/logic/matching/mirror-twins.ts'
+import { MirrorCounterparts } from '../../../src-main/logic/matching/mirrored-files.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 
 const text = 'one two three four five six seven eight nine ten'
@@ -120,10 +120,11 @@ test('a derived id follows from path and text, avoids given ids, and never chang
   expect(deriveId('Untitled.md', ' \n', () => false)).toBe(null)
 })
 
-test('an attachment has a twin only across the mirror’s source, and where no third file could take its links', () => {
+test('an attachment has a counterpart only across the mirror’s source, and where no third file could take its links', () => {
   const at = (source: string, path = 'img/a.png', hash = 'one', state = 'active') =>
     ({ source, path, hash, state }) as FileRecord
-  const has = (records: FileRecord[], each = at('Vault')) => new MirrorTwins(records).has(each)
+  const has = (records: FileRecord[], each = at('Vault')) =>
+    new MirrorCounterparts(records).has(each)
   expect(has([at('Mirror')])).toBe(true)
   expect(has([at('Vault')], at('Mirror'))).toBe(true)
   expect(has([at('Mirror'), at('Mirror', 'a.png', 'two')])).toBe(true)
@@ -132,5 +133,7 @@ test('an attachment has a twin only across the mirror’s source, and where no t
   expect(has([at('Mirror', 'img/a.png', 'two')])).toBe(false)
   expect(has([at('Mirror', 'img/a.png', 'one', 'trashed')])).toBe(false)
   expect(has([at('Mirror'), at('Another', 'img/a.png', 'two')])).toBe(false)
-  expect(new MirrorTwins([at('Mirror')]).hasApartFromTop(at('Zip', 'Top/img/a.png'))).toBe(true)
+  expect(new MirrorCounterparts([at('Mirror')]).hasApartFromTop(at('Zip', 'Top/img/a.png'))).toBe(
+    true,
+  )
 })

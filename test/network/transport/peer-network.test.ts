@@ -219,13 +219,13 @@ test('[N5] a clone is rejected while the other runs, and after it', async () => 
 test('a second process with our own identity is rejected, and we stay a member', async () => {
   const clock = new ManualClock()
   const a = await device('1', { clock })
-  const twin = await device('1', { clock, seed: 98 })
+  const clone = await device('1', { clock, seed: 98 })
   acquaint(a)
   a.network.start()
-  twin.table = [member('1'), member('2', { addresses: [a.address] })]
-  twin.network.start()
-  await until(() => twin.received.refused.length > 0)
-  expect(twin.received.refused[0]?.bye.reason).toBe('clone')
+  clone.table = [member('1'), member('2', { addresses: [a.address] })]
+  clone.network.start()
+  await until(() => clone.received.refused.length > 0)
+  expect(clone.received.refused[0]?.bye.reason).toBe('clone')
   expect(a.received.fenced).toEqual([])
 })
 

@@ -206,9 +206,9 @@ class Story {
   #damage(on: Computer): void {
     on.kill()
     const { disk } = on.machine
-    const twin = [...disk.files().keys()].find((name) => name.endsWith('.twin'))
-    if (twin === undefined) return
-    const name = this.#dice.pick([twin, twin.replace('.twin', '')])
+    const secondCopy = [...disk.files().keys()].find((name) => name.endsWith('.twin'))
+    if (secondCopy === undefined) return
+    const name = this.#dice.pick([secondCopy, secondCopy.replace('.twin', '')])
     this.#tell(on, 'damage', name)
     // Past the format's version, which would ask for an update.
     flipBit(disk, name, 8 * (16 + this.#dice.below(disk.files().get(name).length - 16)))

@@ -76,7 +76,7 @@ class CopyStory {
   /** The devices that are not copied. The first adds the others. */
   readonly #members: Machine[] = []
   /** The laptop and its copy, in the order in which they are opened. */
-  #twins: Machine[] = []
+  #laptops: Machine[] = []
   #listId = ''
   #written = 0
 
@@ -89,7 +89,7 @@ class CopyStory {
     const { disks, listId } = await pairedGroup(world.dice.pick([2, 2, 3]))
     const machines = disks.map((disk) => world.add(disk.copy()))
     this.#members.push(...machines.slice(0, -1))
-    this.#twins = machines.slice(-1)
+    this.#laptops = machines.slice(-1)
     this.#listId = listId
     await this.#until('all start', () => machines.every(({ device }) => device !== null))
   }
@@ -97,7 +97,7 @@ class CopyStory {
   /** The folder may hold an edit that is still unsent, and so is in both copies. */
   async copy(): Promise<void> {
     const { dice, wires, machines } = this.#world
-    const [laptop] = this.#twins
+    const [laptop] = this.#laptops
     if (dice.chance(50)) wires.isolate(laptop.host)
     await this.#write(laptop)
     this.#turnOff(laptop)
@@ -105,11 +105,11 @@ class CopyStory {
     const copy = new Machine(machines.length + 1, laptop.disk.copy())
     copy.isLost = true
     machines.push(copy)
-    this.#twins = dice.chance(50) ? [laptop, copy] : [copy, laptop]
+    this.#laptops = dice.chance(50) ? [laptop, copy] : [copy, laptop]
   }
 
   async openFirst(): Promise<void> {
-    const [first] = this.#twins
+    const [first] = this.#laptops
     await this.#open(first)
     await this.#write(first)
     await this.#until('the first one syncs', () => this.#areTogether([...this.#members, first]))
@@ -119,7 +119,7 @@ class CopyStory {
 
   async openSecond(): Promise<void> {
     const { dice, wires } = this.#world
-    const [, second] = this.#twins
+    const [, second] = this.#laptops
     wires.isolate(second.host)
     await this.#turnOn(second)
     if (dice.chance(70)) await this.#write(second)
@@ -135,7 +135,7 @@ class CopyStory {
   /** In either order. The first one may stay off until the second is back. */
   async bringBack(): Promise<void> {
     const { dice } = this.#world
-    const [first, second] = this.#twins
+    const [first, second] = this.#laptops
     // A desk that was killed as it refused the copy may not have stored that, and takes the laptop for offline.
     const mayWait =
       this.#members.length === 1 && this.#world.crashes > 0 && !(await this.#knowsOfCopy())
@@ -156,14 +156,14 @@ class CopyStory {
       await this.#write(first, true)
     }
     const order = dice.chance(50) ? [first, second] : [second, first]
-    for (const twin of [...order, ...order]) await this.#addAgain(twin)
+    for (const laptop of [...order, ...order]) await this.#addAgain(laptop)
   }
 
   async check(): Promise<void> {
     const world = this.#world
     const isTogether = async (): Promise<boolean> => {
       // The removal of the id may have waited for a leader until now.
-      for (const twin of this.#twins) await this.#addAgain(twin)
+      for (const laptop of this.#laptops) await this.#addAgain(laptop)
       return this.#areTogether(world.machines)
     }
     if (!(await this.#until('all are one group, each under its own id', isTogether))) return
@@ -179,29 +179,31 @@ class CopyStory {
   }
 
   /** One code is enough, unless a machine is killed meanwhile. */
-  async #addAgain(twin: Machine): Promise<void> {
+  async #addAgain(laptop: Machine): Promise<void> {
     const world = this.#world
-    for (let attempt = 0; world.violations.length === 0 && (await this.#isOut(twin)); attempt++) {
-      if (attempt === attemptsMax) return world.accuse('a code leads back', twin.name)
-      await this.#checkBadges(twin)
-      await this.#until('the desk can add a device', () => this.#canAdd(twin))
+    for (let attempt = 0; world.violations.length === 0 && (await this.#isOut(laptop)); attempt++) {
+      if (attempt === attemptsMax) return world.accuse('a code leads back', laptop.name)
+      await this.#checkBadges(laptop)
+      await this.#until('the desk can add a device', () => this.#canAdd(laptop))
       const { crashes } = world
-      const add = () => world.ask(this.#pair(twin), patienceMs)
+      const add = () => world.ask(this.#pair(laptop), patienceMs)
       const isAdded = await (attempt === 0 ? this.#withKill(joinChanges, add) : add())
       if (isAdded !== true && attempt === 0 && world.crashes === crashes)
-        return world.accuse('one step is enough', twin.name)
+        return world.accuse('one step is enough', laptop.name)
       await world.run(isAdded ? pollMs : 10 * pollMs)
     }
   }
 
-  async #pair(twin: Machine): Promise<boolean> {
+  async #pair(laptop: Machine): Promise<boolean> {
     const [desk] = this.#members
-    const opened = await twin.device?.pairing.open()
+    const opened = await laptop.device?.pairing.open()
     if (opened?.ok !== true) return false
     const { code, address } = opened.value
     const request = { ref: null, address, code: code ?? '', bring: true, recover: true }
     const added = await desk.device?.pairing.add(request)
-    this.#world.log(`${twin.name} is ${added?.ok ? 'added' : `not added: ${added?.error.message}`}`)
+    this.#world.log(
+      `${laptop.name} is ${added?.ok ? 'added' : `not added: ${added?.error.message}`}`,
+    )
     return added?.ok === true
   }
 
@@ -284,9 +286,9 @@ class CopyStory {
   }
 
   /** The desk has a leader, or says that it cannot get one. */
-  async #canAdd(twin: Machine): Promise<boolean> {
+  async #canAdd(laptop: Machine): Promise<boolean> {
     const status = await statusOf(this.#world, this.#members[0].device)
-    const pairing = await this.#world.ask(twin.device?.pairing.state(), 1_000)
+    const pairing = await this.#world.ask(laptop.device?.pairing.state(), 1_000)
     if (status === null || pairing?.state === 'joining') return false
     const { leaderId } = status.cluster
     if (leaderId === null) return status.sentence.includes('add it with a new code')

@@ -12,8 +12,8 @@ import { contentOf, entries, entry, hardState, metadata, opened, state } from '.
 const secret = 'xyzzy'
 const kept = { big: 'x'.repeat(3_000) }
 const snapshot = 'snap/0000000000000006-0000000000000001'
-const twin = `${snapshot}.twin`
-const member = { upTo: 5, hasTwin: true }
+const secondCopy = `${snapshot}.twin`
+const member = { upTo: 5, hasSecondCopy: true }
 /** As the app starts. */
 const opening = { segmentBytesMax: 512, restore: () => () => undefined }
 
@@ -48,7 +48,7 @@ test('a scrub needs no new entry, and keeps those that are not committed', async
   expect(await journal.scrub(member)).toBe(true)
   expect(journal.reachesBackTo(5)).toBe(false)
   expect(withSecret(disk)).toEqual([])
-  expect(namesIn(disk, 'snap')).toEqual([snapshot, twin])
+  expect(namesIn(disk, 'snap')).toEqual([snapshot, secondCopy])
   await journal.close()
   expect(await examineJournal(disk)).toMatchObject({ verdict: 'sound', findings: [] })
   expect((await expectWhole(disk)).notices).toEqual([])
@@ -57,11 +57,11 @@ test('a scrub needs no new entry, and keeps those that are not committed', async
 test('a snapshot from before the deletion is not enough', async () => {
   const { disk, journal } = await specimen()
   const before = disk.files()
-  expect(await journal.scrub({ upTo: 7, hasTwin: true })).toBe(false)
+  expect(await journal.scrub({ upTo: 7, hasSecondCopy: true })).toBe(false)
   expect(disk.files()).toEqual(before)
 })
 
-test.for([snapshot, twin])('after a scrub, damage to %s loses nothing', async (name) => {
+test.for([snapshot, secondCopy])('after a scrub, damage to %s loses nothing', async (name) => {
   const { disk, journal } = await specimen()
   await journal.scrub(member)
   await journal.close()
@@ -70,7 +70,7 @@ test.for([snapshot, twin])('after a scrub, damage to %s loses nothing', async (n
   for (let starts = 0; starts < 2; starts++) await (await expectWhole(disk)).journal.close()
 })
 
-test('a twin also serves under a later snapshot, and goes with its file', async () => {
+test('a second copy also serves under a later snapshot, and goes with its file', async () => {
   const { disk, journal } = await specimen()
   await journal.scrub(member)
   await journal.save(hardState(1, 9), [])
@@ -85,20 +85,23 @@ test('a twin also serves under a later snapshot, and goes with its file', async 
   expect(namesIn(disk, 'snap').filter((name) => name.startsWith(snapshot))).toEqual([])
 })
 
-test.for([true, false])('a damaged snapshot keeps the log (twin: %s)', async (hasTwin) => {
-  const { disk, journal } = await specimen()
-  await journal.saveSnapshot(metadata(7), state(kept), 0)
-  const name = namesIn(disk, 'snap').at(-1)
-  flipBit(disk, name, 8 * 200)
-  const log = namesIn(disk, 'wal')
-  expect(await journal.scrub({ upTo: 5, hasTwin })).toBe(false)
-  expect(namesIn(disk, 'wal')).toEqual(log)
+test.for([true, false])(
+  'a damaged snapshot keeps the log (second copy: %s)',
+  async (hasSecondCopy) => {
+    const { disk, journal } = await specimen()
+    await journal.saveSnapshot(metadata(7), state(kept), 0)
+    const name = namesIn(disk, 'snap').at(-1)
+    flipBit(disk, name, 8 * 200)
+    const log = namesIn(disk, 'wal')
+    expect(await journal.scrub({ upTo: 5, hasSecondCopy })).toBe(false)
+    expect(namesIn(disk, 'wal')).toEqual(log)
 
-  await journal.saveSnapshot(metadata(8), state(kept, {}), 0)
-  expect(await journal.scrub({ upTo: 5, hasTwin })).toBe(true)
-  await journal.close()
-  await expectWhole(disk, [entry(9)])
-})
+    await journal.saveSnapshot(metadata(8), state(kept, {}), 0)
+    expect(await journal.scrub({ upTo: 5, hasSecondCopy })).toBe(true)
+    await journal.close()
+    await expectWhole(disk, [entry(9)])
+  },
+)
 
 test('a scrub is not done while an older file is being sent', async () => {
   const { disk, journal } = await specimen()
@@ -110,7 +113,7 @@ test('a scrub is not done while an older file is being sent', async () => {
   expect(withSecret(disk)).toEqual([])
 })
 
-test('without room for the twin, the log stays', async () => {
+test('without room for the second copy, the log stays', async () => {
   const { disk, journal } = await specimen()
   const log = namesIn(disk, 'wal')
   disk.fault = ({ verb, name }) =>
@@ -125,7 +128,7 @@ test('a scrub that is cut short at any call, beside new entries, loses nothing a
     const dice = new Dice(seed)
     const last = 6 + dice.below(12)
     let { disk, journal } = await specimen(last)
-    const scrub = { upTo: 5, hasTwin: dice.chance(75) }
+    const scrub = { upTo: 5, hasSecondCopy: dice.chance(75) }
     const ending = dice.pick(['kill', 'power cut', 'full disk'])
     const at = disk.calls + 1 + dice.below(70)
     let onCut: (value: null) => void

@@ -12,7 +12,7 @@ import type { Slice } from '../../../../src-shared/basics/time-slices.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { hasRecordOf } from '../../../../src-shared/files/replacing.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
-import { MirrorTwins } from '../../../logic/matching/mirror-twins.ts'
+import { MirrorCounterparts } from '../../../logic/matching/mirrored-files.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { NoteHistory } from '../../../storage/history-files/note-history.ts'
 import type { Documents } from '../../notes/documents/documents.ts'
@@ -73,7 +73,7 @@ export class Counterparts {
   readonly #group: Group
   readonly #side: IncomingSide
   readonly #sources: VersionSources
-  readonly #twins: MirrorTwins
+  readonly #twins: MirrorCounterparts
   /** The group's data notes, by the `fileKey` of the file that each was made from. */
   readonly #byOrigin = new Map<string, NoteId[]>()
   /** The ids that each side has given to a note of its own. */
@@ -83,7 +83,7 @@ export class Counterparts {
     const { pending, dataFiles, dataWriter } = group.attachments
     this.#group = group
     this.#side = side
-    this.#twins = new MirrorTwins(group.attachments.records())
+    this.#twins = new MirrorCounterparts(group.attachments.records())
     this.#sources = {
       records: () => [...group.machine.state.files.values(), ...pending.naming.records],
       readText: (content) => dataWriter.readText(content),

@@ -24,12 +24,12 @@ export function lackingEdits(
 ): LackingEdits {
   const later = group?.steps.filter(({ index }) => index > since).map(({ command }) => command)
   const statusOf = createStatusReader(group?.note ?? { seqs: {}, recent: [] }, later ?? [])
-  const takeTwin = createTwinTaker(later ?? [])
+  const takeRepeat = createRepeatTaker(later ?? [])
   const isHistoryDeleted = group?.hasStepsAfter(since) === true && !group.knowsAllAfter(since)
   const isLacking = (parcel: Parcel): boolean => {
     const { command } = parcel
     const status = statusOf(parcel)
-    if (takeTwin(command) || status === 'applied' || repeatsCreation(command, group)) return false
+    if (takeRepeat(command) || status === 'applied' || repeatsCreation(command, group)) return false
     // The history has no command that changed nothing, but it has every change of the text.
     return status !== 'assumed' || (raisesRev(command) && !isHistoryDeleted)
   }
@@ -50,7 +50,7 @@ export function lackingEdits(
 }
 
 /** A command keeps its time when it gets another seq or id, as after a rejoin or a phone's fork. Each stands for one edit. */
-function createTwinTaker(commands: readonly NoteCommand[]): (command: NoteCommand) => boolean {
+function createRepeatTaker(commands: readonly NoteCommand[]): (command: NoteCommand) => boolean {
   const keys = commands.map(deduplicationKey)
   return (command) => {
     const at = keys.indexOf(deduplicationKey(command))

@@ -24,7 +24,7 @@ import type { DataUpdate, Reimported } from '../../../core/attachments/reimport.
 import type { ListedFile } from '../../../core/note-files/manifest.ts'
 import { datesOf } from '../../../core/note-files/reading/front-matter-metadata.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
-import { MirrorTwins } from '../../../logic/matching/mirror-twins.ts'
+import { MirrorCounterparts } from '../../../logic/matching/mirrored-files.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
 import type { SourceAttachment } from '../importer.ts'
 import { putBeside, takeCopiedAttachment } from './copies/copied-attachment.ts'
@@ -53,7 +53,7 @@ export class AttachmentImporter {
   readonly #keys = new Set<string>()
   /** The rename markers that give files the former paths which their export lists, by the `fileKey` of that path. */
   readonly #markers = new Map<string, NamedFile>()
-  #twins: MirrorTwins | undefined
+  #counterparts: MirrorCounterparts | undefined
 
   constructor(attachments: Attachments) {
     this.#attachments = attachments
@@ -140,8 +140,8 @@ export class AttachmentImporter {
     const status = this.#attachments.naming.statusOf(file)
     const error = validatePath(path)
     const hasMarkers = this.#addMarkers(file, status, address.formerPaths)
-    this.#twins ??= new MirrorTwins(this.#attachments.records())
-    if (status === 'free' && error === null && !this.#twins.has(file)) {
+    this.#counterparts ??= new MirrorCounterparts(this.#attachments.records())
+    if (status === 'free' && error === null && !this.#counterparts.has(file)) {
       this.#addedHashes.add(file.hash)
       await this.#recordIfData(file)
       const time = this.#timeOf(file, modifiedAt)

@@ -33,7 +33,7 @@ import { formerContents } from '../../../core/attachments/data-notes/file-versio
 import type { NoteMetadata } from '../../../core/notes/reading/notes-view.ts'
 import { settingEdit, withMetadataEdits } from '../../../core/notes/writes/metadata-edit.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
-import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../../logic/matching/mirrored-files.ts'
 import type { Address } from './attachment-importer.ts'
 import { type DataFileToMatch, type DataNoteToMatch, matchDataNotes } from './data-note-matcher.ts'
 import type { ImportParts } from './existing-notes.ts'

@@ -5,7 +5,7 @@ import type { ManifestEntry } from '../../../core/note-files/manifest.ts'
 import type { MarkdownText } from '../../../core/note-files/markdown-file.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import type { Converted } from '../../../core/note-files/reading/note-metadata.ts'
-import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../../logic/matching/mirrored-files.ts'
 import type { SourceFile } from '../importer.ts'
 
 export interface FileName {

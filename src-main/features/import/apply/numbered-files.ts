@@ -2,7 +2,7 @@
 import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import type { KnownNote, NoteTexts } from '../../../core/note-files/reading/known-note.ts'
 import type { TwinFile } from '../../../logic/matching/match-twins.ts'
-import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../../logic/matching/mirrored-files.ts'
 import type { FileName } from './known-files.ts'
 import { findTwins, withoutCounter } from './twins.ts'
 import { type Listing, toFilePath, Vaults } from './vaults.ts'

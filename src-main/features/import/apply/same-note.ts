@@ -18,7 +18,7 @@ import {
 import type { ImportedFile } from '../../../core/notes/writes/imported-file.ts'
 import { settingEdit } from '../../../core/notes/writes/metadata-edit.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
-import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../../logic/matching/mirrored-files.ts'
 import type { KnownFile } from './known-files.ts'
 import { isUndone } from './undone-exports.ts'
 

@@ -1,7 +1,7 @@
 /** How the paths of an import relate to the origins of existing notes. Some zips contain their top folder, and some only its contents. */
 import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
-import { mirrorSource } from '../../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../../logic/matching/mirrored-files.ts'
 
 /** An import that has all files of a folder or archive, so that a file that it lacks is gone. */
 export interface Listing {

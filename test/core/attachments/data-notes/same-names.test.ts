@@ -310,16 +310,16 @@ test.each([numberedTwiceSeed, ...seedRange(5)])(
     const everywhere = [await world.files(), await world.files('trashed')].flatMap(Object.values)
     for (const thing of things) {
       const label = JSON.stringify({ thing, sides })
-      const twins = things.filter(
+      const counterparts = things.filter(
         (each) => each === thing || (thing.shared && each.shared === thing.shared),
       )
       const own = thing.versions.at(-1).toSorted()
       expect(everywhere.flat(), label).toEqual(expect.arrayContaining(own))
       if (thing.link === undefined) continue
       const { marks } = await world.shownBy(thing.link)
-      const joined = [...new Set(twins.flatMap(({ versions }) => versions.at(-1)))].sort()
-      // One that was renamed or deleted on either side may stay apart from its twin.
-      const isPlain = twins.every(
+      const joined = [...new Set(counterparts.flatMap(({ versions }) => versions.at(-1)))].sort()
+      // One that was renamed or deleted on either side may stay apart from its counterpart.
+      const isPlain = counterparts.every(
         (each) => !each.isTrashed && `mark${each.path}` === thing.shared + ending,
       )
       expect(isPlain ? [joined] : [own, joined], label).toContainEqual(marks)

@@ -17,7 +17,7 @@ import { findVersion, hasArrived, newsFor, revisionAt, sharedIndex } from './sha
 
 export interface Copy extends Lineage, MarkedCopy {
   /** The note has another id here, so its seqs count other commands. */
-  readonly isTwin?: boolean
+  readonly isDuplicate?: boolean
 }
 
 export interface BasePorts extends NoteTexts {
@@ -50,8 +50,8 @@ export async function baseOf(
     return isSynced || own.savedAt === copy.savedAt ? 'known' : 'outdated'
 
   const frames = await ports.frames(noteId)
-  const shared = note === null || copy.isTwin ? 0 : sharedIndex(copy, note, frames)
-  if (!copy.isTwin && hasArrived(copy, newsFor(copy, document, frames, shared))) return 'known'
+  const shared = note === null || copy.isDuplicate ? 0 : sharedIndex(copy, note, frames)
+  if (!copy.isDuplicate && hasArrived(copy, newsFor(copy, document, frames, shared))) return 'known'
   const hasCommitted = copy.index > 0 && Math.max(shared, furthest?.index ?? 0) >= copy.index
   if (isSynced && hasCommitted) return 'known'
   let base = baseInHistory(copy, document, frames, { shared, hasCommitted })

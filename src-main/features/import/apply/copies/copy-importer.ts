@@ -80,7 +80,7 @@ export class CopyImporter {
   async #takeUnknown(file: CopiedFile, report: Report): Promise<void> {
     for (const id of this.#namesakesOf(file)) {
       const document = await this.#ports.document(id)
-      if (document === null || !(await this.#isTwin(file, document)) || this.#claimed.has(id))
+      if (document === null || !(await this.#isDuplicate(file, document)) || this.#claimed.has(id))
         continue
       this.#claimed.add(id)
       return this.#merge(file, document, report)
@@ -94,7 +94,7 @@ export class CopyImporter {
     return [...new Set(names.flatMap((name) => [...this.#known.at(name)]))].map(({ id }) => id)
   }
 
-  async #isTwin(file: CopiedFile, document: Document): Promise<boolean> {
+  async #isDuplicate(file: CopiedFile, document: Document): Promise<boolean> {
     const origin = shownNoteOf(document)?.origin
     if (!origin) return false
     const { source, path } = file.entry.origin ?? {}
@@ -175,7 +175,7 @@ function copyOf({ entry, text, hash }: CopiedFile, id: NoteId): Copy {
     const before = copy.before ?? shown.details
     return { ...bareLineage(hash, copy.savedAt), versions: copy.versions, before, shown }
   }
-  return { ...copy, shown, committed, isTwin: id !== entry.id }
+  return { ...copy, shown, committed, isDuplicate: id !== entry.id }
 }
 
 function leave({ path }: CopiedFile, report: Report, warnings: readonly Reason[]): void {

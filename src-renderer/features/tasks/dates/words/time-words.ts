@@ -25,7 +25,7 @@ const parts: Readonly<Record<string, readonly [first: number, last: number]>> = 
   midnight: [24, 24],
 }
 
-/** Without "am" or "pm", an hour from this one on is offered before its twin. */
+/** Without "am" or "pm", an hour from this one on is offered before the one twelve hours later. */
 const wakingHourMin = 7
 
 const partWord = word(Object.keys(parts).join('|'))
@@ -74,8 +74,8 @@ function hoursOf({ hour = '', suffix }: Clock, part: string | undefined): readon
   const hasHalf = suffix === 'am' || suffix === 'pm'
   if (count > (hasHalf ? 12 : 24)) return []
   const isOfTwelve = count <= 12 && !hour.startsWith('0')
-  const twins = early >= wakingHourMin ? [early, early + 12] : [early + 12, early]
-  const unmarked = isOfTwelve ? twins : [count]
+  const bothHours = early >= wakingHourMin ? [early, early + 12] : [early + 12, early]
+  const unmarked = isOfTwelve ? bothHours : [count]
   const hours = hasHalf ? [early + (suffix === 'pm' ? 12 : 0)] : unmarked
   const range = parts[part ?? '']
   if (range === undefined) return hours

@@ -10,7 +10,7 @@ export const mirrorSource = 'Mirror'
 export const originalField = 'foldedInto'
 
 /** The same path with the same content, under the mirror's source and under an import's, is one attachment. */
-export class MirrorTwins {
+export class MirrorCounterparts {
   readonly #byName = new Map<string, FileRecord[]>()
 
   constructor(records: Iterable<FileRecord>) {
@@ -29,7 +29,7 @@ export class MirrorTwins {
     return this.#has(file, differsByTop)
   }
 
-  /** The records that would be the file's twins if they had its content. Those with exactly its path come first. */
+  /** The records that would be the file's counterparts if they had its content. Those with exactly its path come first. */
   candidatesFor(file: Pick<NamedFile, 'source' | 'path'>): readonly FileRecord[] {
     const key = nameKey(file.path)
     const alike = (this.#byName.get(nameKey(fileNameOf(file.path))) ?? []).filter(
@@ -43,15 +43,15 @@ export class MirrorTwins {
 
   #has(file: NamedFile, fits: (path: string, other: string) => boolean): boolean {
     const alike = this.#byName.get(nameKey(fileNameOf(file.path))) ?? []
-    const twin = alike.find(
+    const counterpart = alike.find(
       ({ source, path, hash }) =>
         hash === file.hash &&
         fits(nameKey(path), nameKey(file.path)) &&
         (source === mirrorSource) !== (file.source === mirrorSource),
     )
     return (
-      twin !== undefined &&
-      alike.every(({ source, hash }) => source === twin.source || hash === file.hash)
+      counterpart !== undefined &&
+      alike.every(({ source, hash }) => source === counterpart.source || hash === file.hash)
     )
   }
 }

@@ -1,6 +1,6 @@
 /**
  * [I10] Makes one note of two that are the same file: another tool has copied it between two mirrors before its note came. The
- * younger note, the twin, gives its edits to the original and goes to Trash. Every device that sees both may do so, with one result.
+ * younger note, the duplicate, gives its edits to the original and goes to Trash. Every device that sees both may do so, with one result.
  */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { formerNamesIn, pathOf } from '../../../src-shared/links/note-names.ts'
@@ -12,13 +12,16 @@ import {
   splitEnding,
 } from '../../core/note-files/export-paths.ts'
 import { commonVersion } from '../../logic/matching/common-version.ts'
-import { mirrorSource } from '../../logic/matching/mirror-twins.ts'
+import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import { timeStepMs } from './folder.ts'
 import type { Session } from './session.ts'
 
 /** The notes whose file is `changing` are left for later. Returns whether the layout has to be updated, and this be called again. */
-export async function foldTwins(session: Session, changing: ReadonlySet<NoteId>): Promise<boolean> {
+export async function foldDuplicates(
+  session: Session,
+  changing: ReadonlySet<NoteId>,
+): Promise<boolean> {
   return (
     (await reviveEdited(session)) ||
     (await handOverFiles(session, changing)) ||
@@ -26,14 +29,14 @@ export async function foldTwins(session: Session, changing: ReadonlySet<NoteId>)
   )
 }
 
-/** A device that had not heard of the folding may have edited or renamed a twin. That is a note again, and is judged anew. */
+/** A device that had not heard of the folding may have edited or renamed a duplicate. That is a note again, and is judged anew. */
 async function reviveEdited(session: Session): Promise<boolean> {
   const { layout, notes } = session
   let isChanged = false
   for (const id of layout.absent) {
     layout.absent.delete(id)
-    const isTwin = notes.folding.isFolded(id) || (await isTrashedAsFound(session, id))
-    if (!isTwin || !(await notes.folding.isEditedSince(id))) continue
+    const isDuplicate = notes.folding.isFolded(id) || (await isTrashedAsFound(session, id))
+    if (!isDuplicate || !(await notes.folding.isEditedSince(id))) continue
     await notes.restore(id)
     layout.noteChanged(id)
     isChanged = true
@@ -41,7 +44,7 @@ async function reviveEdited(session: Session): Promise<boolean> {
   return isChanged
 }
 
-/** An earlier release folds a twin that looks unedited, and leaves no mark. The edits may only have been on their way. */
+/** An earlier release folds a duplicate that looks unedited, and leaves no mark. The edits may only have been on their way. */
 async function isTrashedAsFound({ layout, notes }: Session, id: NoteId): Promise<boolean> {
   const origin = notes.originOf(id)
   if (origin?.imported.source !== mirrorSource || layout.claimantsOf(origin.path).length === 0)
@@ -50,7 +53,7 @@ async function isTrashedAsFound({ layout, notes }: Session, id: NoteId): Promise
   return text !== null && notes.folding.wasTrashedWith(id, text)
 }
 
-/** The file of a twin in Trash stays where it is, as the original's. */
+/** The file of a duplicate in Trash stays where it is, as the original's. */
 async function handOverFiles(session: Session, changing: ReadonlySet<NoteId>): Promise<boolean> {
   const { layout, records } = session
   let isChanged = false
@@ -88,13 +91,18 @@ async function foldNamesakes(session: Session, changing: ReadonlySet<NoteId>): P
   const folded = new Set<NoteId>()
   const isReady = ({ id }: ExportedNote): boolean => !folded.has(id) && !changing.has(id)
   for (const namesakes of new Set([...layout.dirty].map((id) => layout.namesakesOf(id)))) {
-    for (const twin of namesakes.filter(isFromMirror)) {
+    for (const duplicate of namesakes.filter(isFromMirror)) {
       for (const original of namesakes) {
-        if (!mayBeTwin(session, twin, original) || !isReady(twin) || !isReady(original)) continue
+        if (
+          !mayBeDuplicate(session, duplicate, original) ||
+          !isReady(duplicate) ||
+          !isReady(original)
+        )
+          continue
         await session.pause()
-        if (!(await foldIfSame(session, twin.id, original.id))) continue
-        folded.add(twin.id)
-        for (const { id } of [twin, original]) layout.noteChanged(id)
+        if (!(await foldIfSame(session, duplicate.id, original.id))) continue
+        folded.add(duplicate.id)
+        for (const { id } of [duplicate, original]) layout.noteChanged(id)
       }
     }
   }
@@ -102,64 +110,75 @@ async function foldNamesakes(session: Session, changing: ReadonlySet<NoteId>): P
 }
 
 /** By their names and origins. The order of the two is that of earlier releases, so the devices never trash one note each. */
-function mayBeTwin(session: Session, twin: ExportedNote, original: ExportedNote): boolean {
+function mayBeDuplicate(
+  session: Session,
+  duplicate: ExportedNote,
+  original: ExportedNote,
+): boolean {
   const { folding } = session.notes
-  if (twin === original || folding.wasFolded(twin.id)) return false
-  const youngerByMs = Date.parse(twin.createdAt) - Date.parse(original.createdAt)
+  if (duplicate === original || folding.wasFolded(duplicate.id)) return false
+  const youngerByMs = Date.parse(duplicate.createdAt) - Date.parse(original.createdAt)
   if (!isFromMirror(original)) {
-    if (!isWhereFound(twin) || (hasFile(session, twin.id) && hasFile(session, original.id)))
+    if (
+      !isWhereFound(duplicate) ||
+      (hasFile(session, duplicate.id) && hasFile(session, original.id))
+    )
       return false
-    // A duplicate that somebody made in Quire is younger than its model; the note that a file was written for is not.
-    return youngerByMs >= -timeStepMs || isOnePeriod(session, twin, original)
+    // A copy that somebody made in Quire is younger than its model; the note that a file was written for is not.
+    return youngerByMs >= -timeStepMs || isOnePeriod(session, duplicate, original)
   }
-  if (youngerByMs < 0 || (youngerByMs === 0 && twin.id < original.id)) return false
-  const finder = folding.finderOf(twin.id)
+  if (youngerByMs < 0 || (youngerByMs === 0 && duplicate.id < original.id)) return false
+  const finder = folding.finderOf(duplicate.id)
   if (finder === folding.finderOf(original.id))
-    return finder === null && isWhereFound(twin) && isWhereFound(original)
+    return finder === null && isWhereFound(duplicate) && isWhereFound(original)
   // The tool also copies renames. A copy that got its model's name later was found at a path of its own.
   return (
-    wasFoundAtPathOf(twin, original) ||
-    (youngerByMs <= timeStepMs && wasFoundAtPathOf(original, twin))
+    wasFoundAtPathOf(duplicate, original) ||
+    (youngerByMs <= timeStepMs && wasFoundAtPathOf(original, duplicate))
   )
 }
 
 /** By their texts. */
-async function foldIfSame(session: Session, twinId: NoteId, originalId: NoteId): Promise<boolean> {
+async function foldIfSame(
+  session: Session,
+  duplicateId: NoteId,
+  originalId: NoteId,
+): Promise<boolean> {
   const { notes } = session
-  const twin = await notes.read(twinId)
+  const duplicate = await notes.read(duplicateId)
   const original = await notes.read(originalId)
-  if (twin === null || original === null) return false
-  const base = await baseOf(session, twin, original)
+  if (duplicate === null || original === null) return false
+  const base = await baseOf(session, duplicate, original)
   if (base === null) return false
-  return notes.folding.fold(twin, original, base)
+  return notes.folding.fold(duplicate, original, base)
 }
 
-/** The text from which the twin's edits are merged. Null: nothing shows that the two are one file. */
+/** The text from which the duplicate's edits are merged. Null: nothing shows that the two are one file. */
 async function baseOf(
   session: Session,
-  twin: ExportedNote,
+  duplicate: ExportedNote,
   original: ExportedNote,
 ): Promise<string | null> {
   const { notes, records } = session
-  if (twin.body === original.body) return twin.body
-  const isAsFound = twin.origin?.imported.text === sha256(twin.body)
-  if (!isFromMirror(original) && isAsFound && (await notes.hasVersion(original, twin.body)))
-    return twin.body
+  if (duplicate.body === original.body) return duplicate.body
+  const isAsFound = duplicate.origin?.imported.text === sha256(duplicate.body)
+  if (!isFromMirror(original) && isAsFound && (await notes.hasVersion(original, duplicate.body)))
+    return duplicate.body
   const sideOf = async (note: ExportedNote) => ({
     versions: await notes.recentTexts(note.id),
     saves: (await records.entriesOf(note.id)).flatMap(({ base }) => base?.text ?? []),
   })
-  const one = await sideOf(twin)
+  const one = await sideOf(duplicate)
   const other = await sideOf(original)
   // A version that has come meanwhile would look taken back. Its arrival has the two judged again.
-  if (one.versions[0] !== twin.body || other.versions[0] !== original.body) return null
-  const common = commonVersion(twin.dataKind ?? null, one, other)
-  return common.isWritten || isOnePeriod(session, twin, original) ? common.text : null
+  if (one.versions[0] !== duplicate.body || other.versions[0] !== original.body) return null
+  const common = commonVersion(duplicate.dataKind ?? null, one, other)
+  return common.isWritten || isOnePeriod(session, duplicate, original) ? common.text : null
 }
 
 /** Whether both were made as the note of one day or week. */
-function isOnePeriod(session: Session, twin: ExportedNote, original: ExportedNote): boolean {
-  const id = isWhereFound(twin) ? session.periodicIdAt(preferredPath(twin)) : null
+function isOnePeriod(session: Session, duplicate: ExportedNote, original: ExportedNote): boolean {
+  const id = isWhereFound(duplicate) ? session.periodicIdAt(preferredPath(duplicate)) : null
   return id !== null && (id === original.id || (isFromMirror(original) && isWhereFound(original)))
 }
 

@@ -211,7 +211,7 @@ test('a day’s file is one with the note that Quire has made for that day', asy
 })
 
 /** The desk's note is the younger one. */
-async function divergeTwins(): Promise<string> {
+async function divergeDuplicates(): Promise<string> {
   await save(laptop, path, diary(), diary('w1z'))
   await group.syncFully()
   await save(laptop, path, diary('w1z', 'w2z'))
@@ -219,10 +219,10 @@ async function divergeTwins(): Promise<string> {
   return desk.ids()[0]
 }
 
-test('a twin’s tags and pin pass to the note that stays', async () => {
-  const twin = await divergeTwins()
-  await desk.edit(twin, { kind: 'tags', add: ['trip'], remove: [] })
-  await desk.edit(twin, { kind: 'set', field: 'pinned', value: true })
+test('a duplicate’s tags and pin pass to the note that stays', async () => {
+  const duplicate = await divergeDuplicates()
+  await desk.edit(duplicate, { kind: 'tags', add: ['trip'], remove: [] })
+  await desk.edit(duplicate, { kind: 'set', field: 'pinned', value: true })
   await group.meet()
   expect(liveIds(laptop).map((id) => laptop.note(id))).toMatchObject([
     { tags: ['trip'], fields: { pinned: true } },
@@ -263,23 +263,23 @@ test('a merge that a kill has parted from its folding is repeated without doubli
   expectOneNote(path, ['w1z', 'w2z', 'w3z'])
 })
 
-test('a twin stays in Trash when a rename repairs its text', async () => {
-  const twin = await divergeTwins()
+test('a duplicate stays in Trash when a rename repairs its text', async () => {
+  const duplicate = await divergeDuplicates()
   await group.meet()
   await move(laptop, path, 'Holiday.md')
   const edits = [{ from: 0, to: 4, insert: 'Which' }]
-  await desk.desk.writes.change(twin, (document, at) => withRewrites(document, edits, at), {
+  await desk.desk.writes.change(duplicate, (document, at) => withRewrites(document, edits, at), {
     ms: 0,
   })
   await group.settle()
-  expect(laptop.note(twin).text).toContain('Which')
+  expect(laptop.note(duplicate).text).toContain('Which')
   expectOneNote('Holiday.md', ['w1z', 'w2z', 'w3z'])
 })
 
-test('a twin that a user restores stays, also after a restart', async () => {
-  const twin = await divergeTwins()
+test('a duplicate that a user restores stays, also after a restart', async () => {
+  const duplicate = await divergeDuplicates()
   await group.meet()
-  await desk.edit(twin, { kind: 'restore' })
+  await desk.edit(duplicate, { kind: 'restore' })
   for (const device of group.devices) device.crash()
   await group.settle()
   expect(liveIds(laptop)).toHaveLength(2)
@@ -292,7 +292,7 @@ test.each([0, 1])(
       group = await MirroredGroup.open()
       laptop = group.devices[0]
       desk = group.devices[1]
-      await divergeTwins()
+      await divergeDuplicates()
       const device = group.devices[at]
       const { disk } = device.desk
       const killAt = disk.calls + step
@@ -310,7 +310,7 @@ test.each([0, 1])(
   600_000,
 )
 
-describe('a twin that was folded while its device was away', () => {
+describe('a duplicate that was folded while its device was away', () => {
   /** The laptop gets the desk's note, and the desk leaves before it hears of the laptop's. */
   const foldUnseen = async () => {
     await group.meet([desk])
@@ -322,11 +322,11 @@ describe('a twin that was folded while its device was away', () => {
   test.each(['in Quire', 'in its file', 'in its file while the mirror is off'])(
     'passes on a later edit %s',
     async (how) => {
-      const twin = await divergeTwins()
+      const duplicate = await divergeDuplicates()
       await foldUnseen()
       const text = diary('w1z', 'w3z', 'w4z')
       if (how.endsWith('off')) await desk.choose(null)
-      if (how === 'in Quire') await desk.put(twin, text)
+      if (how === 'in Quire') await desk.put(duplicate, text)
       else await save(desk, path, text)
       await group.meet()
       expectOneNote(path, ['w1z', 'w2z', 'w3z', 'w4z'])
