@@ -162,9 +162,9 @@ const steadyCursor = ViewPlugin.define(({ scrollDOM: { classList } }) => {
   return {
     update: ({ selectionSet }: ViewUpdate): void => {
       if (!selectionSet) return
-      classList.toggle('is-cursor-moving', true)
+      classList.toggle('is-cursor-active', true)
       clearTimeout(timer)
-      timer = setTimeout(() => classList.remove('is-cursor-moving'), cursorRestMs)
+      timer = setTimeout(() => classList.remove('is-cursor-active'), cursorRestMs)
     },
     destroy: () => clearTimeout(timer),
   }

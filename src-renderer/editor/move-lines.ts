@@ -145,7 +145,7 @@ function firstMovable(state: EditorState): number {
   return state.field(propertiesField, false) === undefined ? 0 : textStart(state)
 }
 
-function moving(isDown: boolean): StateCommand {
+function moveCommand(isDown: boolean): StateCommand {
   return (target) => {
     const { state, dispatch } = target
     if (state.readOnly) return false
@@ -157,5 +157,5 @@ function moving(isDown: boolean): StateCommand {
   }
 }
 
-export const moveUp = moving(false)
-export const moveDown = moving(true)
+export const moveUp = moveCommand(false)
+export const moveDown = moveCommand(true)

@@ -39,7 +39,7 @@ import type { SearchRequest } from '../../core/search/search.ts'
 import { type SuggestionRequest, suggest } from '../../core/search/suggestion.ts'
 import type { FileApi } from '../../features/files/file-api.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
-import { movesAmong, withLinksRepaired } from '../../features/links/renaming/moving.ts'
+import { movesAmong, withLinksRepaired } from '../../features/links/renaming/notebook-changes.ts'
 import { sortedTags } from '../../logic/replicated/apply.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { loadText, type NotesMember } from './notes-member.ts'
@@ -179,7 +179,9 @@ export class NotesApi {
 
   /** Replaces the text: the difference to the text at `baseRev`, or to what the screen shows when it is null. */
   async putText(id: NoteId, request: PutText, wait: Wait): Writing {
-    return this.#moving(id, request, wait, (writes, ms) => writes.putText(id, request, ms))
+    return this.#writeKeepingLinks(id, request, wait, (writes, ms) =>
+      writes.putText(id, request, ms),
+    )
   }
 
   async appendText(id: NoteId, text: string, wait: Wait): Writing {
@@ -188,7 +190,13 @@ export class NotesApi {
   }
 
   async edit(id: NoteId, request: EditNote, wait: Wait, notebooks?: NotebookLimit): Writing {
-    return this.#moving(id, request, wait, (writes, ms) => writes.edit(id, request, ms), notebooks)
+    return this.#writeKeepingLinks(
+      id,
+      request,
+      wait,
+      (writes, ms) => writes.edit(id, request, ms),
+      notebooks,
+    )
   }
 
   /** Tries every edit, and returns the first error. Resolves when all are saved here. */
@@ -237,7 +245,7 @@ export class NotesApi {
   }
 
   /** A write that moves the note to another notebook repairs the links that this breaks. */
-  async #moving(
+  async #writeKeepingLinks(
     id: NoteId,
     { notebook }: Pick<EditNote, 'notebook'>,
     wait: Wait,

@@ -1,7 +1,7 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
 import { toHex } from '../../../src-shared/basics/bytes.ts'
+import { bringUnsent } from '../../features/guests/bringing.ts'
 import { LostLog } from '../../features/guests/fork/lost-log.ts'
-import { moveUnsent } from '../../features/guests/moving.ts'
 import { fits, type Greeting, type LogCopy } from '../../features/guests/protocol.ts'
 import { otherDir, type StoredGuest } from './guest-file.ts'
 import type { GuestMembership } from './guest-membership.ts'
@@ -70,7 +70,7 @@ export class Move {
   ): Promise<StoredGuest> {
     const { member, stored } = this
     let hasMerged = false
-    if (shared === null) await moveUnsent(before, member, brought)
+    if (shared === null) await bringUnsent(before, member, brought)
     else hasMerged = await this.#lostLog.bringBack(shared, brought)
     for (const { noteId } of before.documents.handover()) await member.texts.load(noteId)
     assert(!member.proposer.isStopped, 'the next membership has saved the edits')

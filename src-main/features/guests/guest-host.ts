@@ -13,8 +13,8 @@ import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import type { RequestResult } from '../../network/transport/network.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import { Allowance } from './allowance.ts'
+import { countBrought } from './bringing.ts'
 import { Greeter, type GreeterPorts, type GreetingMember, type Visit } from './greeter.ts'
-import { countBrought } from './moving.ts'
 import {
   carryingRequests,
   erasedRequest,
@@ -52,7 +52,7 @@ export interface GuestHostPorts extends GreeterPorts {
 interface Connection extends Visit {
   /** A connection never sees the logs of two memberships. */
   readonly member: HostingMember
-  stage: 'new' | 'moving' | 'following'
+  stage: 'new' | 'switching' | 'following'
   /** The greeting has named the guest's copies. */
   hasCopies: boolean
 }
@@ -250,7 +250,7 @@ export class GuestHost implements GuestPeers {
     const isFollowing = follows === member.selfId && fits(greeting.verdicts[0])
     if (isFollowing && connection.stage !== 'following') member.attachments.onPeerConnected()
     if (isFollowing) member.ticker.wakeIfIsolated()
-    connection.stage = isFollowing ? 'following' : 'moving'
+    connection.stage = isFollowing ? 'following' : 'switching'
     return ok(greeting)
   }
 }

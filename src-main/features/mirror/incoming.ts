@@ -28,7 +28,7 @@ export const runawayNotesMin = 200
 export const runawayNotesMax = 1_000
 
 /** How long a missing file may turn out to be one of the files that are still changing. */
-const movingMsMax = 60_000
+const relocationMsMax = 60_000
 
 export function isRunaway(changed: number, total: number): boolean {
   return changed > runawayNotesMax || (changed > runawayNotesMin && changed > total / 2)
@@ -112,13 +112,13 @@ export class Incoming {
     }
     if (accepted.length + attachments.size > 0) await this.#session.notes.inBatch(takeAll)
     this.#moved = new Map(missing.filter(mayHaveMoved).map((path) => [path, unreadPlacesOf(path)]))
-    const mayBeMoving = differences.some(
+    const mayBeRelocating = differences.some(
       ({ path, file }) => file !== null && this.scanner.doubts.has(path) && !skipped.has(path),
     )
     for (const { path, file, isSettled } of differences) {
       if (file !== null) continue
       const isDeleted =
-        isSettled && !(mayBeMoving && this.#isRecent(path)) && !this.#moved.has(path)
+        isSettled && !(mayBeRelocating && this.#isRecent(path)) && !this.#moved.has(path)
       // The note stays, and its file is written again.
       if (isDeleted) await this.#session.forget(path)
       if (!records.contents.has(path)) this.scanner.doubts.delete(path)
@@ -224,18 +224,18 @@ export class Incoming {
     const isWaitingElsewhere = (path: string): boolean =>
       (waitingPaths.get(records.contents.get(path)?.inode ?? '') ?? path) !== path
     // A move of many files is one change, also if they are moved one by one.
-    const isStillMoving =
+    const isStillRelocating =
       arriving.length > 0 && all.some(({ file, isSettled }) => file === null && !isSettled)
     return files.filter(({ file, isRewritten, movedFrom }) => {
       const mayBeSuccessor = isRewritten && (isNoteArriving || isWaitingElsewhere(file.path))
-      const waits = mayBeSuccessor || (movedFrom !== null && isStillMoving)
+      const waits = mayBeSuccessor || (movedFrom !== null && isStillRelocating)
       return !(waits && this.#isRecent(file.path))
     })
   }
 
   /** A file that never settles must not keep the deleted ones away forever. */
   #isRecent(path: string): boolean {
-    return this.#clock.now() - (this.scanner.doubts.get(path)?.since ?? 0) < movingMsMax
+    return this.#clock.now() - (this.scanner.doubts.get(path)?.since ?? 0) < relocationMsMax
   }
 
   /** `work` returns false if the file changed meanwhile. */

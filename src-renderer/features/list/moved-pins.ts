@@ -24,13 +24,13 @@ export function followMovedPins(notes: Readable<{ readonly byId: NotesById }>): 
     const changes = pins.get().length === 0 ? [] : changesBetween(seen, byId)
     seen = byId
     for (const pin of pins.get()) {
-      const moving = changes.filter((change) => isMoving(pin, change))
-      if (moving.length === 0) continue
+      const affecting = changes.filter((change) => isAffectedBy(pin, change))
+      if (affecting.length === 0) continue
       if (Date.now() - lastMoveAt > movePauseMs) movesByPin.clear()
       lastMoveAt = Date.now()
       const moves: Moves = movesByPin.get(pin) ?? new Map()
       movesByPin.set(pin, moves)
-      for (const change of moving) {
+      for (const change of affecting) {
         const path = newPathOf(pin, change)
         if (path !== undefined && change.after !== undefined)
           moves.set(path, (moves.get(path) ?? new Set<NoteId>()).add(change.after.id))
@@ -60,7 +60,7 @@ function isIn(note: NoteSummary | undefined, { kind, path }: Pin): boolean {
 }
 
 /** A note can get its new tag before its text loses the old one. */
-function isMoving(pin: Pin, change: NoteChange): boolean {
+function isAffectedBy(pin: Pin, change: NoteChange): boolean {
   if (!isIn(change.before, pin)) return false
   return !isIn(change.after, pin) || newPathOf(pin, change) !== undefined
 }

@@ -24,7 +24,7 @@ export const guestsMutants: readonly Mutant[] = [
   },
   {
     name: '[V12] a move repeats the edits that the host has brought along',
-    file: `${guests}/moving.ts`,
+    file: `${guests}/bringing.ts`,
     from: 'brought[document.noteId] ?? 0',
     to: '0',
     tests: guestTests,
@@ -81,7 +81,7 @@ export const guestsMutants: readonly Mutant[] = [
   {
     name: '[V17] a move leaves the unsent edits behind',
     file: `${guest}/move.ts`,
-    from: 'await moveUnsent(before, member, brought)',
+    from: 'await bringUnsent(before, member, brought)',
     to: 'void brought',
     world,
   },

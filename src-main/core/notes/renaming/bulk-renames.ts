@@ -149,12 +149,12 @@ export class BulkRenames {
     wait: Wait,
   ): Promise<number | null> {
     const { conditions, documents, applied } = this.#ports
-    const moving = [...moved]
+    const left = [...moved]
     const isApplied = (): boolean => {
       if (this.unsent.some((job) => job.id === id)) return false
-      for (let last = moving.at(-1); last !== undefined; last = moving.at(-1)) {
+      for (let last = left.at(-1); last !== undefined; last = left.at(-1)) {
         if (documents.get(last)?.pending.commands.some(isMove)) return false
-        moving.pop()
+        left.pop()
       }
       return edited.every((each) => documents.pending(each) === null)
     }
@@ -218,7 +218,7 @@ export class BulkRenames {
   /** If the disk refuses a move, the move stays in memory like any edit, and the rename goes on. */
   async #move(job: RenameEntry): Promise<readonly NoteId[]> {
     const covered = [...this.#changesByNote(job)]
-    const moving = covered.map(([id, changes]) =>
+    const saving = covered.map(([id, changes]) =>
       this.#ports.writes.change(
         id,
         (document) => {
@@ -231,7 +231,7 @@ export class BulkRenames {
         { ms: 0 },
       ),
     )
-    await Promise.all(moving)
+    await Promise.all(saving)
     if (this.#ports.writeBlocker() === null) await this.#setStage(job, 'waiting')
     return covered.map(([id]) => id)
   }

@@ -68,7 +68,7 @@ export class LateArrivals {
   /** For each member and rename (`keyOf`): the wall time (ms) when it last lacked the rename, if it has been reachable since. */
   readonly #behindAt = new Map<string, number>()
   readonly #inFlight = new Set<DeviceId>()
-  #isMoving = false
+  #isSaving = false
   #isMarking = false
 
   constructor(ports: LateArrivalsPorts, log: RenameLog) {
@@ -116,7 +116,7 @@ export class LateArrivals {
 
   /** Arrivals wait in memory only. After a restart, they are found again only if their entries are replayed. */
   get hasArrivals(): boolean {
-    return this.#arrivals.length > 0 || this.#isMoving
+    return this.#arrivals.length > 0 || this.#isSaving
   }
 
   get #jobs(): readonly RenameEntry[] {
@@ -186,21 +186,21 @@ export class LateArrivals {
   }
 
   async #moveArrivals(): Promise<void> {
-    if (this.#isMoving || this.#isMarking) return
+    if (this.#isSaving || this.#isMarking) return
     // Stop at the first arrival from a connected member that has yet to say whether it has seen the rename.
     const undecided = this.#arrivals.findIndex(
       ({ client }) => this.#ports.progress.isLinked(client) && this.#unseenBy(client).length > 0,
     )
     const arrivals = this.#arrivals.splice(0, undecided < 0 ? this.#arrivals.length : undecided)
-    const moving = arrivals.flatMap((arrival) => this.#move(arrival) ?? [])
-    if (moving.length === 0) return
-    this.#isMoving = true
-    await Promise.all(moving)
+    const saving = arrivals.flatMap((arrival) => this.#move(arrival) ?? [])
+    if (saving.length === 0) return
+    this.#isSaving = true
+    await Promise.all(saving)
     const index = arrivals.at(-1)?.index ?? 0
     for (const { id, checked } of this.#jobs) {
       if (checked < index) await this.#log.updateEntry(id, () => ({ checked: index }))
     }
-    this.#isMoving = false
+    this.#isSaving = false
   }
 
   /** Null: the arrival has no old name, or uses it knowingly. */

@@ -11,15 +11,15 @@ import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import type { History } from '../../../storage/history-files/history.ts'
+import { bringAttachments, bringParcels, type GuestSide } from '../bringing.ts'
 import type { Brought } from '../guest-table.ts'
-import { type MovingGuest, moveFiles, moveParcels } from '../moving.ts'
 import { lostParcels } from './lost-parcels.ts'
 
 /** A guest's membership on either log. */
-interface ForkedGuest extends MovingGuest {
+interface ForkedGuest extends GuestSide {
   readonly identity: { readonly clusterId: ClusterId }
   readonly machine: Pick<StateMachine, 'state' | 'index'>
-  readonly documents: MovingGuest['documents'] & Pick<Documents, 'pending' | 'find' | 'edit'>
+  readonly documents: GuestSide['documents'] & Pick<Documents, 'pending' | 'find' | 'edit'>
   readonly texts: Pick<TextEviction, 'load' | 'note'>
   readonly history: Pick<History, 'frames'>
   readonly fetcher: { fetch(id: NoteId): Promise<boolean> }
@@ -64,7 +64,7 @@ export class LostLog {
     await this.#to.links.keeper.takeOver(
       await this.#from.links.keeper.handOver(this.#doubtful(shared)),
     )
-    await moveFiles(this.#from, this.#to, { hasForked: true })
+    await bringAttachments(this.#from, this.#to, { hasForked: true })
     let hasFound = files.length > 0
     for (const id of this.#doubtful(shared)) {
       if (await this.#bringNote(id, shared, brought)) hasFound = true
@@ -115,7 +115,7 @@ export class LostLog {
     const isBrought = (command: NoteCommand) => this.#isBrought(command, shared, brought)
     const sides = { mine, theirs, purged, shared, isSameGroup: this.#isSameGroup, isBrought }
     const { list, hasLost } = lostParcels(document, sides)
-    await moveParcels(document, from.attachments.dataFiles.of(noteId), to, list)
+    await bringParcels(document, from.attachments.dataFiles.of(noteId), to, list)
     return hasLost
   }
 

@@ -35,8 +35,8 @@ export async function placeAttachments(
   const notes = [...items.notes, ...items.unchanged]
   const vaultOf = vaultFinder(ports, notes)
   const places = new AttachmentPlaces(ports.records, vaultOf, incoming)
-  const moving = new Set(incoming.filter((held) => places.mayMove(held)))
-  if (moving.size === 0) return new ChangedPaths(ports.offload)
+  const movable = new Set(incoming.filter((held) => places.mayMove(held)))
+  if (movable.size === 0) return new ChangedPaths(ports.offload)
   const paths = new ChangedPaths(ports.offload, indexOf(incoming.map(({ named }) => named)))
   const linkedBy = await findLinkers(notes, paths)
   const stored = indexOf(places.storedPaths.map((path) => ({ source: '', path })))
@@ -54,7 +54,7 @@ export async function placeAttachments(
   for (const [at, held] of items.attachments.entries()) {
     const linking = linkedBy.get(placeKey(held.named))
     // A note that did not wait may link to it, and would lose it.
-    if (!moving.has(held) || (linking === undefined && !items.hasAllLinks)) continue
+    if (!movable.has(held) || (linking === undefined && !items.hasAllLinks)) continue
     const linkers = linking ? await linkersOf(held.named.path, linking) : null
     const { path, isNew } = places.placeOf(held, linkers)
     if (path === held.named.path) continue

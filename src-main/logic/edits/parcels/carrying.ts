@@ -250,10 +250,10 @@ function partition(commands: readonly NoteCommand[]) {
   const unsealable: NoteCommand[] = []
   const isNaming = (command: NoteCommand) =>
     command.kind === 'note.set' ? command.field === 'notebook' : usesNames(command)
-  let isMoving = false
+  let followsReplacement = false
   for (const command of commands) {
-    const stays = isWithdrawable(command) || (isMoving && isNaming(command))
-    isMoving ||= command.replaces !== undefined
+    const stays = isWithdrawable(command) || (followsReplacement && isNaming(command))
+    followsReplacement ||= command.replaces !== undefined
     if (stays) unsealable.push(command)
     else sealable.push(command)
   }

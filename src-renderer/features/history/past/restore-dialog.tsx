@@ -142,11 +142,11 @@ function Effect({ index, change, isSkipped }: EffectProps) {
 function KeptText({ change, isSkipped }: Omit<EffectProps, 'index'>) {
   const text = useTodaysText(change.id)
   const notebook = escapeBidi(change.onlyMovesTo ?? '')
-  const moving =
+  const otherEffect =
     notebook === ''
       ? t('This note only leaves the notebook, and keeps its text.')
       : t('This note only moves back to “{notebook}”, and keeps its text.', { notebook })
-  const effect = goesToTrash(change) ? t('This note goes to Trash with today’s text.') : moving
+  const effect = goesToTrash(change) ? t('This note goes to Trash with today’s text.') : otherEffect
   return (
     <>
       <p className="history-hint">{isSkipped ? t('Stays as it is') : effect}</p>

@@ -69,11 +69,11 @@ export function Board(props: LayoutProps) {
   })
 
   // A moved card waits at the top of its lane, until the rows say where it belongs.
-  const wasMoving = useRef(false)
+  const hadUnwrittenMove = useRef(false)
   useLayoutEffect(() => {
     const card = stop()
-    if (wasMoving.current && card?.matches(':focus')) bringIntoView(card)
-    wasMoving.current = board.isMoving
+    if (hadUnwrittenMove.current && card?.matches(':focus')) bringIntoView(card)
+    hadUnwrittenMove.current = board.hasUnwrittenMove
   })
 
   const accepts = (from: number, to: number): boolean =>

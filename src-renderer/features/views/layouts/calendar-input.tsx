@@ -40,8 +40,8 @@ export function useCardInput(view: View, month: Month, calendar: CalendarModel) 
     openRowDialog.set(<Dialog onClose={() => openRowDialog.set(null)} />)
   }
   const showMenu = (near: Element, row: ViewRow, day: string, point?: MouseEvent): void => {
-    const moving = { label: t('Move to a day…'), run: () => askDay(row, day) }
-    const moves = calendar.isMovable(row) ? [moving] : []
+    const toDay = { label: t('Move to a day…'), run: () => askDay(row, day) }
+    const moves = calendar.isMovable(row) ? [toDay] : []
     showSections(
       near,
       [moves, openingItems(ports, row), linkItems(near, row), noteItems(row)],

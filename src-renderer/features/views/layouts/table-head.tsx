@@ -47,7 +47,7 @@ interface HeadCellsProps {
 /** The headings of a table's columns. One is dragged to move its column, and its edge to resize it. */
 export function HeadCells({ grid, result, actions, onPreview }: HeadCellsProps) {
   const { columns, sort } = result
-  const [moving, setMoving] = useState<{ from: number; to: number } | null>(null)
+  const [dragged, setDragged] = useState<{ from: number; to: number } | null>(null)
   const boxOf = (column: number) => grid.cellAt({ line: 0, column })?.getBoundingClientRect()
 
   const resize = (press: PointerEvent, column: ViewColumn, at: number): void => {
@@ -74,10 +74,10 @@ export function HeadCells({ grid, result, actions, onPreview }: HeadCellsProps) 
           0,
           columns.findLastIndex((_, at) => (boxOf(at)?.left ?? 0) <= x),
         )
-        setMoving((old) => (old?.to === to ? old : { from, to }))
+        setDragged((old) => (old?.to === to ? old : { from, to }))
       },
       end: (isDropped) => {
-        setMoving(null)
+        setDragged(null)
         if (!isDropped || to === from) return
         actions.moveColumn(id, to)
         grid.moveTo({ line: 0, column: to }, false)
@@ -89,7 +89,7 @@ export function HeadCells({ grid, result, actions, onPreview }: HeadCellsProps) 
     const sorted = sort.find(({ id }) => id === column.id)
     const Arrow = sorted?.isDescending ? ArrowDown : ArrowUp
     const direction = sorted?.isDescending ? 'descending' : 'ascending'
-    const isTarget = moving?.to === at && moving.from !== at
+    const isTarget = dragged?.to === at && dragged.from !== at
     return (
       // biome-ignore lint/a11y: the grid has the focus and the keys
       <div
@@ -101,8 +101,8 @@ export function HeadCells({ grid, result, actions, onPreview }: HeadCellsProps) 
         className={classes(
           'table-cell',
           grid.cursor.line === 0 && grid.cursor.column === at && 'is-cursor',
-          moving?.from === at && 'is-moving',
-          isTarget && (moving.from < at ? 'drops-after' : 'drops-before'),
+          dragged?.from === at && 'is-dragged',
+          isTarget && (dragged.from < at ? 'drops-after' : 'drops-before'),
         )}
         title={column.title}
         onPointerDown={(press) => move(press, column, at)}

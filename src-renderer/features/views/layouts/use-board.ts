@@ -26,7 +26,7 @@ export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | nu
   // A card that was moved out of the view stays in its new lane for as long as the rows are held.
   if (!view.isHeld && moves.some(({ isWritten }) => isWritten))
     setMoves(moves.filter(({ isWritten }) => !isWritten))
-  const isMoving = moves.some(({ isWritten }) => !isWritten)
+  const hasUnwrittenMove = moves.some(({ isWritten }) => !isWritten)
   const cards = useMemo(() => {
     const places = new Map(
       moves.map(({ row }) => [row, view.indexOf((each) => rowKey(each) === rowKey(row))]),
@@ -68,7 +68,11 @@ export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | nu
   const pointed = usePointedIn(element)
   const cursorKey = useFocusIn(element) ? key : null
   // The pointer that has dropped a card must not hold it back.
-  useRowsInUse(view, { pointed: isMoving ? null : pointed, edited: null, cursor: cursorKey })
+  useRowsInUse(view, {
+    pointed: hasUnwrittenMove ? null : pointed,
+    edited: null,
+    cursor: cursorKey,
+  })
 
   const property = result.groupBy?.property ?? null
   const canMove = (row: ViewRow | undefined): row is ViewRow =>
@@ -105,6 +109,6 @@ export function useBoard(props: LayoutProps, element: RefObject<HTMLElement | nu
     moveCursor,
     canMove,
     moveCard,
-    isMoving,
+    hasUnwrittenMove,
   }
 }

@@ -1,6 +1,6 @@
 /**
  * A guest follows its host into another group. The host takes along all that it had applied or held, and says how much of the
- * guest's that was. The guest moves exactly the rest [V17].
+ * guest's that was. The guest brings exactly the rest [V17].
  */
 
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
@@ -31,7 +31,7 @@ interface Holder {
 }
 
 /** One of a guest's two memberships during a move. */
-export interface MovingGuest extends Holder, Pick<IntakeGroup, 'clock'> {
+export interface GuestSide extends Holder, Pick<IntakeGroup, 'clock'> {
   readonly selfId: DeviceId
   readonly hostId: DeviceId
   readonly options: { readonly contents: Pick<Contents, 'hashes'> }
@@ -57,27 +57,23 @@ export function countBrought({ machine, documents }: Holder, guest: DeviceId): B
 }
 
 /** `to` must have applied all that the host brought along. Resolves when the rest is durable there. */
-export async function moveUnsent(
-  from: MovingGuest,
-  to: MovingGuest,
-  brought: Brought,
-): Promise<void> {
+export async function bringUnsent(from: GuestSide, to: GuestSide, brought: Brought): Promise<void> {
   const documents = [...from.documents.withPending()]
   await to.links.keeper.takeOver(
     await from.links.keeper.handOver(documents.map(({ noteId }) => noteId)),
   )
-  await moveFiles(from, to, { hasForked: false })
+  await bringAttachments(from, to, { hasForked: false })
   for (const document of documents) {
     const file = from.attachments.dataFiles.of(document.noteId)
-    await moveNote(document, file, to, brought[document.noteId] ?? 0)
+    await bringNote(document, file, to, brought[document.noteId] ?? 0)
   }
   to.attachments.rescueAll()
 }
 
-/** Moves the pending attachments: the guest's own, and those of others whose bytes are here, because the host may have lost them. */
-export async function moveFiles(
-  from: MovingGuest,
-  { attachments, machine }: MovingGuest,
+/** Brings the pending attachments: the guest's own, and those of others whose bytes are here, because the host may have lost them. */
+export async function bringAttachments(
+  from: GuestSide,
+  { attachments, machine }: GuestSide,
   { hasForked }: { readonly hasForked: boolean },
 ): Promise<void> {
   const { unshared } = from.attachments.naming
@@ -107,10 +103,10 @@ export async function moveFiles(
   }
 }
 
-async function moveNote(
+async function bringNote(
   document: Document,
   file: DataFile | null,
-  to: MovingGuest,
+  to: GuestSide,
   broughtSeq: number,
 ): Promise<void> {
   const { client, pending } = document
@@ -120,14 +116,14 @@ async function moveNote(
     carried,
     ({ command }) => command.client === client && command.seq > broughtSeq,
   )
-  await moveParcels(document, file, to, rest)
+  await bringParcels(document, file, to, rest)
 }
 
 /** Makes `rest`, which is what the host lacks of the document, pending in the next membership. */
-export async function moveParcels(
+export async function bringParcels(
   document: Document,
   file: DataFile | null,
-  to: MovingGuest,
+  to: GuestSide,
   rest: ParcelList,
 ): Promise<void> {
   const { client } = document
@@ -138,7 +134,7 @@ export async function moveParcels(
   const note = loadedNote(state, noteId) ?? null
   const creates = rest.parcels[0]?.command.kind === 'note.create' && !state.purged.has(noteId)
   const hasText = rest.parcels.some(({ command }) => writesText(command))
-  if (note === null && file !== null && hasText && (await moveDataNote(document, file, to))) return
+  if (note === null && file !== null && hasText && (await bringDataNote(document, file, to))) return
   if (note === null && !creates) return recreate(document, rest, to)
   const committed = openDocument({ noteId, client, note, pending: null, version: 0 })
   const moved = receive(committed, renumber(rest, noteId, note?.seqs[client]?.seq ?? 0))
@@ -146,7 +142,7 @@ export async function moveParcels(
 }
 
 /** The id that the host has given to a canvas or a view spec, if the new group had another one under its own. */
-function separateIdOf(document: Document, { machine }: MovingGuest): NoteId | undefined {
+function separateIdOf(document: Document, { machine }: GuestSide): NoteId | undefined {
   const { origin = null, createdAt = '' } = shownNoteOf(document) ?? {}
   const isInGroup = (id: NoteId): boolean =>
     machine.state.notes.has(id) || machine.state.purged.has(id)
@@ -154,7 +150,7 @@ function separateIdOf(document: Document, { machine }: MovingGuest): NoteId | un
 }
 
 /** The new group may have the file as another note, or as an attachment. False: it is left to the path of any note. */
-async function moveDataNote(document: Document, file: DataFile, to: MovingGuest): Promise<boolean> {
+async function bringDataNote(document: Document, file: DataFile, to: GuestSide): Promise<boolean> {
   const { text, pending } = document
   const intake = new DataIntake(to, {
     history: async () => null,
@@ -191,7 +187,7 @@ function renumber({ start, parcels }: ParcelList, noteId: NoteId, lastSeq: numbe
 }
 
 /** The note was deleted permanently, or was left behind because it was blank. What the user wrote in it becomes a new note. */
-async function recreate(document: Document, rest: ParcelList, to: MovingGuest): Promise<void> {
+async function recreate(document: Document, rest: ParcelList, to: GuestSide): Promise<void> {
   const shown = shownNoteOf(document)
   const { text: body } = document
   if (body !== '' && !rest.parcels.some(({ command }) => writesText(command))) return
