@@ -94,6 +94,7 @@ export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[]
     'status.saved-until-added',
     'status.removed',
     'trouble.rejoin-advice',
+    'encryption.keys-lost',
     'recover.removed',
     'relink.not-member',
     'group.rejoin',

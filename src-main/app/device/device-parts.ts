@@ -3,6 +3,7 @@
  * name one that is created after it. `device.ts` starts and stops them.
  */
 
+import { join } from 'node:path'
 import { type DeviceId, newEpoch } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
@@ -32,6 +33,7 @@ import { NotesApi } from '../api/notes-api.ts'
 import { TransferApi } from '../api/transfer-api.ts'
 import { WindowsApi } from '../api/windows-api.ts'
 import { DeviceLock } from '../encryption/device-lock.ts'
+import type { DataDisk } from '../encryption/encrypted-folder.ts'
 import { Encryption, type EncryptionPorts } from '../encryption/encryption.ts'
 import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
 import { joinGroup, redirectJoin } from '../membership/join.ts'
@@ -76,7 +78,7 @@ export interface DevicePorts
   readonly requestedName: string | null
   /** The shell's warning about this machine, if any. */
   readonly caution: Text | null
-  readonly folder: Pick<EncryptionPorts, 'stored' | 'keys' | 'onTurned'>
+  readonly folder: DataDisk & Pick<EncryptionPorts, 'onTurned'>
   readonly startsLocked: boolean
   /** The cost of a passphrase, if not the default. */
   readonly workFactor?: number | undefined
@@ -126,6 +128,8 @@ export class DeviceParts {
   constructor(ports: DevicePorts, eventsFor: (parts: DeviceParts) => MembershipsPorts['events']) {
     this.ports = ports
     const { clock, random, log, listener, disk, dataDir, caution } = ports
+    const isEncrypted = ports.folder.keys !== null
+    const pathOf = (name: string): string => join(dataDir, ports.folder.storedName(name))
     const settings = new StoredSettings(ports.settings, disk, log)
     this.settings = settings
     this.events = new DeviceEvents({
@@ -157,7 +161,7 @@ export class DeviceParts {
       linkIn: (notes, mark) => this.memberships.current.links.keeper.linkIn(notes, mark),
       changed: () => this.events.emit({ name: 'activity', event: null }),
     })
-    this.contents = new Contents({ disk, warn: (line) => log.warn(line) })
+    this.contents = new Contents({ disk, isEncrypted, warn: (line) => log.warn(line) })
     const table = ports.guestTable ?? ports.storedPhones
     this.guests = new GuestHost({
       table,
@@ -181,7 +185,7 @@ export class DeviceParts {
     })
     const memberships = this.memberships
     this.notices = new Notices({ memberships, settings, caution })
-    this.copies = { disk, dataDir, memberships, lock: new Lock(), isClosed: () => this.isClosed }
+    this.copies = { disk, pathOf, memberships, lock: new Lock(), isClosed: () => this.isClosed }
     const current = () => memberships.current
     const member = () => memberships.settled()
     const name = () => settings.current.name
@@ -196,6 +200,7 @@ export class DeviceParts {
     const changed = () => this.events.status()
     this.backup = new BackupApi(member, {
       ...ports,
+      isEncrypted,
       install,
       name,
       changed,
@@ -290,7 +295,7 @@ export class DeviceParts {
       },
     })
     const port = () => this.pairing.port
-    this.group = new GroupApi({ clock, dataDir, memberships, discovery, name, port, recover })
+    this.group = new GroupApi({ clock, pathOf, memberships, discovery, name, port, recover })
     this.phones = new Phones({
       ...ports,
       stored: ports.storedPhones,

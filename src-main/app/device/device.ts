@@ -8,6 +8,7 @@ import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { RecoverError } from '../../core/data-dir/recover.ts'
 import type { Identity } from '../../network/identity/identity.ts'
+import { type InboxText, inboxTexts } from '../encryption/inbox-files.ts'
 import type { Membership } from '../membership/membership.ts'
 import { openStored, openWithoutKey } from '../membership/open-current.ts'
 import type { DeviceEvent } from './device-events.ts'
@@ -107,6 +108,12 @@ export class Device {
 
   get log(): Log {
     return this.#ports.log
+  }
+
+  /** The texts that were added while the device could not be reached. */
+  async *inboxTexts(): AsyncIterable<InboxText> {
+    const { stored, keys } = this.#ports.folder
+    yield* inboxTexts(stored, keys?.dataKey ?? null)
   }
 
   get mcpLaunch(): McpLaunch {

@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
@@ -24,7 +23,8 @@ const recoveryWaitMs = 3_000
 
 export interface GroupApiPorts {
   readonly clock: Clock
-  readonly dataDir: string
+  /** The whole path of a name in the data folder. */
+  pathOf(name: string): string
   readonly memberships: CurrentMembership
   readonly discovery: DiscoveryState
   /** This device's name. */
@@ -92,9 +92,9 @@ export class GroupApi {
       await member.conditions.until(() => member.self.leaderId !== null, recoveryWaitMs)
     }
     const would = await this.recovering()
-    const { recover, dataDir } = this.#ports
+    const { recover, pathOf } = this.#ports
     const recovered = await runIfConfirmed(would, confirm, recover)
-    return recovered.ok ? ok({ backup: join(dataDir, recovered.value.backup) }) : recovered
+    return recovered.ok ? ok({ backup: pathOf(recovered.value.backup) }) : recovered
   }
 
   async erasing(): Promise<DestructiveAction> {

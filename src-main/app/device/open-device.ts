@@ -13,7 +13,7 @@ import {
   readSettings,
   writeSettings,
 } from '../../core/data-dir/device-settings.ts'
-import { archiveMembership, settleLayout } from '../../core/data-dir/layout.ts'
+import { archiveMembership, logsDir, settleLayout } from '../../core/data-dir/layout.ts'
 import { newerFile } from '../../core/data-dir/recover.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
 import { type StartProcess, startNodeProcess } from '../../core/subprocess/parent.ts'
@@ -40,10 +40,11 @@ import type { ChannelOf } from '../../network/transport/channel.ts'
 import { offlineChannel } from '../../network/transport/offline-channel.ts'
 import { tlsChannel } from '../../network/transport/tls-channel.ts'
 import { DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
+import { diskUnder } from '../../storage/disk/disk-under.ts'
 import type { MeasureSpace } from '../../storage/disk/room.ts'
 import { lockAfterCommands, lockDirectory } from '../../storage/host/directory-lock.ts'
 import { measureSpace } from '../../storage/host/disk-space.ts'
-import { openFileLog } from '../../storage/host/file-log.ts'
+import { type FileLog, openDiskLog, openFileLog } from '../../storage/host/file-log.ts'
 import { NodeDisk, slowSyncMs } from '../../storage/host/node-disk.ts'
 import type { DirectoryLock } from '../../storage/host/ownership.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
@@ -51,6 +52,7 @@ import { systemRandom } from '../../storage/host/system-random.ts'
 import { withRoom } from '../../storage/wal/reserve.ts'
 import { newerFiles } from '../doctor/newer-files.ts'
 import { type DataDiskOptions, openDataDisk, sealedPartOf } from '../encryption/data-disk.ts'
+import type { DataDisk } from '../encryption/encrypted-folder.ts'
 import type { EncryptionPorts } from '../encryption/encryption.ts'
 import type { FolderKey } from '../encryption/folder-key.ts'
 import type { MemberLimits } from '../membership/membership-options.ts'
@@ -153,24 +155,33 @@ export async function openDevice(
   const locked = await locking.catch((thrown: unknown) => ({ thrown }))
   if ('thrown' in locked) return fail(unusable(dataDir, locked.thrown))
   if (!locked.ok) return fail(inUse(dataDir, locked.error.pid))
-  const log = await openFileLog(join(dataDir, 'logs'))
   const lock = locked.value
   const clock = checkedClock(options.clock ?? systemClock, lock)
-  const slow = (name: string, ms: number): void => log.warn(`disk: ${ms} ms to sync ${name}`)
-  const disk = options.disk ?? new NodeDisk(dataDir, slow, slowSyncMs, lock.check)
+  let log: FileLog | null = null
+  const slow = (name: string, ms: number): void => log?.warn(`disk: ${ms} ms to sync ${name}`)
+  const stored = options.disk ?? new NodeDisk(dataDir, slow, slowSyncMs, lock.check)
   const release = async (): Promise<void> => {
-    await disk.close()
-    await log.close()
+    await log?.close()
+    await stored.close()
     await lock.release()
   }
   try {
+    const data = await openDataDisk(stored, { ...options, random: options.random ?? systemRandom })
+    if (!data.ok) {
+      await release()
+      return data
+    }
+    log =
+      data.value.keys === null
+        ? await openFileLog(join(dataDir, logsDir))
+        : openDiskLog(diskUnder(data.value.disk, logsDir))
     const real = {
       ...options,
       clock,
       offload: options.offload ?? threads(clock, log),
       measureSpace: options.measureSpace ?? (() => measureSpace(dataDir)),
     }
-    const opened = await openLocked({ options: real, disk, log, release })
+    const opened = await openLocked({ options: real, data: data.value, log, release })
     if (!opened.ok) {
       await release()
       return opened
@@ -189,15 +200,13 @@ export async function openDevice(
 /** The rest of `openDevice`. The caller must have exclusive access to the directory. */
 export async function openLocked(parts: {
   readonly options: DeviceOptions
-  readonly disk: HostDisk
+  readonly data: DataDisk
   readonly log: Log
   readonly release: () => Promise<void>
 }): Promise<Outcome<Device, DeviceOpenError>> {
-  const { options, log, release } = parts
+  const { options, data, log, release } = parts
+  const { disk } = data
   const { clock = systemClock, random = systemRandom, dataDir, discovery } = options
-  const data = await openDataDisk(parts.disk, { ...options, random })
-  if (!data.ok) return data
-  const { disk, stored, keys } = data.value
   const [newer] = await newerFiles(disk)
   if (newer !== undefined) return fail(newerFile(newer.file))
   await settleLayout(disk)
@@ -258,8 +267,8 @@ export async function openLocked(parts: {
     requestedName: options.name ?? null,
     vault,
     caution: options.caution ?? null,
-    folder: { stored, keys, onTurned: options.onEncryptionTurned },
-    startsLocked: keys !== null && options.key?.isFromKeyring === true,
+    folder: { ...data, onTurned: options.onEncryptionTurned },
+    startsLocked: data.keys !== null && options.key?.isFromKeyring === true,
     workFactor: options.workFactor,
     startProcess,
     importing: { start: startProcess, ...options.importing },

@@ -273,6 +273,10 @@ const known = [
   settingsFile.path,
   backupSettingsFile,
   `${backupKeysDir}/`,
+  'auto-lock.json',
+  'keys.json',
+  'keys-copy.json',
+  'sealed/',
   'lock',
   'lock.guard',
 ]

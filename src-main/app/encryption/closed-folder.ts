@@ -1,4 +1,5 @@
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
 import { lockAfterCommands } from '../../storage/host/directory-lock.ts'
 import { NodeDisk } from '../../storage/host/node-disk.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
@@ -26,6 +27,8 @@ export async function withClosedFolder<T>(
       await lock.value.release()
     }
   } catch (cause) {
+    if (!(cause instanceof DiskFailed || (cause instanceof Error && 'syscall' in cause)))
+      throw cause
     return fail(unusable(dataDir, cause))
   }
 }

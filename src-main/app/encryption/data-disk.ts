@@ -17,7 +17,8 @@ export async function openDataDisk(
 ): Promise<Outcome<DataDisk, DeviceOpenError>> {
   const keys = await openKeys(stored, options.key)
   if (!keys.ok) return keys
-  if (keys.value === null) return ok({ disk: stored, stored, keys: null })
+  if (keys.value === null)
+    return ok({ disk: stored, stored, keys: null, storedName: (name) => name })
   const { openEncrypted } = await import('./encrypted-folder.ts')
   return openEncrypted(stored, keys.value, options)
 }

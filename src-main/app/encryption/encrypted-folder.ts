@@ -5,19 +5,23 @@ import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ConversionProgress } from '../../../src-shared/ipc/encryption.ts'
+import { inboxDir } from '../../core/data-dir/layout.ts'
 import { isOwnName } from '../../core/data-dir/own-names.ts'
 import { identityFile } from '../../network/identity/identity.ts'
 import { DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
+import { mountedDisk } from '../../storage/disk/mounted-disk.ts'
 import {
   type Conversion,
   openSealed,
   sealFolder,
   unsealFolder,
 } from '../../storage/sealed/conversion.ts'
-import { measureConversion } from '../../storage/sealed/conversion-size.ts'
-import { mendKeys } from '../../storage/sealed/key-files.ts'
+import { mendKeys, sealedDir } from '../../storage/sealed/key-files.ts'
 import type { OpenKeys } from '../../storage/sealed/keys.ts'
+import { sealedNames } from '../../storage/sealed/sealed-names.ts'
+import { measureConversion } from '../../storage/sealed/survey.ts'
 import type { DeviceOpenError } from '../device/open-errors.ts'
+import { openEnvelopes } from './inbox-files.ts'
 
 export interface DataDisk {
   /** Has the files in plain text. */
@@ -26,6 +30,8 @@ export interface DataDisk {
   readonly stored: HostDisk
   /** Null: it is not encrypted. */
   readonly keys: OpenKeys | null
+  /** Where a file of `disk` lies in the folder. */
+  storedName(name: string): string
 }
 
 export interface ConversionOptions {
@@ -55,9 +61,16 @@ export async function openEncrypted(
   } finally {
     await stored.close()
   }
-  if (keys === null) return ok({ disk: stored, stored, keys })
-  const disk = Object.assign(openSealed(conversion, keys), { close: () => stored.close() })
-  return ok({ disk, stored, keys })
+  if (keys === null) return ok({ disk: stored, stored, keys, storedName: (name) => name })
+  const files = mountedDisk(openSealed(conversion, keys), inboxDir, stored)
+  const names = sealedNames(keys.dataKey)
+  return ok({
+    disk: { ...files, close: () => stored.close() },
+    stored,
+    keys,
+    storedName: (name) =>
+      name.startsWith(`${inboxDir}/`) ? name : `${sealedDir}/${names.seal(name)}`,
+  })
 }
 
 async function convert(
@@ -74,8 +87,12 @@ async function convert(
   }
   onCopied(0)
   const reporting = { ...conversion, onCopied }
-  const keys = isEncrypting ? await sealFolder(reporting, open) : null
-  if (!isEncrypting) await unsealFolder(reporting, open)
+  let keys: OpenKeys | null = null
+  if (isEncrypting) keys = await sealFolder(reporting, open)
+  else {
+    await openEnvelopes(conversion.disk, open.dataKey)
+    await unsealFolder(reporting, open)
+  }
   onCopied(totalBytes)
   return keys
 }

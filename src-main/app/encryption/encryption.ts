@@ -159,10 +159,13 @@ export class Encryption {
     if (onTurned === undefined) return failWith('not-now', useCommand)
     if (isEncrypting && this.#open !== null)
       return failWith('not-now', this.#open.keys.state === 'sealed' ? alreadyOn : restartFirst)
+    const { findObstacle, measureConversion } = await import('../../storage/sealed/survey.ts')
+    const folder = { disk: stored, isOwn: isOwnName }
+    const obstacle = isEncrypting ? await findObstacle(folder) : null
+    if (obstacle !== null) return failWith('not-now', inTheWay(obstacle))
     const space = (await measureSpace?.()) ?? null
     if (space === null) return null
-    const { measureConversion } = await import('../../storage/sealed/conversion-size.ts')
-    const { roomBytes } = await measureConversion({ disk: stored, isOwn: isOwnName }, isEncrypting)
+    const { roomBytes } = await measureConversion(folder, isEncrypting)
     if (roomBytes <= space.free) return null
     return failWith(
       'stopped',
@@ -178,6 +181,14 @@ export class Encryption {
 function refusalOf(passphrase: string): Outcome<never, ApiError> | null {
   const problem = validatePassphrase(passphrase)
   return problem === null ? null : failWith('malformed', problem)
+}
+
+function inTheWay(name: string): Message {
+  return message(
+    'encryption.obstacle',
+    '{name} in the data folder is a link, or can’t be read. Put the files themselves there first. Nothing was changed.',
+    { name },
+  )
 }
 
 function notStored(cause: DiskFailed): Message {

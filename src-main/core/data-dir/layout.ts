@@ -69,6 +69,7 @@ export const intentFile: JsonFile<Intent> = {
 
 /** Texts that were left for this device while it did not run, one file for each. */
 export const inboxDir = 'inbox'
+export const logsDir = 'logs'
 export const activityDir = 'activity'
 export const phonesDir = 'phones'
 export const draftsDir = 'drafts'

@@ -9,6 +9,7 @@ import {
   draftsDir,
   intentFile,
   joiningDir,
+  logsDir,
   membershipDirs,
   mirrorDir,
   oldDir,
@@ -18,6 +19,7 @@ import {
 const dirs: readonly string[] = [
   ...membershipDirs,
   'files',
+  logsDir,
   joiningDir,
   oldDir,
   quarantineDir,

@@ -1,4 +1,4 @@
-/** Gets the passphrase of backups from a file, the environment or a prompt; never from an argument. */
+/** Gets a passphrase from a file, the environment or a prompt; never from an argument. */
 import { resolve } from 'node:path'
 import { ApiError } from '../serve/api-client.ts'
 import { givenPassphrase, passphraseVariable } from '../serve/options.ts'
@@ -53,17 +53,31 @@ export async function withPassphrase<T>(
   }
 }
 
-export async function newPassphrase(context: Context, given: string | undefined): Promise<string> {
-  const passphrase = given ?? (await askTwice(context))
+interface Wording {
+  readonly howToGive: string
+  readonly warning: string
+}
+
+const forBackups: Wording = {
+  howToGive,
+  warning: 'If you lose this device, only the passphrase opens its backups.',
+}
+
+export async function newPassphrase(
+  context: Context,
+  given: string | undefined,
+  wording: Wording = forBackups,
+): Promise<string> {
+  const passphrase = given ?? (await askTwice(context, wording))
   const { validatePassphrase } = await import('../../../src-shared/ipc/backup-passphrase.ts')
   const problem = validatePassphrase(passphrase)
   if (problem !== null) throw new CommandError(problem.text)
   return passphrase
 }
 
-async function askTwice(context: Context): Promise<string> {
-  if (!canAsk(context)) throw new CommandError(howToGive)
-  context.out.notice('If you lose this device, only the passphrase opens its backups.')
+async function askTwice(context: Context, wording: Wording): Promise<string> {
+  if (!canAsk(context)) throw new CommandError(wording.howToGive)
+  context.out.notice(wording.warning)
   const [first = '', second] = await ask(context, ['New passphrase:', 'Repeat it:'], true)
   if (first !== second) throw new CommandError('The passphrases don’t match. Nothing was changed.')
   return first

@@ -6,6 +6,7 @@ import { collections } from './commands/collections.ts'
 import { device, status } from './commands/device.ts'
 import { doctor } from './commands/doctor.ts'
 import { edit } from './commands/edit.ts'
+import { encryption, lock, unlock } from './commands/encryption.ts'
 import { eraseDeleted } from './commands/erase-deleted.ts'
 import { exportNotes } from './commands/export.ts'
 import { importNotes } from './commands/import.ts'
@@ -40,6 +41,9 @@ export const commands: readonly Command[] = [
   backup,
   restore,
   eraseDeleted,
+  encryption,
+  lock,
+  unlock,
   status,
   activity,
   pictures,

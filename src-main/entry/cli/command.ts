@@ -37,6 +37,8 @@ export interface Context extends Host {
   readonly isDataDirGiven: boolean
   /** What followed `--collection`. Null for the default collection. */
   readonly collection: string | null
+  /** Has the secret of an encrypted folder. */
+  readonly keyFile?: string | undefined
   readonly out: Output
 }
 

@@ -5,6 +5,7 @@ import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { hasNotes, missingFolder } from '../collections/list.ts'
 import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { CommandError, type Context, exitCodes } from './command.ts'
+import { keyOptions } from './folder-key.ts'
 import { shellWord } from './printable.ts'
 
 export interface Connection {
@@ -92,7 +93,8 @@ export async function withDevice<T>(
     if (context.collection !== null && !hasNotes(dataDir))
       throw new CommandError(missingFolder(dataDir), exitCodes.notRunning)
     if (!mayCreate && !hasNotes(dataDir)) throw missingNotes(context)
-    const opened = await (await context.loadEngine()).openOffline(dataDir, restoring)
+    const opening = { ...restoring, ...(await keyOptions(context)) }
+    const opened = await (await context.loadEngine()).openOffline(dataDir, opening)
     if (opened.ok) {
       const { address, isAlone, close } = opened.value
       const wait = isAlone ? commitMsMax : 0

@@ -3,7 +3,7 @@ import { CommanderError, Option, Command as Parser } from 'commander'
 import { appVersion } from '../../app/version.ts'
 import { collectionAt, findCollection, readCollections } from '../collections/list.ts'
 import { ApiError } from '../serve/api-client.ts'
-import { platformDataDir } from '../serve/options.ts'
+import { keyFileVariable, platformDataDir } from '../serve/options.ts'
 import {
   type Command,
   CommandError,
@@ -20,7 +20,7 @@ import { printableText } from './printable.ts'
 const literalMark = '\0'
 const dashedText = /^(-+\s|-{3})/
 
-const placeOptions = ['dataDir', 'collection']
+const placeOptions = ['dataDir', 'collection', 'keyFile']
 
 interface Invocation {
   readonly command: Command
@@ -67,6 +67,7 @@ function createProgram({ stdout, stderr }: Streams): Parser {
     .usage('[command] [options]')
     .option('--data-dir <dir>', 'the folder with this device’s notes (default: the desktop app’s)')
     .option('--collection <name>', 'the collection to use (default: the first one)')
+    .option('--key-file <file>', 'the file with the passphrase or recovery code of encrypted notes')
     .option('--json', 'print the result as JSON')
     .version(appVersion, '--version', 'print the version')
     .helpOption('-h, --help', 'show help')
@@ -126,7 +127,9 @@ async function invoke(
     if (typeof value === 'string') options[name] = removeLiteralMarks(value)
   }
   const out = new Output(streams, options.json === true)
-  const context = { ...host, ...choosePlace(options, host), out }
+  const given: string | undefined = options.keyFile ?? host.env[keyFileVariable]
+  const keyFile = given ? resolve(host.cwd, given) : undefined
+  const context = { ...host, ...choosePlace(options, host), keyFile, out }
   const result = await command.run?.(context, parser.args.map(removeLiteralMarks), options as never)
   return typeof result === 'number' ? result : exitCodes.done
 }

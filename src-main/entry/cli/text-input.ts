@@ -3,6 +3,7 @@ import { mkdir, open } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { isEncryptedFolder } from '../collections/list.ts'
 import { CommandError, type Context } from './command.ts'
 
 /** The words joined by spaces; standard input if there are none, or only `-`. */
@@ -28,13 +29,15 @@ export async function readText(context: Context, words: readonly string[]): Prom
 }
 
 /**
- * Keeps text that could not be saved, and returns its path; null if that fails too. The inbox survives a restart of the machine and
+ * Keeps text that could not be saved, and returns where it is; null if that fails too. The inbox survives a restart of the machine and
  * is wiped with the device. A file of this name is not turned into a note.
  */
 export async function saveRecoveryCopy(
-  dataDir: string,
+  context: Context,
   content: string | Uint8Array,
 ): Promise<string | null> {
+  const { dataDir } = context
+  if (isEncryptedFolder(dataDir)) return saveEncrypted(context, content)
   const time = new Date().toISOString().replace(/[:.]/g, '-')
   const path = join(dataDir, 'inbox', `unsaved-${time}-${process.pid}.md`)
   try {
@@ -45,6 +48,21 @@ export async function saveRecoveryCopy(
       .then(() => file.sync())
       .finally(() => file.close())
     return path
+  } catch {
+    return null
+  }
+}
+
+/** The user could not open an encrypted copy, so this one becomes a note. */
+async function saveEncrypted(
+  context: Context,
+  content: string | Uint8Array,
+): Promise<string | null> {
+  const text = typeof content === 'string' ? content : fromUtf8(content)
+  if (text === null) return null
+  try {
+    await (await context.loadEngine()).writeToInbox(context.dataDir, text)
+    return 'the encrypted inbox, and becomes a new note when Quire next starts.'
   } catch {
     return null
   }

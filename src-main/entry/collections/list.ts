@@ -98,6 +98,16 @@ export function realPath(path: string): string {
 
 const usedFolderSigns = ['identity', 'wal', 'switch.json']
 
+/** Also while it is being converted. */
+export function isEncryptedFolder(dataDir: string): boolean {
+  return ['keys.json', 'keys-copy.json'].some((name) => existsSync(join(dataDir, name)))
+}
+
+/** Whether the file or directory is there, plain or encrypted. Its name must have no id or hash. */
+export function hasStored(dataDir: string, name: string): boolean {
+  return [name, join('sealed', name)].some((path) => existsSync(join(dataDir, path)))
+}
+
 /** A new collection has only its inbox. The empty mount point of a drive that is not connected has none of these. */
 export function hasNotes(dataDir: string): boolean {
   return [...usedFolderSigns, 'inbox'].some((name) => existsSync(join(dataDir, name)))
@@ -105,7 +115,9 @@ export function hasNotes(dataDir: string): boolean {
 
 /** A backup can become all that the folder holds. That includes a collection that was made but never opened. */
 export function isUnused(dataDir: string): boolean {
-  if (usedFolderSigns.some((name) => existsSync(join(dataDir, name)))) return false
+  // An encrypted folder always has a stub for an identity.
+  const signs = usedFolderSigns.slice(isEncryptedFolder(dataDir) ? 1 : 0)
+  if (signs.some((name) => hasStored(dataDir, name))) return false
   const inbox = join(dataDir, 'inbox')
   return !existsSync(inbox) || readdirSync(inbox).length === 0
 }

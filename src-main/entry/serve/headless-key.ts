@@ -7,8 +7,8 @@ import { givenPassphrase } from './options.ts'
 export interface SecretSources {
   /** Its first line is the passphrase or the recovery code. */
   readonly keyFile?: string | undefined
-  /** Absent: nobody is there to type. */
-  readonly ask?: (() => Promise<string>) | undefined
+  /** Resolves to null if nobody is there to type. */
+  readonly ask?: (() => Promise<string | null>) | undefined
 }
 
 interface KeyError {
@@ -26,19 +26,21 @@ export async function headlessKey(
   const keys = await folderKeys(dataDir)
   if (!keys.ok) return keys
   if (keys.value === null) return ok({})
-  const secret = await readSecret(dataDir, sources)
+  const secret = await readSecret(sources)
   if (!secret.ok) return secret
   const key = await keyBySecret(keys.value, secret.value)
   return key.ok ? ok({ key: key.value, onConverting: progressPrinter() }) : key
 }
 
-async function readSecret(
-  dataDir: string,
-  { keyFile, ask }: SecretSources,
-): Promise<Outcome<string, KeyError>> {
+export async function readSecret({
+  keyFile,
+  ask,
+}: SecretSources): Promise<Outcome<string, KeyError>> {
   if (keyFile === undefined) {
-    if (ask !== undefined) return ok(await ask())
-    const message = `The notes in ${dataDir} are encrypted. Open them in Quire, or name a file with the passphrase or the recovery code in --key-file.`
+    const typed = (await ask?.()) ?? null
+    if (typed !== null) return ok(typed)
+    const message =
+      'These notes are encrypted. Open them in Quire, or name a file with the passphrase or the recovery code in --key-file.'
     return fail({ kind: 'encrypted', message })
   }
   try {
@@ -50,7 +52,7 @@ async function readSecret(
 }
 
 /** Prints a line for each tenth. */
-function progressPrinter(): NonNullable<KeyOptions['onConverting']> {
+export function progressPrinter(): NonNullable<KeyOptions['onConverting']> {
   let printed = -1
   return ({ isEncrypting, doneBytes, totalBytes }) => {
     const percent = totalBytes === 0 ? 100 : 10 * Math.floor((10 * doneBytes) / totalBytes)

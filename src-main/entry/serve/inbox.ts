@@ -1,15 +1,12 @@
 import { existsSync, rmSync } from 'node:fs'
-import { readdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { isNoteId, type NoteId, newNoteId } from '../../../src-shared/basics/ids.ts'
+import { type NoteId, newNoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { fitsInBytes, toUtf8 } from '../../../src-shared/basics/utf8.ts'
+import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
 import { bodyBytesMax } from '../../../src-shared/ipc/schemas.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { inboxDir } from '../../core/data-dir/layout.ts'
-import { makeDurableDir, replaceFile } from '../../storage/disk/durable.ts'
-import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
+import { writeInboxText } from '../../app/encryption/inbox-files.ts'
 import { withDisk } from '../../storage/host/node-disk.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
 import { findRunningDevice, knock, localChannel } from './api-client.ts'
@@ -18,15 +15,15 @@ import { findRunningDevice, knock, localChannel } from './api-client.ts'
 const importWaitMsMax = 5_000
 const pollMs = 50
 
-/**
- * Durably writes a text into the inbox and returns its path; throws on a disk error. The file is named after the future note's
- * id, so that a retry after a crash creates no duplicate.
- */
-async function writeToInbox(notes: string, id: NoteId, text: string): Promise<string> {
-  const name = `${inboxDir}/${id}.md`
+/** Durably writes a text into the inbox and returns its path; throws on a disk error. */
+export async function writeToInbox(
+  notes: string,
+  text: string,
+  id: NoteId = newNoteId(systemRandom),
+): Promise<string> {
+  let name = ''
   await withDisk(notes, async (disk) => {
-    await makeDurableDir(disk, inboxDir)
-    await replaceFile(disk, name, toUtf8(text))
+    name = await writeInboxText(disk, id, text)
   })
   return join(notes, name)
 }
@@ -43,7 +40,7 @@ export async function addFromTerminal(
   const id = newNoteId(systemRandom)
   let file: string
   try {
-    file = await writeToInbox(notes, id, text)
+    file = await writeToInbox(notes, text, id)
   } catch (error) {
     return fail(`Couldn’t save the text: ${error instanceof Error ? error.message : error}`)
   }
@@ -78,18 +75,12 @@ async function waitUntilImported(file: string, withinMs: number): Promise<boolea
 }
 
 /** Turns the inbox files into notes, and returns whether there were any. A file that fails stays for the next call. */
-export async function importInbox(
-  dataDir: string,
-  { notes }: Pick<Device, 'notes'>,
-): Promise<boolean> {
-  const dir = join(dataDir, inboxDir)
-  const names = await readdir(dir).catch(() => [])
-  const waiting = names.filter((name) => name.endsWith('.md') && isNoteId(name.slice(0, -3)))
-  for (const name of waiting) {
-    const text = await readFile(join(dir, name), 'utf8').catch(() => null)
-    if (text === null) continue // a concurrent call took the file, or it is unreadable now
-    const imported = await notes.create({ id: name.slice(0, -3), body: text }, { ms: 0 })
-    if (imported.ok) await retryWhileBusy(() => rm(join(dir, name), { force: true }))
+export async function importInbox(device: Pick<Device, 'notes' | 'inboxTexts'>): Promise<boolean> {
+  let hadAny = false
+  for await (const { id, text, remove } of device.inboxTexts()) {
+    hadAny = true
+    const imported = await device.notes.create({ id, body: text }, { ms: 0 })
+    if (imported.ok) await remove()
   }
-  return waiting.length > 0
+  return hadAny
 }

@@ -52,7 +52,7 @@ export async function serveMain(main: ServeMain): Promise<void> {
   }
   const warning = opened.value.mirror.status?.warning
   if (warning !== undefined) process.stderr.write(`Warning: ${warning}\n`)
-  await importInbox(dataDir, opened.value)
+  await importInbox(opened.value)
   await serve(opened.value)
 }
 

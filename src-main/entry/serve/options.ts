@@ -133,7 +133,7 @@ function importOptionsOf(batchMiB = ''): NonNullable<DeviceOptions['importing']>
   return positiveInteger.test(batchMiB) ? { batchBytes: Number(batchMiB) * 1024 * 1024 } : {}
 }
 
-const keyFileVariable = 'QUIRE_KEY_FILE'
+export const keyFileVariable = 'QUIRE_KEY_FILE'
 export const passphraseVariable = 'QUIRE_BACKUP_PASSPHRASE'
 
 /** The first line of the file, else the variable. An argument would be visible to every user of the machine. */

@@ -59,7 +59,7 @@ export function publishChannel(device: Device, dataDir: string): () => Promise<v
   }
   // `quire add` connects to say that it has left a text.
   const readInbox = (): void => {
-    importInbox(dataDir, device).catch((error) => device.log.warn(`serve: inbox: ${String(error)}`))
+    importInbox(device).catch((error) => device.log.warn(`serve: inbox: ${String(error)}`))
   }
   const publish = async (): Promise<PrivateChannel> => {
     const channel = await openChannel(device, readInbox)

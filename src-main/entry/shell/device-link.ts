@@ -45,7 +45,7 @@ export class DeviceLink {
   }
 
   async importInbox(): Promise<void> {
-    if (!this.#isClosed) await importInbox(this.#notes, this.device)
+    if (!this.#isClosed) await importInbox(this.device)
   }
 
   async groupState(): Promise<GroupState> {

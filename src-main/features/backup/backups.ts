@@ -67,6 +67,8 @@ export interface BackupsPorts {
   readonly vault: Vault
   /** The binary logarithm of the cost of a passphrase. Only tests lower it. */
   readonly workFactor?: number | undefined
+  /** Whether the data folder is encrypted. */
+  readonly isEncrypted?: boolean | undefined
   /** Node's name of the system, by default this one. */
   readonly platform?: string
   name(): string

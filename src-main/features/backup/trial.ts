@@ -10,6 +10,8 @@ import { diskUnder } from '../../storage/disk/disk-under.ts'
 import { noteIdIn } from '../../storage/history-files/history-file.ts'
 import { withDisk } from '../../storage/host/node-disk.ts'
 import { openOutbox } from '../../storage/outbox/outbox.ts'
+import { keyBytes } from '../../storage/sealed/cipher.ts'
+import { SealedDisk } from '../../storage/sealed/sealed-disk.ts'
 import { openJournal } from '../../storage/wal/open.ts'
 import { chunksOf, writeChunksAtomically } from './chunks.ts'
 import { BackupError, checksumError } from './errors.ts'
@@ -23,6 +25,8 @@ import { clearScratch, deviceDir } from './scratch.ts'
 interface TrialPorts extends Pick<RestorePorts, 'clock' | 'random'> {
   /** In the data directory, because the trial writes plain text. */
   readonly scratch: string
+  /** The data folder is, so the trial's files must be too. Their key is thrown away. */
+  readonly isEncrypted?: boolean | undefined
   readonly signal: AbortSignal
 }
 
@@ -35,9 +39,12 @@ export async function verifyBackup(path: string, access: Access, ports: TrialPor
       if (manifest.version > 1 && (await readIndex(path, keys?.cipher ?? null)) === null)
         throw checksumError(indexFileOf(keys !== null))
       if (keys !== null) await checkIdentityFile(path)
-      await withDisk(ports.scratch, (disk) =>
-        tryRestore(disposable(disk, ports.signal), backup, ports),
-      )
+      await withDisk(ports.scratch, (scratch) => {
+        const { isEncrypted, random, signal } = ports
+        const disk = disposable(scratch, signal)
+        const trial = isEncrypted ? new SealedDisk(disk, random.bytes(keyBytes), random) : disk
+        return tryRestore(trial, backup, ports)
+      })
     })
   } finally {
     await clearScratch(ports.scratch).catch(() => undefined)

@@ -37,6 +37,8 @@ export type AddFileError =
 export interface ContentsPorts {
   readonly disk: Disk
   readonly warn: (line: string) => void
+  /** The disk is a sealed one, so no file's name may show the user's words. */
+  readonly isEncrypted?: boolean
   /** Size limit per file; lowered only in tests. */
   readonly bytesMax?: number
 }
@@ -55,6 +57,7 @@ export class Contents {
   readonly #disk: Disk
   readonly #warn: ContentsPorts['warn']
   readonly #bytesMax: number
+  readonly #isEncrypted: boolean
   /** Hashes of the stored contents, listed on first use. */
   #held: Promise<Set<string>> | null = null
   /** Whether each content matches its hash, for those that have been verified or are being verified. */
@@ -70,10 +73,11 @@ export class Contents {
   #isBroken = false
   #next = 1
 
-  constructor({ disk, warn, bytesMax = fileBytesMax }: ContentsPorts) {
+  constructor({ disk, warn, isEncrypted = false, bytesMax = fileBytesMax }: ContentsPorts) {
     this.#disk = disk
     this.#warn = warn
     this.#bytesMax = bytesMax
+    this.#isEncrypted = isEncrypted
   }
 
   /** Call once, before any `add`. Deletes the files of interrupted additions and returns their names. */
@@ -91,7 +95,7 @@ export class Contents {
 
   /** Resolves when the bytes are durable. They are pinned against removal until `unpin` is called. */
   async add(name: string, bytes: ByteSource): Promise<Outcome<Content, AddFileError>> {
-    const temporary = `${newDir}/${this.#next++}-${encodeName(name)}`
+    const temporary = `${newDir}/${this.#next++}-${encodeName(name, this.#isEncrypted)}`
     return this.#guardAddition(temporary, async () => {
       await this.#prepare()
       await removeIfThere(this.#disk, temporary) // `removeInterrupted` leaves a file that is busy

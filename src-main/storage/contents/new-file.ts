@@ -51,13 +51,23 @@ export class NewFile {
 /** How much of the user's file name is encoded in the temporary file's name, in UTF-8 bytes. */
 const encodedNameBytesMax = 120
 
+/** A sealed disk encrypts the hexadecimal digits of a name, in blocks of this many bytes. */
+const blockBytes = 16
+const blocksMax = 6
+
 /** Encodes a name in any script with characters that every file system accepts. */
-export function encodeName(name: string): string {
-  const bytes = Buffer.from(name).subarray(0, encodedNameBytesMax)
-  return bytes.toString('base64url')
+export function encodeName(name: string, isEncrypted: boolean): string {
+  const bytes = Buffer.from(name)
+  if (!isEncrypted) return bytes.subarray(0, encodedNameBytesMax).toString('base64url')
+  const blocks = Buffer.alloc(blocksMax * blockBytes)
+  bytes.copy(blocks)
+  return `.${blocks.toString('hex')}`
 }
 
 export function decodeName(temporary: string): string {
-  const name = Buffer.from(temporary.slice(temporary.indexOf('-') + 1), 'base64url').toString()
+  const encoded = temporary.slice(temporary.indexOf('-') + 1)
+  const name = encoded.startsWith('.')
+    ? Buffer.from(encoded.slice(1), 'hex').toString().replace(/\0+$/, '')
+    : Buffer.from(encoded, 'base64url').toString()
   return name.replace(/\ufffd+$/, '…')
 }

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import type { Random } from '../../../src-shared/basics/random.ts'
 import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { decrypt, encrypt, keyBytes, keyFor, nonceBytes } from './cipher.ts'
+import { recipientOf } from './envelope.ts'
 
 /** scrypt's N is two to this power. The greatest takes 4 GiB. */
 export const workFactorMax = 22
@@ -19,6 +20,8 @@ export const keysSchema = z.object({
     wrapped: z.string(),
   }),
   recoveryCode: z.object({ wrapped: z.string() }),
+  /** For envelopes. */
+  recipient: z.string(),
   /** The key as the system's keyring has sealed it. */
   keyring: z.object({ vault: z.string(), wrapped: z.string() }).optional(),
 })
@@ -55,6 +58,7 @@ export async function createKeys(
     ...provenState(dataKey, 'sealing'),
     passphrase: await wrapByPassphrase(ports, dataKey, passphrase),
     recoveryCode: { wrapped: wrap(recoveryKeyOf(recoveryCode), dataKey, random) },
+    recipient: recipientOf(dataKey),
   }
   return { keys, dataKey, recoveryCode }
 }
@@ -70,8 +74,10 @@ export async function unwrapKey(
   return unwrap(await stretch(text.normalize(), salt, passphrase.workFactor), passphrase.wrapped)
 }
 
+/** Also checks the recipient: another one would let its owner read what is added. */
 export function isStateProven({ keys, dataKey }: OpenKeys): boolean {
-  return keys.stateProof === provenState(dataKey, keys.state).stateProof
+  const { stateProof } = provenState(dataKey, keys.state)
+  return keys.stateProof === stateProof && keys.recipient === recipientOf(dataKey)
 }
 
 export function withState({ keys, dataKey }: OpenKeys, state: Keys['state']): OpenKeys {

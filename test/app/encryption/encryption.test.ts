@@ -1,11 +1,13 @@
 /** A real device turns encryption on and off. The faults of the disk are in test/storage/sealed. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { afterEach, expect, test } from 'vitest'
 import { isKeyLocked, openDevice } from '../../../src-main/app/device/open-device.ts'
 import { convertFolder } from '../../../src-main/app/encryption/closed-folder.ts'
 import { folderKeys, keyBySecret, keyByVault } from '../../../src-main/app/encryption/folder-key.ts'
 import { isOwnName } from '../../../src-main/core/data-dir/own-names.ts'
+import { importInbox } from '../../../src-main/entry/serve/inbox.ts'
 import { fileVault } from '../../../src-main/network/identity/vault.ts'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
@@ -15,9 +17,10 @@ import {
   testPassphrase,
   testWorkFactor,
 } from '../../support/encrypted-folder.ts'
-import { filesWithWord } from '../../support/marker-words.ts'
+import { testOnPosix } from '../../support/skipping.ts'
 import { applied, errorOf, Household, textOf, until, value, wait } from '../support/devices.ts'
 import { run, versionsOf } from '../support/operations.ts'
+import { attachmentOf, filesOf, withWords } from './folders.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -31,12 +34,6 @@ const keyring = {
   name: 'keyring',
   seal: async (secret) => secret.map((byte) => byte ^ 0x55),
   open: async (sealed, by) => (by === 'keyring' ? sealed.map((byte) => byte ^ 0x55) : null),
-}
-
-function filesOf(dir) {
-  const entries = readdirSync(dir, { recursive: true, withFileTypes: true })
-  const paths = entries.filter((each) => each.isFile()).map((e) => join(e.parentPath, e.name))
-  return new Map(paths.map((path) => [relative(dir, path), readFileSync(path)]))
 }
 
 /** A stopped device with two versions of a note, and an attachment. */
@@ -53,14 +50,8 @@ async function usedFolder(more = {}) {
 async function expectWhole(device, id) {
   expect(await textOf(device, id)).toBe('Diary\n\nquokka\n')
   expect(JSON.stringify(await versionsOf(device).read(id, 1))).toContain('wombat')
-  const file = value(await device.files.open('numbat.txt'))
-  const chunks = []
-  for await (const chunk of file.stream(0, file.info.size)) chunks.push(chunk)
-  expect(Buffer.concat(chunks).toString()).toBe('a bilby')
+  expect(String(await attachmentOf(device, 'numbat.txt'))).toBe('a bilby')
 }
-
-const withWords = (dir) =>
-  ['wombat', 'quokka', 'numbat', 'bilby'].flatMap((word) => filesWithWord(filesOf(dir), word))
 
 test('encryption is turned on and off, with its progress, and nothing is lost', async () => {
   const { dir, id } = await usedFolder()
@@ -254,6 +245,40 @@ test('a disk that fills during a conversion says so, and the next start goes on'
   await expectWhole(await house.start('Laptop', dir, { key }), id)
 })
 
+testOnPosix(
+  'a link in the place of a directory is refused, or its files would be left behind',
+  async () => {
+    for (const linked of ['files', 'notes/derived']) {
+      const { dir } = await usedFolder()
+      const elsewhere = join(await house.newDir(), 'moved')
+      mkdirSync(join(dir, linked), { recursive: true })
+      renameSync(join(dir, linked), elsewhere)
+      symlinkSync(elsewhere, join(dir, linked))
+      const device = await house.start('Laptop', dir, converting)
+      expect(errorOf(await device.encryption.prepare(testPassphrase)).message).toMatch(
+        `${linked} in the data folder is a link`,
+      )
+    }
+  },
+)
+
+test('a folder of version 1 opens whole, by either secret', async () => {
+  const packed = readFileSync(new URL('version-1.json.gz', import.meta.url))
+  const { files, id, waitingId, recoveryCode } = JSON.parse(gunzipSync(packed).toString())
+  const dir = await house.newDir()
+  for (const [name, bytes] of Object.entries(files)) {
+    mkdirSync(dirname(join(dir, name)), { recursive: true })
+    writeFileSync(join(dir, name), Buffer.from(bytes, 'base64'))
+  }
+  const key = await keyOf(dir)
+  expect(await keyOf(dir, recoveryCode)).toEqual(key)
+  const device = await house.start('Laptop', dir, { key })
+  await expectWhole(device, id)
+  expect(device.lock.autoLock).toEqual({ idleMinutes: 15, isWithScreen: false })
+  await importInbox(device)
+  await until('the text of the inbox', async () => (await textOf(device, waitingId)) === 'Call Ada')
+})
+
 test('every name of the stored formats is converted, or is known to stay plain', () => {
   const page = readFileSync(new URL('../../../docs/formats.md', import.meta.url), 'utf8')
   const section = page.split('\n## ').find((each) => each.startsWith('The data folder'))
@@ -265,7 +290,6 @@ test('every name of the stored formats is converted, or is known to stay plain',
     'channel.json',
     'inbox/',
     'keys.json',
-    'logs/',
     'sealed/',
   ])
 })

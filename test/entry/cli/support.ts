@@ -9,7 +9,7 @@ export interface RunOptions {
   stdin?: string | Buffer | Readable
   isTerminal?: boolean
   /** Makes standard input a terminal, at which each prompt gets the next of these keystrokes. */
-  typed?: readonly string[]
+  typed?: readonly (string | ((printed: string) => string))[]
   /** Gets standard output as it is written. */
   onOutput?(text: string): void
 }
@@ -24,13 +24,14 @@ export async function quire(args: readonly string[], options: RunOptions = {}) {
   const printed = { stdout: '', stderr: '', text: '' }
   const typed = [...(options.typed ?? [])]
   const keyboard = options.typed && Object.assign(new PassThrough(), { isTTY: true })
+  const type = (keys) => keyboard?.write(typeof keys === 'string' ? keys : keys(printed.text))
   const stream = (name: 'stdout' | 'stderr') => ({
     isTTY,
     write(text: string) {
       printed[name] += text
       printed.text += text
       if (name === 'stdout') onOutput?.(text)
-      else if (/[:\]] $/.test(text)) keyboard?.write(typed.shift() ?? '\n')
+      else if (/[:\]] $/.test(text)) type(typed.shift() ?? '\n')
     },
   })
   const host = {

@@ -67,10 +67,10 @@ test.each([
     'a note from the inbox',
     async (device) => {
       const id = await create(await house.start('Other'), { title: 'Only for its id' })
-      const dataDir = await house.newDir()
+      const { dataDir } = device.mcpLaunch
       mkdirSync(join(dataDir, inboxDir))
       writeFileSync(join(dataDir, inboxDir, `${id}.md`), 'Garden')
-      await importInbox(dataDir, device)
+      await importInbox(device)
       await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
       return id
     },

@@ -181,7 +181,7 @@ export class JoiningWorld {
         channel: (credential) => this.wires.channel(incarnation, host, credential),
         ...this.optionsOf(machine),
       },
-      disk,
+      data: { disk, stored: disk, keys: null, storedName: (file) => file },
       log,
       release: async () => undefined,
     })

@@ -1,5 +1,4 @@
 /** The copies that Quire has put aside, as the user sees them. Only a request that names them deletes them [DD1]. */
-import { join } from 'node:path'
 import type { Lock } from '../../../../src-shared/basics/lock.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf, textField } from '../../../../src-shared/i18n/fields.ts'
@@ -22,7 +21,8 @@ export const folderTimeSlackMs = 10_000
 
 export interface KeptCopiesPorts {
   readonly disk: Disk
-  readonly dataDir: string
+  /** The whole path of a name on `disk`. */
+  pathOf(name: string): string
   readonly memberships: Pick<CurrentMembership, 'settled' | 'isSwitching'>
   /** Held while copies are listed or deleted. The device waits for it before it gives up its folder. */
   readonly lock: Lock
@@ -72,10 +72,10 @@ async function describe(ports: KeptCopiesPorts, copy: Copy): Promise<KeptCopy> {
 }
 
 /** An archive's own folder changes only in the switch that fills it. */
-async function timeOf({ dataDir }: KeptCopiesPorts, copy: Copy): Promise<string | null> {
+async function timeOf({ pathOf }: KeptCopiesPorts, copy: Copy): Promise<string | null> {
   let newest: string | null = null
   for (const name of isArchive(copy) ? [copy.path] : copy.files.map((file) => file.name)) {
-    const at = await changedAt(join(dataDir, name))
+    const at = await changedAt(pathOf(name))
     if (at !== null && (newest === null || at > newest)) newest = at
   }
   return newest

@@ -20,6 +20,7 @@ import {
   showStatus,
 } from '../device-actions.ts'
 import { findingLines, nearbyLines, outboxLines, recoveredLines } from '../device-lines.ts'
+import { keyOptions } from '../folder-key.ts'
 import { dataNotesFlag } from '../notes.ts'
 import {
   addPhone,
@@ -94,7 +95,8 @@ const recover: Command<Options> = {
   async run(context, _args, { confirm }) {
     const api = await connectIfRunning(context)
     if (api !== null) return runIfConfirmed('recover', api, context, confirm)
-    const recovered = await (await context.loadEngine()).recoverStopped(context.dataDir, confirm)
+    const { recoverStopped } = await context.loadEngine()
+    const recovered = await recoverStopped(context.dataDir, confirm, await keyOptions(context))
     if (!recovered.ok) throw new CommandError(recovered.error)
     context.out.result(recovered.value, recoveredLines(recovered.value))
   },

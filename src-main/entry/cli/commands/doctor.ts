@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { type Command, CommandError } from '../command.ts'
+import { keyOptions } from '../folder-key.ts'
 
 /** Wrong arguments, no such directory, or a running Quire. */
 const notChecked = 3
@@ -14,9 +15,11 @@ export const doctor: Command<{ repair?: boolean; export?: string }> = {
     '--export <file>': 'write all readable notes to a new zip file, even from a damaged directory',
   },
   usageExitCode: notChecked,
-  async run({ dataDir, cwd, out, loadEngine }, _args, options) {
+  async run(context, _args, options) {
+    const { dataDir, cwd, out, loadEngine } = context
     const checked = await (await loadEngine()).checkDirectory({
       dataDir,
+      ...(await keyOptions(context, notChecked)),
       isRepair: options.repair === true,
       exportTo: options.export === undefined ? null : resolve(cwd, options.export),
     })

@@ -62,7 +62,7 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
     context.out.result(saved.result, [saved.message])
     if (saved.notice !== null) context.out.notice(saved.notice)
   } catch (error) {
-    const copyPath = await saveRecoveryCopy(context.dataDir, bytes)
+    const copyPath = await saveRecoveryCopy(context, bytes)
     if (copyPath !== null && exitCode !== null) await removeFolder()
     const reason = error instanceof Error ? error.message : String(error)
     throw new CommandError(

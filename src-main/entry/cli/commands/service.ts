@@ -2,6 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { collectionKey } from '../../collections/device-options.ts'
+import { isEncryptedFolder } from '../../collections/list.ts'
 import type { ServeOptions } from '../../serve/options.ts'
 import { type Command, CommandError, usageError } from '../command.ts'
 import { dataDirOption } from '../connection.ts'
@@ -25,6 +26,8 @@ const install: Command<DeviceFlags & { print?: boolean; force?: boolean }> = {
   async run(context, _args, flags) {
     const { env, out, dist } = context
     const command = [process.execPath, join(dist, 'quire.cjs'), 'serve']
+    if (context.keyFile === undefined && isEncryptedFolder(context.dataDir))
+      throw usageError('These notes are encrypted, so their service needs --key-file.')
     const isCollection = context.collection !== null
     const name = isCollection ? collectionKey(context.dataDir) : 'quire'
     const unit = unitText([...command, ...serveArgs(parseFlags(context, flags), isCollection)])
@@ -79,6 +82,7 @@ function serveArgs(options: ServeOptions, isCollection: boolean): readonly strin
     'peer-host': options.peerHost,
     'public-address': options.publicAddress,
     mirror: options.mirror,
+    'key-file': options.keyFile,
   }
   return [
     ...Object.entries(values).flatMap(([name, value]) => (value ? [`--${name}=${value}`] : [])),

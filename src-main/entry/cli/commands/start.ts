@@ -8,6 +8,7 @@ import { prepareRestore } from '../backup-choice.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { connectIfRunning } from '../connection.ts'
 import { findDesktopApp } from '../desktop-app.ts'
+import { secretSources } from '../folder-key.ts'
 import { openBrowser } from '../open-browser.ts'
 import { quoteTitle } from '../printable.ts'
 
@@ -101,7 +102,7 @@ export const open: Command<DeviceFlags & Record<'browser' | 'quickNote' | 'backg
     },
   }
 
-function serveFlagsOf({ dataDir }: Context, flags: DeviceFlags): ServeFlags {
+function serveFlagsOf({ dataDir, keyFile }: Context, flags: DeviceFlags): ServeFlags {
   return {
     'data-dir': dataDir,
     name: flags.name,
@@ -109,6 +110,7 @@ function serveFlagsOf({ dataDir }: Context, flags: DeviceFlags): ServeFlags {
     restore: flags.restore,
     partial: flags.partial,
     'passphrase-file': flags.passphraseFile,
+    'key-file': keyFile,
     'api-port': flags.apiPort,
     'peer-port': flags.peerPort,
     'peer-host': flags.peerHost,
@@ -138,7 +140,8 @@ async function runDevice(
     ...(isRestoring && (await prepareRestore(context, restoreFrom, flags))),
   }
   const { serveMain } = await context.loadEngine()
-  await serveMain({ options, assets: join(context.dist, 'renderer'), onReady })
+  const assets = join(context.dist, 'renderer')
+  await serveMain({ options, assets, onReady, askSecret: secretSources(context).ask })
   return new Promise(() => undefined)
 }
 

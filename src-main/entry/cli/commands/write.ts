@@ -120,7 +120,7 @@ async function write(
       // Unlike arguments, standard input is in no shell history.
       const isFromStdin = words.join(' ') !== text
       const copyPath =
-        isFromStdin && hasNotes(dataDir) ? await saveRecoveryCopy(dataDir, text) : null
+        isFromStdin && hasNotes(dataDir) ? await saveRecoveryCopy(context, text) : null
       if (copyPath !== null && error instanceof Error)
         error.message += `\nYour text is in ${copyPath}`
       throw error

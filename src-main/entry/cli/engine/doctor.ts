@@ -3,6 +3,7 @@ import { open, rm, writeFile } from 'node:fs/promises'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { checkUp } from '../../../app/doctor/inspect.ts'
 import { salvageNotes } from '../../../app/doctor/salvage.ts'
+import { openDataDisk } from '../../../app/encryption/data-disk.ts'
 import { zipOfNotes } from '../../../features/export/write-zip.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { lockDirectory } from '../../../storage/host/directory-lock.ts'
@@ -12,9 +13,10 @@ import { systemClock } from '../../../storage/host/system-clock.ts'
 import { systemRandom } from '../../../storage/host/system-random.ts'
 import type { Examination, JournalFinding } from '../../../storage/wal/examine.ts'
 import { openJournal } from '../../../storage/wal/open.ts'
+import type { KeyOptions } from '../../serve/headless-key.ts'
 import { formatCount } from '../printable.ts'
 
-export interface CheckRequest {
+export interface CheckRequest extends KeyOptions {
   readonly dataDir: string
   readonly isRepair: boolean
   readonly exportTo: string | null
@@ -38,7 +40,7 @@ const verdicts = {
 export async function checkDirectory(request: CheckRequest): Promise<Outcome<CheckReport, string>> {
   const { dataDir, isRepair, exportTo } = request
   let lock: DirectoryLock | undefined
-  const disk = new NodeDisk(dataDir)
+  const stored = new NodeDisk(dataDir)
   try {
     if (statSync(dataDir, { throwIfNoEntry: false })?.isDirectory() !== true) {
       return fail(`There is no directory ${dataDir}.`)
@@ -49,6 +51,10 @@ export async function checkDirectory(request: CheckRequest): Promise<Outcome<Che
       return fail(`Quire is using ${dataDir}${owner}. Quit it first, then run doctor again.`)
     }
     lock = locked.value
+    // It finishes a conversion, because half of the files cannot be checked.
+    const opened = await openDataDisk(stored, { ...request, random: systemRandom })
+    if (!opened.ok) return fail(opened.error.message)
+    const { disk } = opened.value
     const exported = exportTo === null ? [] : [await exportNotes(disk, exportTo)]
     const report = await examine(disk, isRepair)
     return ok({ ...report, lines: [...exported, ...report.lines] })
@@ -56,7 +62,7 @@ export async function checkDirectory(request: CheckRequest): Promise<Outcome<Che
     if (!(cause instanceof Error)) throw cause
     return fail(`Couldn’t finish: ${cause.message}.`)
   } finally {
-    await disk.close()
+    await stored.close()
     await lock?.release()
   }
 }

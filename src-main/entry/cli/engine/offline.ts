@@ -1,9 +1,8 @@
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { setSystemRegion } from '../../../../src-shared/i18n/region.ts'
 import { type DeviceOptions, openDevice } from '../../../app/device/open-device.ts'
 import { invitationFile } from '../../../core/data-dir/layout.ts'
+import { hasStored } from '../../collections/list.ts'
 import type { ChannelAddress } from '../../serve/api-file.ts'
 import { importInbox } from '../../serve/inbox.ts'
 import { timeLocaleOf } from '../../serve/options.ts'
@@ -27,9 +26,9 @@ export function loopbackOnly(dataDir: string): DeviceOptions {
  */
 export async function openOffline(
   dataDir: string,
-  restoring: Pick<DeviceOptions, 'restoreFrom' | 'restore'> = {},
+  opening: Pick<DeviceOptions, 'restoreFrom' | 'restore' | 'key' | 'onConverting'> = {},
 ): Promise<Outcome<OfflineDevice, { readonly kind: string; readonly message: string }>> {
-  if (existsSync(join(dataDir, invitationFile))) {
+  if (hasStored(dataDir, invitationFile)) {
     return fail({
       kind: 'joining',
       message: 'This device is still joining its group. Start Quire to finish that.',
@@ -40,7 +39,7 @@ export async function openOffline(
   const opened = await openDevice({
     ...loopbackOnly(dataDir),
     isOffline: true,
-    ...restoring,
+    ...opening,
   })
   if (!opened.ok) {
     process.umask(umask)
@@ -55,7 +54,7 @@ export async function openOffline(
     process.umask(umask)
   }
   try {
-    await importInbox(dataDir, device)
+    await importInbox(device)
     const { members } = await device.status()
     const { address, close } = await openChannel(device)
     const isAlone = members.every(({ isSelf, removed }) => isSelf !== removed)

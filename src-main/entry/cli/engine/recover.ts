@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import { openDevice } from '../../../app/device/open-device.ts'
+import { type DeviceOptions, openDevice } from '../../../app/device/open-device.ts'
+import type { KeyOptions } from '../../serve/headless-key.ts'
 import { confirmationText } from '../device-lines.ts'
 import { loopbackOnly } from './offline.ts'
 
@@ -17,14 +18,19 @@ const newKey = {
 }
 
 /** Recovers a stopped device by opening it for that time. Without `confirm`, the error explains the consequences. */
-export async function recoverStopped(dataDir: string, confirm?: string): Promise<Recovered> {
+export async function recoverStopped(
+  dataDir: string,
+  confirm?: string,
+  key: KeyOptions = {},
+): Promise<Recovered> {
   if (!existsSync(join(dataDir, 'identity', 'identity.json'))) {
     return fail(`There are no notes in ${dataDir}.`)
   }
-  const opened = await openDevice(loopbackOnly(dataDir))
+  const options = { ...loopbackOnly(dataDir), ...key }
+  const opened = await openDevice(options)
   if (!opened.ok) {
     return opened.error.kind === 'locked'
-      ? recoverWithNewKey(dataDir, confirm)
+      ? recoverWithNewKey(options, confirm)
       : fail(opened.error.message)
   }
   const device = opened.value
@@ -40,9 +46,12 @@ export async function recoverStopped(dataDir: string, confirm?: string): Promise
 }
 
 /** Founds a group of one with all notes and a new key. */
-async function recoverWithNewKey(dataDir: string, confirm: string | undefined): Promise<Recovered> {
+async function recoverWithNewKey(
+  options: DeviceOptions,
+  confirm: string | undefined,
+): Promise<Recovered> {
   if (confirm !== newKey.confirm) return fail(confirmationText(newKey))
-  const opened = await openDevice({ ...loopbackOnly(dataDir), isKeyLost: true })
+  const opened = await openDevice({ ...options, isKeyLost: true })
   if (!opened.ok) return fail(opened.error.message)
   await opened.value.close()
   return ok({})

@@ -1,6 +1,7 @@
-/** How much a conversion has to copy, and how much room that takes. */
-import type { Disk } from '../disk/disk.ts'
+/** Looks at a folder before its conversion: how much there is to copy, how much room that takes, and what is in the way. */
+import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { diskUnder } from '../disk/disk-under.ts'
+import { isMissing } from '../disk/durable.ts'
 import { batchBytesMax, type Conversion } from './conversion.ts'
 import { frameContentBytesMax, overheadBytes } from './frame.ts'
 import { sealedDir } from './key-files.ts'
@@ -10,6 +11,8 @@ const blockBytes = 4_096
 /** For the keys, and for the file system's own records. */
 const spareBytes = 256 * 1024
 
+type Folder = Pick<Conversion, 'disk' | 'isOwn'>
+
 export interface ConversionSize {
   /** Of the files that are not converted yet. */
   readonly totalBytes: number
@@ -18,17 +21,17 @@ export interface ConversionSize {
 }
 
 export async function measureConversion(
-  { disk, isOwn }: Pick<Conversion, 'disk' | 'isOwn'>,
+  { disk, isOwn }: Folder,
   isEncrypting: boolean,
 ): Promise<ConversionSize> {
-  const sizes = isEncrypting
-    ? sizesBelow(disk, '', isOwn)
-    : sizesBelow(diskUnder(disk, sealedDir), '')
+  const entries = isEncrypting
+    ? entriesBelow(disk, '', isOwn)
+    : entriesBelow(diskUnder(disk, sealedDir), '')
   let totalBytes = 0
   let largestBytes = 0
   let copiesBytes = 0
   let growthBytes = 0
-  for await (const size of sizes) {
+  for await (const { size } of entries) {
     const frames = Math.ceil(size / frameContentBytesMax)
     const copyBytes = inBlocks(isEncrypting ? size + frames * overheadBytes : size)
     totalBytes += size
@@ -44,16 +47,31 @@ function inBlocks(bytes: number): number {
   return Math.ceil(bytes / blockBytes) * blockBytes
 }
 
-/** A directory has the size 0. */
-async function* sizesBelow(
+/**
+ * The name of something that encrypting would stop at or leave behind: a file that cannot be read, or a link that stands for one of
+ * Quire's directories. Null: there is none.
+ */
+export async function findObstacle({ disk, isOwn }: Folder): Promise<string | null> {
+  const link = (await disk.names('')).find((name) => isOwn(`${name}/`))
+  if (link !== undefined) return link
+  for await (const { name } of entriesBelow(disk, '', isOwn)) {
+    if (name.endsWith('/')) continue
+    const isRead = await disk.read(name, 0, 1).then(() => true, isMissing)
+    if (!isRead) return name
+  }
+  return null
+}
+
+/** With their whole names. */
+async function* entriesBelow(
   disk: Disk,
   dir: string,
   isWanted: (name: string) => boolean = () => true,
-): AsyncIterable<number> {
+): AsyncIterable<DiskEntry> {
   for (const { name, size } of await disk.list(dir)) {
     if (!isWanted(name)) continue
-    yield size
-    if (name.endsWith('/'))
-      yield* sizesBelow(disk, (dir === '' ? '' : `${dir}/`) + name.slice(0, -1))
+    const path = dir === '' ? name : `${dir}/${name}`
+    yield { name: path, size }
+    if (name.endsWith('/')) yield* entriesBelow(disk, path.slice(0, -1))
   }
 }

@@ -1,0 +1,211 @@
+/** `quire encryption`, `quire lock` and `quire unlock`. */
+import { mkdir, open, readFile } from 'node:fs/promises'
+import { resolve } from 'node:path'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
+import { isEncryptedFolder } from '../../collections/list.ts'
+import { newPassphrase, type PassphraseFlags, scriptedPassphrase } from '../backup-passphrase.ts'
+import { type Command, CommandError, type Context, usageError } from '../command.ts'
+import { connectIfRunning, connectToRunning } from '../connection.ts'
+import type { Encryption, KeyOptions } from '../engine/entry.ts'
+import { keyOptions, secretSources } from '../folder-key.ts'
+import { formatCount } from '../printable.ts'
+import { ask, canAsk } from '../prompt.ts'
+
+type Changed = ReturnType<Encryption['turnOn']>
+
+const codeAttemptsMax = 3
+const passphraseOption = {
+  '--passphrase-file <file>': 'read the new passphrase from this file instead of asking',
+}
+
+const status: Command = {
+  usage: 'status',
+  summary: 'tell whether the notes are encrypted, and whether Quire is locked',
+  examples: ['encryption status'],
+  async run(context) {
+    const api = await connectIfRunning(context)
+    const stopped = { isEncrypted: isEncryptedFolder(context.dataDir), isLocked: false }
+    const found = api === null ? stopped : await api.call('GET /v1/lock')
+    const line = found.isLocked ? 'Encrypted, and locked.' : 'Encrypted.'
+    context.out.result(found, [found.isEncrypted ? line : 'Not encrypted.'])
+  },
+}
+
+const on: Command<PassphraseFlags & { recoveryFile?: string }> = {
+  usage: 'on',
+  summary: 'encrypt the data folder while Quire is stopped',
+  details:
+    'Shows a recovery code, which you type back. The mirror, exports, plain backups, phones and other devices stay readable.',
+  examples: ['encryption on', 'encryption on --passphrase-file /run/key --recovery-file code.txt'],
+  options: {
+    ...passphraseOption,
+    '--recovery-file <file>': 'write the recovery code to this new file instead of showing it',
+  },
+  async run(context, _args, flags) {
+    await refuseIfRunning(context)
+    if (isEncryptedFolder(context.dataDir))
+      throw new CommandError('These notes are encrypted already, or are being converted.')
+    if (flags.recoveryFile === undefined && !canAsk(context))
+      throw usageError('Without a terminal, name a file for the recovery code in --recovery-file.')
+    const passphrase = await chosenPassphrase(context, flags)
+    await mkdir(context.dataDir, { recursive: true, mode: 0o700 })
+    await change(context, {}, async (encryption) => {
+      const prepared = await encryption.prepare(passphrase)
+      if (!prepared.ok) return prepared
+      const { recoveryCode } = prepared.value
+      if (flags.recoveryFile === undefined) return confirmCode(context, encryption, recoveryCode)
+      return encryption.turnOn(
+        await storeCode(resolve(context.cwd, flags.recoveryFile), recoveryCode),
+      )
+    })
+    context.out.result({ isEncrypted: true }, [
+      'The notes are encrypted. Quire now needs the passphrase at each start, or --key-file.',
+    ])
+  },
+}
+
+const off: Command = {
+  usage: 'off',
+  summary: 'decrypt the data folder while Quire is stopped',
+  examples: ['encryption off'],
+  async run(context) {
+    const { secret, options } = await unlockStopped(context)
+    // Opening the folder has finished what an earlier command began.
+    await change(context, options, async (encryption) =>
+      encryption.isEncrypted ? encryption.turnOff(secret) : ok(null),
+    )
+    context.out.result({ isEncrypted: false }, ['The notes are no longer encrypted.'])
+  },
+}
+
+const changePassphrase: Command<PassphraseFlags> = {
+  usage: 'passphrase',
+  summary: 'change the passphrase while Quire is stopped',
+  details: 'Takes the old one or the recovery code, which stays valid.',
+  examples: ['encryption passphrase'],
+  options: passphraseOption,
+  async run(context, _args, flags) {
+    const { secret, options } = await unlockStopped(context)
+    const passphrase = await chosenPassphrase(context, flags)
+    await change(context, options, (encryption) => encryption.changePassphrase(secret, passphrase))
+    context.out.result({ isEncrypted: true }, ['The passphrase is changed.'])
+  },
+}
+
+const extract: Command = {
+  usage: 'extract <path> <folder>',
+  summary: 'copy files out of the encrypted folder, in plain text',
+  details: 'PATH is within the data folder, such as logs or set-aside. FOLDER must be new.',
+  examples: ['encryption extract logs ~/quire-logs'],
+  async run(context, [path = '', folder = '']) {
+    const { key } = await keyOptions(context)
+    if (key === undefined) throw notEncrypted()
+    const target = resolve(context.cwd, folder)
+    const { extractFiles } = await (await context.loadEngine()).loadEncryption()
+    const count = await extractFiles(context.dataDir, key, path, target)
+    if (!count.ok) throw new CommandError(count.error)
+    context.out.result({ files: count.value, folder: target }, [
+      `Wrote ${formatCount(count.value, 'file')} to ${target}`,
+    ])
+  },
+}
+
+export const encryption: Command = {
+  usage: 'encryption',
+  summary: 'encrypt this device’s notes with a passphrase',
+  examples: ['encryption on', 'encryption status'],
+  subcommands: [status, on, off, changePassphrase, extract],
+}
+
+export const lock: Command = {
+  usage: 'lock',
+  summary: 'lock the running Quire, which goes on syncing',
+  examples: ['lock'],
+  async run(context) {
+    const api = await connectToRunning(context)
+    context.out.result(await api.call('POST /v1/lock'), ['Locked.'])
+  },
+}
+
+export const unlock: Command = {
+  usage: 'unlock',
+  summary: 'unlock the running Quire',
+  examples: ['unlock'],
+  async run(context) {
+    const api = await connectToRunning(context)
+    if (!(await api.call('GET /v1/lock')).isEncrypted) throw notEncrypted()
+    const secret = await givenSecret(context)
+    context.out.result(await api.call('POST /v1/unlock', {}, { secret }), ['Unlocked.'])
+  },
+}
+
+function notEncrypted(): CommandError {
+  return new CommandError('These notes aren’t encrypted.')
+}
+
+async function refuseIfRunning(context: Context): Promise<void> {
+  if ((await connectIfRunning(context)) === null) return
+  throw new CommandError('Quire is running. Stop it first, or use Settings → Encryption.')
+}
+
+async function givenSecret(context: Context): Promise<string> {
+  const secret = await (await context.loadEngine()).readSecret(secretSources(context))
+  if (!secret.ok) throw new CommandError(secret.error.message)
+  return secret.value
+}
+
+async function unlockStopped(context: Context): Promise<{ secret: string; options: KeyOptions }> {
+  await refuseIfRunning(context)
+  if (!isEncryptedFolder(context.dataDir)) throw notEncrypted()
+  const secret = await givenSecret(context)
+  const { headlessKey } = await context.loadEngine()
+  const options = await headlessKey(context.dataDir, { ask: async () => secret })
+  if (!options.ok) throw new CommandError(options.error.message)
+  return { secret, options: options.value }
+}
+
+/** The variable with the passphrase of backups does not count here. */
+function chosenPassphrase(context: Context, flags: PassphraseFlags): Promise<string> {
+  return newPassphrase(context, scriptedPassphrase({ ...context, env: {} }, flags), {
+    howToGive: 'Give the new passphrase with --passphrase-file.',
+    warning: 'Only this passphrase and the recovery code open these notes. Nobody can reset them.',
+  })
+}
+
+async function change(
+  context: Context,
+  options: KeyOptions,
+  work: (encryption: Encryption) => Changed,
+): Promise<void> {
+  const { changeEncryption } = await (await context.loadEngine()).loadEncryption()
+  const changed = await changeEncryption(context.dataDir, options, work)
+  if (!changed.ok) throw new CommandError(changed.error.message)
+}
+
+async function confirmCode(context: Context, encryption: Encryption, code: string): Changed {
+  context.out.notice(
+    `Write this recovery code down, and keep it away from this computer:\n  ${code}`,
+  )
+  for (let attempt = 1; ; attempt++) {
+    const [typed = ''] = await ask(context, ['Type it from what you wrote:'])
+    const turned = await encryption.turnOn(typed)
+    if (turned.ok || turned.error.kind !== 'wrong-code' || attempt === codeAttemptsMax)
+      return turned
+    context.out.notice(turned.error.message)
+  }
+}
+
+/** Returns the code as the file has it. */
+async function storeCode(path: string, code: string): Promise<string> {
+  try {
+    const file = await open(path, 'wx', 0o600)
+    await file
+      .writeFile(`${code}\n`)
+      .then(() => file.sync())
+      .finally(() => file.close())
+    return await readFile(path, 'utf8')
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    throw new CommandError(`Couldn’t write the new file ${path} (${code}). Nothing was changed.`)
+  }
+}

@@ -1,0 +1,26 @@
+/** The key of an encrypted folder, for a command that opens it. */
+import { isEncryptedFolder } from '../collections/list.ts'
+import { CommandError, type Context } from './command.ts'
+import type { KeyOptions, SecretSources } from './engine/entry.ts'
+import { ask, canAsk } from './prompt.ts'
+
+/** A command may open its folder several times, and its key file may be a pipe. */
+const known = new WeakMap<Context, KeyOptions>()
+
+export function secretSources(context: Context): SecretSources {
+  const askSecret = async (): Promise<string> =>
+    (await ask(context, ['Passphrase or recovery code:'], true))[0] ?? ''
+  return { keyFile: context.keyFile, ask: async () => (canAsk(context) ? askSecret() : null) }
+}
+
+/** Empty for a folder that is not encrypted. */
+export async function keyOptions(context: Context, exitCode?: number): Promise<KeyOptions> {
+  if (!isEncryptedFolder(context.dataDir)) return {}
+  const earlier = known.get(context)
+  if (earlier !== undefined) return earlier
+  const { headlessKey } = await context.loadEngine()
+  const found = await headlessKey(context.dataDir, secretSources(context))
+  if (!found.ok) throw new CommandError(found.error.message, exitCode)
+  known.set(context, found.value)
+  return found.value
+}
