@@ -1,17 +1,18 @@
 /** Contenders are measured in turns, so that whatever else the machine does hits all of them alike. */
-import { spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { type ChildProcess, execFileSync, spawnSync } from 'node:child_process'
+import { existsSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { type DeviceHost, here } from '../../support/headless-device.ts'
 import { releaseProgram } from '../../support/releases.ts'
 import { rounded, statsOf } from '../editing/stats.ts'
 
-/** `NAME… [--against COMMIT|DIR,…] [--turns N] [--notes N,N] [--part NAME] [--vault DIR]…` */
+/** `NAME… [--against COMMIT|DIR,…] [--encrypted] [--turns N] [--notes N,N] [--part NAME] [--vault DIR]…` */
 export const commandLine = parseArgs({
   allowPositionals: true,
   options: {
     against: { type: 'string' },
+    encrypted: { type: 'boolean' },
     turns: { type: 'string', default: '5' },
     notes: { type: 'string' },
     part: { type: 'string' },
@@ -56,8 +57,22 @@ export function noteCounts(usual: readonly number[]): readonly number[] {
 /** This build as `quire`, and then the others. */
 export function builds(): Named<DeviceHost> {
   const hosts: Record<string, DeviceHost> = { quire: here }
+  if (commandLine.values.encrypted) hosts.encrypted = { ...here, spawn: spawnEncrypted }
   for (const [name, program] of programs) hosts[name] = hostOf(program)
   return hosts
+}
+
+/** Its key file has the recovery code, so that no start derives a key from a passphrase. */
+function spawnEncrypted(program: string, args: readonly string[]): ChildProcess {
+  const dataDir = args[args.indexOf('--data-dir') + 1]
+  const keyFile = `${dataDir}.code`
+  if (!existsSync(keyFile)) {
+    writeFileSync(`${dataDir}.passphrase`, 'for a benchmark')
+    const files = ['--passphrase-file', `${dataDir}.passphrase`, '--recovery-file', keyFile]
+    const command = [join(program, '../quire.cjs'), 'encryption', 'on', '--data-dir', dataDir]
+    execFileSync(process.execPath, [...command, ...files], { stdio: 'ignore' })
+  }
+  return here.spawn(program, [...args, '--key-file', keyFile])
 }
 
 /** Like `builds`, but without `--against` the other build is this release. */
@@ -112,13 +127,20 @@ export async function inTurns<T>(
   return withRatios(Object.fromEntries(medians))
 }
 
-/** Adds `timesAgainst`: this build's figures divided by the other build's. */
+/** Adds `timesAgainst`: this build's figures divided by the other build's. And likewise `encryptedTimesPlain`. */
 export function withRatios(figures: Named<Named<number>>): Named<Named<number>> {
-  if (figures.against === undefined) return figures
-  const ratios = Object.keys(figures.against)
-    .filter((figure) => figure !== 'othersPercent')
-    .map((figure) => [figure, timesOf('against', figure, figures)])
-  return { ...figures, timesAgainst: Object.fromEntries(ratios) }
+  const { quire, against, encrypted } = figures
+  const ratios = (ours: Named<number>, theirs: Named<number>) =>
+    Object.fromEntries(
+      Object.keys(theirs)
+        .filter((figure) => figure !== 'othersPercent')
+        .map((figure) => [figure, timesOf('theirs', figure, { quire: ours, theirs })]),
+    )
+  return {
+    ...figures,
+    ...(against && { timesAgainst: ratios(quire, against) }),
+    ...(encrypted && { encryptedTimesPlain: ratios(encrypted, quire) }),
+  }
 }
 
 /** This build's figure divided by another contender's; undefined when that one did not take part. */

@@ -1,5 +1,6 @@
 /** [LK8] Every row of the tables is tried on a locked device, over the transports that people use. */
 import { once } from 'node:events'
+import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
@@ -11,6 +12,7 @@ import { allRoutes } from '../../../src-main/entry/serve/routes.ts'
 import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
+import { cases } from '../../support/volume.ts'
 
 const house = new Household()
 const calls = operations.flatMap(({ call }) => call?.name ?? [])
@@ -29,10 +31,13 @@ let dir: string
 let device: Device
 let server: ApiServer
 let id: string
+let recoveryCode: string
 
 beforeAll(async () => {
   dir = await house.newDir()
-  device = await house.start('Laptop', dir, await encryptFolder(dir))
+  const encrypted = await encryptFolder(dir)
+  recoveryCode = encrypted.recoveryCode
+  device = await house.start('Laptop', dir, encrypted)
   const note = { body: 'Wombat\n\n- [ ] quokka', notebook: 'Numbat', tags: ['quokka'] }
   id = applied(await device.notes.create(note, wait)).id
   const options = { device, port: 0, token: 'secret', assets: '', log: device.log }
@@ -129,6 +134,43 @@ test('locking ends the event streams, and a page hears only of the lock', async 
     ['lock', { isEncrypted: true, isLocked: true }],
     ['lock', { isEncrypted: true, isLocked: false }],
   ])
+})
+
+test('in any order of locking, unlocking and asking, the lock decides each answer', async () => {
+  const inWindow = desktopCalls(device)
+  const closed = (all, open) => fc.constantFrom(...all.filter((name) => !open.includes(name)))
+  const step = fc.record({
+    act: fc.constantFrom('lock', 'lock twice', 'lock while unlocking', 'unlock', 'nothing'),
+    route: closed(routes, openRoutes),
+    call: closed(calls, openCalls),
+  })
+  const unlock = () => request('POST /v1/unlock', { secret: recoveryCode })
+  const lock = () => request('POST /v1/lock')
+  const acts = {
+    lock,
+    unlock,
+    'lock twice': () => Promise.all([lock(), inWindow('lock/lock', null, 'w')]),
+    'lock while unlocking': () => Promise.all([unlock(), lock()]),
+    nothing: () => undefined,
+  }
+  const property = fc.asyncProperty(
+    fc.array(step, { minLength: 1, maxLength: 5 }),
+    async (steps) => {
+      for (const { act, route, call } of steps) {
+        const wasLocked = device.lock.isLocked
+        await acts[act]()
+        const { isLocked } = await (await request('GET /v1/lock')).json()
+        const expected = { unlock: false, nothing: wasLocked, 'lock while unlocking': isLocked }
+        expect(isLocked).toBe(expected[act] ?? true)
+        expect((await request('GET /v1/notes/{id}')).status).toBe(isLocked ? 423 : 200)
+        if (!isLocked) continue
+        expect((await request(route)).status).toBe(423)
+        const result = await inWindow(call, null, 'w').catch((error) => error)
+        expect(result.error?.kind ?? result.name).toBeOneOf(['locked', 'LockedOut'])
+      }
+    },
+  )
+  await fc.assert(property, cases(20))
 })
 
 test('a read that was waiting when the device was locked is refused', async () => {

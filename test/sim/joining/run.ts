@@ -13,6 +13,11 @@ const addingChanges = 70
 
 export async function runJoining(seed: number, log?: (line: string) => void): Promise<Report> {
   const world = new JoiningWorld(seed, log)
+  await playJoining(world)
+  return reportOf(seed, world)
+}
+
+export async function playJoining(world: JoiningWorld): Promise<void> {
   const { dice } = world
   for (let count = dice.pick([2, 2, 3]); count > 0; count--) world.add(undefined, dice.chance(25))
   await world.run(2_000)
@@ -26,7 +31,6 @@ export async function runJoining(seed: number, log?: (line: string) => void): Pr
   await heal(world)
   await rejoin(world)
   if (world.violations.length === 0) await reunite(world)
-  return reportOf(seed, world)
 }
 
 export function reportOf(seed: number, world: JoiningWorld): Report {

@@ -7,6 +7,7 @@ import {
   type DeviceOptions,
   openLocked,
 } from '../../../src-main/app/device/open-device.ts'
+import type { DataDisk } from '../../../src-main/app/encryption/encrypted-folder.ts'
 import type { Log } from '../../../src-main/consensus/replica/ports.ts'
 import { acquireOwnership } from '../../../src-main/storage/host/ownership.ts'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
@@ -30,6 +31,10 @@ function newIncarnation({ number: id }: Machine): Incarnation {
   return { id, isAlive: true, pausedUntil: 0, starvedUntil: 0, aheadMs: 0 }
 }
 
+export function plainData({ disk }: Machine): DataDisk {
+  return { disk, stored: disk, keys: null, storedName: (file) => file }
+}
+
 export class JoiningWorld {
   readonly dice: Dice
   readonly schedule = new Schedule()
@@ -39,6 +44,8 @@ export class JoiningWorld {
   readonly violations: string[] = []
   /** More options for each start of a device. */
   optionsOf: (machine: Machine) => Partial<DeviceOptions> = () => ({})
+  /** Opens the machine's folder at each start. Null: it is plain. */
+  openData: ((machine: Machine) => Promise<DataDisk>) | null = null
   /** How much longer than usual the next flush of the named machine or phone takes. */
   extraFlushUs: (name: string) => number = () => 0
   /** How far the date of the named machine or phone is off. */
@@ -181,7 +188,7 @@ export class JoiningWorld {
         channel: (credential) => this.wires.channel(incarnation, host, credential),
         ...this.optionsOf(machine),
       },
-      data: { disk, stored: disk, keys: null, storedName: (file) => file },
+      data: this.openData === null ? plainData(machine) : await this.openData(machine),
       log,
       release: async () => undefined,
     })
