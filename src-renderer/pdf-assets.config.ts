@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
 import { exposeClasses } from '../src-shared/files/pdf-page-list.ts'
 
-const source = fileURLToPath(new URL('../node_modules/pdfjs-dist/', import.meta.url))
-const { version } = JSON.parse(readFileSync(`${source}package.json`, 'utf8'))
+const pdfjsDir = fileURLToPath(new URL('../node_modules/pdfjs-dist/', import.meta.url))
+const { version } = JSON.parse(readFileSync(`${pdfjsDir}package.json`, 'utf8'))
 const scripts = String(version).replaceAll('.', '-')
 const library = 'pdfjs-dist/legacy/build/pdf.mjs'
 const parser = `pdfjs/${scripts}/patched-pdf-worker.js`
@@ -42,13 +42,13 @@ export function pdfAssets(): Plugin {
         void this.emitFile({
           type: 'asset',
           fileName: `pdfjs/${to}`,
-          source: readFileSync(source + from),
+          source: readFileSync(pdfjsDir + from),
         })
       const copyAll = (from: string, names: RegExp, to: string): void => {
-        for (const name of readdirSync(source + from))
+        for (const name of readdirSync(pdfjsDir + from))
           if (names.test(name)) copy(`${from}/${name}`, `${to}/${name}`)
       }
-      const script = readFileSync(`${source}legacy/build/pdf.worker.min.mjs`, 'utf8')
+      const script = readFileSync(`${pdfjsDir}legacy/build/pdf.worker.min.mjs`, 'utf8')
       this.emitFile({ type: 'asset', fileName: parser, source: exposeClasses(script) })
       // The device extracts text with this, the worker's script and the character maps.
       copy('legacy/build/pdf.min.mjs', `${scripts}/pdf.js`)

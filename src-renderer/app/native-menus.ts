@@ -53,8 +53,8 @@ function reportDisabled(menus: DesktopMenus, services: Services, commands: Comma
     isDue = true
   }
   const { editor } = workspace.editors
-  for (const source of [store, browse, layout, workspace, editor, selection.picked, openDialogs]) {
-    source.subscribe(reportSoon)
+  for (const watched of [store, browse, layout, workspace, editor, selection.picked, openDialogs]) {
+    watched.subscribe(reportSoon)
   }
   // A feature's own state is in none of these stores. It changes by a command, a click or a shortcut, and matters once the pointer
   // or Alt heads for the menu bar.

@@ -17,8 +17,8 @@ const player =
 
 /** Replaces the frames and players that show something from the web by links. */
 export function withPlayersAsLinks(html: string): string {
-  return html.replace(player, (_tag, source: string) => {
-    const address = source.startsWith('//') ? `https:${source}` : source
+  return html.replace(player, (_tag, src: string) => {
+    const address = src.startsWith('//') ? `https:${src}` : src
     return `<a href="${address}">${address}</a>`
   })
 }

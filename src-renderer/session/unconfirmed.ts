@@ -44,7 +44,7 @@ export interface UnconfirmedEdits {
   isAtRisk(): boolean
   /** Commits the fields' drafts, flushes the edits, waits at most a second, and returns what is still unconfirmed. */
   handOver(): Promise<Unconfirmed>
-  /** Registers a source of edits outside a note's editor, such as an attachment or a view's cells, so that its edits count too. */
+  /** Registers a place that makes edits outside a note's editor, such as an attachment or a view's cells, so that its edits count too. */
   addFile(file: EditedFile): void
 }
 

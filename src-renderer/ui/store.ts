@@ -51,12 +51,12 @@ export function when(
 
 /** A map derived from another store. Its identity changes only when an entry changes. */
 export function createMapOf<S, V>(
-  source: Readable<S>,
+  watched: Readable<S>,
   mapOf: (state: S) => ReadonlyMap<string, V>,
 ): Readable<ReadonlyMap<string, V>> {
-  const store = createStore(mapOf(source.get()))
-  source.subscribe(() => {
-    const next = mapOf(source.get())
+  const store = createStore(mapOf(watched.get()))
+  watched.subscribe(() => {
+    const next = mapOf(watched.get())
     if (!areEqual(next, store.get())) store.set(next)
   })
   return store

@@ -14,11 +14,11 @@ export const idLength = 8
 
 const idLetters = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
 
-/** An id of `idLength` letters and digits that depends only on `source` (FNV-1a, 64 bits). */
-export function deriveId(source: string): string {
+/** An id of `idLength` letters and digits that depends only on `seed` (FNV-1a, 64 bits). */
+export function deriveId(seed: string): string {
   let hash = 0xcbf29ce484222325n
-  for (let at = 0; at < source.length; at++)
-    hash = BigInt.asUintN(64, (hash ^ BigInt(source.charCodeAt(at))) * 0x100000001b3n)
+  for (let at = 0; at < seed.length; at++)
+    hash = BigInt.asUintN(64, (hash ^ BigInt(seed.charCodeAt(at))) * 0x100000001b3n)
   let id = ''
   for (; id.length < idLength; hash /= 62n) id += idLetters.charAt(Number(hash % 62n))
   return id

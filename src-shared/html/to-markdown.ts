@@ -72,17 +72,17 @@ function link(content: string, element: HtmlElement): string {
 }
 
 function image(_: string, element: HtmlElement): string {
-  const source = element.getAttribute('src') || element.getAttribute('data-src') || ''
+  const src = element.getAttribute('src') || element.getAttribute('data-src') || ''
   const alt = linkLabel(escapeMarkdown(element.getAttribute('alt') ?? ''))
-  return source.trim() === '' ? alt : `![${alt}](${linkDestination(source)})`
+  return src.trim() === '' ? alt : `![${alt}](${linkDestination(src)})`
 }
 
 function convertMedia(content: string, element: HtmlElement): string {
-  const source =
+  const src =
     element.getAttribute('src') ?? element.querySelector('source')?.getAttribute('src') ?? ''
-  if (source === '') return content
-  const label = element.getAttribute('title') || (source.startsWith('data:') ? 'Media' : source)
-  return `${linkStart}[${linkLabel(escapeMarkdown(label))}](${linkDestination(source)})`
+  if (src === '') return content
+  const label = element.getAttribute('title') || (src.startsWith('data:') ? 'Media' : src)
+  return `${linkStart}[${linkLabel(escapeMarkdown(label))}](${linkDestination(src)})`
 }
 
 const cellTexts = new WeakMap<HtmlElement, string>()

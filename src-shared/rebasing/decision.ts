@@ -19,7 +19,7 @@ import { editsOf, interleave, mixEdits, overlaps, type TwoChanges } from './edit
  * How a change was made. `typing`: by somebody who sees the result at once. `changes`: a program has named the positions. `text`: it
  * has sent a whole text, and the positions come from a diff.
  */
-export type EditSource = 'typing' | 'changes' | 'text'
+export type EditMethod = 'typing' | 'changes' | 'text'
 
 /** A string, or an editor's text, which is costly to read whole. */
 export interface Sliceable {
@@ -32,7 +32,7 @@ interface OwnChange {
   readonly text: Sliceable
   readonly kind: DataKind | null
   readonly ours: Changes
-  readonly source: EditSource
+  readonly method: EditMethod
 }
 
 export type Concurrent = OwnChange & TwoChanges
@@ -70,11 +70,11 @@ const kindsOfText: Readonly<Record<string, Row>> = {
     isGarbled: garblesFrontMatter,
   },
   'words that a program replaces': {
-    mayApply: ({ source, ours }) => source !== 'typing' && editsOf(ours).some(isReplacement),
+    mayApply: ({ method, ours }) => method !== 'typing' && editsOf(ours).some(isReplacement),
     isGarbled: replacesSameWords,
   },
   'words in a whole text': {
-    mayApply: ({ source }) => source === 'text',
+    mayApply: ({ method }) => method === 'text',
     isGarbled: (changes) =>
       writesInRemoved(changes) || mixesWords(changes) || addsSameLine(changes),
   },

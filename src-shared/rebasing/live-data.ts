@@ -28,7 +28,7 @@ export function mergeLiveData(
   kind: DataKind | null,
   first: TwoChanges['first'] = 'ours',
 ): { readonly local: Changes; readonly foreign: Changes; readonly hasConflict: boolean } | null {
-  if (!needsMerge({ text, kind, ours: local, theirs: foreign, first, source: 'typing' }))
+  if (!needsMerge({ text, kind, ours: local, theirs: foreign, first, method: 'typing' }))
     return null
   const base = wholeOf(text)
   const ours = splice(base, local)

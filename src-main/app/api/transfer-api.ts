@@ -5,7 +5,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { ImportReport, ImportRun } from '../../../src-shared/ipc/imports.ts'
 import { filesLinkedFromInSteps } from '../../core/note-files/export-files.ts'
-import { exportedNotes, type NoteSource, outlinesOf } from '../../core/note-files/note-outlines.ts'
+import { exportedNotes, type NoteAccess, outlinesOf } from '../../core/note-files/note-outlines.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
@@ -25,7 +25,7 @@ type AttachedChunk = ImportChunk & { readonly path: string }
 
 /** What import and export need of the current membership. */
 export interface TransferParts extends ImportParts {
-  readonly source: NoteSource
+  readonly noteAccess: NoteAccess
   readonly links: DailyPorts['links']
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'evictIdle'>
 }
@@ -77,11 +77,16 @@ export class TransferApi {
   /** Streams a zip of the named notes, or of all outside the trash. */
   async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
     const parts = await this.#parts()
-    const { source, attachments, clock } = parts
+    const { noteAccess, attachments, clock } = parts
     const { forExport } = attachments
     const slice = timeSlices(clock, sliceMs, () => sleep(clock))
     if (named === null) {
-      const { outlines, whole } = await outlinesOf(source, forExport.records, clock, parts.offload)
+      const { outlines, whole } = await outlinesOf(
+        noteAccess,
+        forExport.records,
+        clock,
+        parts.offload,
+      )
       return yield* zipOfNotes(outlines, forExport, whole, slice, exportedSettings(parts))
     }
     const { notes, records } = await selectionOf(parts, named)
@@ -113,9 +118,9 @@ const sliceMs = 8
 
 /** The named notes, and the attachments that they link to. */
 async function selectionOf(parts: TransferParts, named: readonly NoteId[]) {
-  const { texts, source, attachments, clock } = parts
+  const { texts, noteAccess, attachments, clock } = parts
   for (const id of named) await texts.load(id)
-  const notes = [...exportedNotes(source, named)]
+  const notes = [...exportedNotes(noteAccess, named)]
   const slice = timeSlices(clock, sliceMs, () => sleep(clock))
   const steps = filesLinkedFromInSteps(notes, attachments.forExport.records)
   return { notes, records: await runStepsInSlices(steps, slice) }

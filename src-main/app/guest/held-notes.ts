@@ -29,19 +29,19 @@ export interface HeldNotes {
 }
 
 export function collectHeldNotes(member: GuestMembership, unsentIds: readonly NoteId[]): HeldNotes {
-  const { source, attachments, hostId, selfId, clock, options } = member
+  const { noteAccess, attachments, hostId, selfId, clock, options } = member
   const saving = { phone: selfId, log: options.identity.clusterId, savedAt: clock.wall() }
   const capture = (id: NoteId) => {
-    const held = source.note(id) ?? null
-    const pending = source.pending(id) ?? null
+    const held = noteAccess.note(id) ?? null
+    const pending = noteAccess.pending(id) ?? null
     return async () => {
       const note =
-        held === null || isLoaded(held) ? held : await source.whole(held).catch(() => null)
+        held === null || isLoaded(held) ? held : await noteAccess.whole(held).catch(() => null)
       return copiedNote(id, await historyIn(options.disk, note), pending, saving)
     }
   }
   return {
-    notes: new Map([...source.ids(), ...unsentIds].map((id) => [id, capture(id)])),
+    notes: new Map([...noteAccess.ids(), ...unsentIds].map((id) => [id, capture(id)])),
     unsentIds,
     files: [...attachments.records()],
     isUnsent: (file) => attachments.isUnconfirmedBy(hostId, file),

@@ -195,7 +195,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     lastIndex: () => files.storage.lastIndex(),
     quarantine: async () => {
       await parts.texts.loadAll()
-      await quarantineNotes(options.disk, machine.index, exportedNotes(parts.source))
+      await quarantineNotes(options.disk, machine.index, exportedNotes(parts.noteAccess))
     },
     hold: (isHeld) => replica.holdAppends(isHeld),
     isReceiving: () => network.incoming !== null,

@@ -3,7 +3,7 @@ import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import { isDifference } from '../../core/cluster/failure.ts'
 import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
-import type { NoteSource } from '../../core/note-files/note-outlines.ts'
+import type { NoteAccess } from '../../core/note-files/note-outlines.ts'
 import { Carrier } from '../../core/notes/carrying/carrier.ts'
 import { parcelDelayOf } from '../../core/notes/carrying/carrier-rules.ts'
 import { Documents } from '../../core/notes/documents/documents.ts'
@@ -192,7 +192,7 @@ export function createNoteParts(
   serveUnlogged(peers, () => (renames.log.isOpen ? renames.unlogged : null))
   const keptNotes: KeptNotes = new KeptNotes({ disk, log, isClosed }, () => events.status())
   /** All notes with their pending edits, to be read one at a time. */
-  const source: NoteSource = {
+  const noteAccess: NoteAccess = {
     ids: () => [
       ...machine.state.notes.keys(),
       ...Array.from(documents.pendingCreations(), ({ noteId }) => noteId),
@@ -211,7 +211,7 @@ export function createNoteParts(
     saver,
     renames,
     keptNotes,
-    source,
+    noteAccess,
     writes,
   }
 }

@@ -9,7 +9,7 @@ import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { type FileRecord, type NamedFile, validatePath } from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
-import type { ByteSource, Content } from '../../storage/contents/contents.ts'
+import type { ByteChunks, Content } from '../../storage/contents/contents.ts'
 import { failWith, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { FileChanges } from './changes/file-changes.ts'
@@ -49,7 +49,7 @@ export class FileWriter {
   /** Stores a file under the given path, or under a similar path if that one is taken. Resolves when bytes and name are durable here. */
   async put(
     named: Pick<NamedFile, 'source' | 'path'>,
-    bytes: ByteSource,
+    bytes: ByteChunks,
     isAvoided?: (name: string, hash: string) => boolean,
   ): Result<NamedFile> {
     return this.#storeAndName(named.path, bytes, (content) =>
@@ -61,7 +61,7 @@ export class FileWriter {
   }
 
   /** Like `put`, for a path that texts may link to already. Without a majority, a free path gets no hash suffix. */
-  putLinked(named: Pick<NamedFile, 'source' | 'path'>, bytes: ByteSource): Result<NamedFile> {
+  putLinked(named: Pick<NamedFile, 'source' | 'path'>, bytes: ByteChunks): Result<NamedFile> {
     return this.#storeAndName(named.path, bytes, (content) =>
       this.#files.pending.naming.name({ ...named, ...content }, { isLinked: true }),
     )
@@ -76,7 +76,7 @@ export class FileWriter {
    */
   async replace(
     address: string,
-    bytes: ByteSource,
+    bytes: ByteChunks,
     { baseHash = this.#files.at(address)?.hash }: { readonly baseHash?: string } = {},
   ): Result<{
     readonly hash: string
@@ -161,7 +161,7 @@ export class FileWriter {
 
   async #storeAndName<T>(
     path: string,
-    bytes: ByteSource,
+    bytes: ByteChunks,
     name: (content: Content) => Promise<T>,
   ): Result<T> {
     const content = await this.store(path, bytes)
@@ -200,7 +200,7 @@ export class FileWriter {
   }
 
   /** Stores and pins bytes without a name. The caller must call `unpin` after naming them, or after deciding not to. */
-  async store(name: string, bytes: ByteSource): Result<Content> {
+  async store(name: string, bytes: ByteChunks): Result<Content> {
     // Saving a canvas or a view spec is an edit, which the reserve is for.
     const source = isEditedInQuire({ path: name }) ? bytes : this.#leavingReserve(name, bytes)
     const added = await this.#ports.contents.add(name, source)
@@ -210,7 +210,7 @@ export class FileWriter {
     return error === null ? added : fail(error)
   }
 
-  async *#leavingReserve(name: string, bytes: ByteSource): AsyncIterable<Uint8Array> {
+  async *#leavingReserve(name: string, bytes: ByteChunks): AsyncIterable<Uint8Array> {
     const requireRoom = this.#ports.room.guard('own', name)
     for await (const chunk of bytes) {
       await requireRoom(chunk.length)

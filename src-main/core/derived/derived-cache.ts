@@ -207,19 +207,19 @@ export class DerivedCache {
     return this.segments.docNumberOf(id, key) >= 0 || this.#fresh.at(id, key) !== null
   }
 
-  #derive(source: KeyedText): TextFacts | Promise<TextFacts> {
-    const { id, key, dataKind } = source
+  #derive(keyed: KeyedText): TextFacts | Promise<TextFacts> {
+    const { id, key, dataKind } = keyed
     const { offload } = this.#ports
-    const earlier = this.#fresh.ofPending(id, source.text)
-    if (earlier !== null) return this.#keep(source, earlier)
-    const text = asMarkdown(dataKind, source.text)
-    if (text.length * parseWeight < offload.lengthMin) return this.#keep(source, deriveText(text))
+    const earlier = this.#fresh.ofPending(id, keyed.text)
+    if (earlier !== null) return this.#keep(keyed, earlier)
+    const text = asMarkdown(dataKind, keyed.text)
+    if (text.length * parseWeight < offload.lengthMin) return this.#keep(keyed, deriveText(text))
     const job = `${id} ${key}`
     const running =
       this.#running.get(job) ??
       offload.run(deriveText, text).finally(() => this.#running.delete(job))
     this.#running.set(job, running)
-    return running.then((derived) => this.#keep(source, derived))
+    return running.then((derived) => this.#keep(keyed, derived))
   }
 
   #keep({ id, key, text }: KeyedText, derived: DerivedText): TextFacts {

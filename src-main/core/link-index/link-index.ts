@@ -61,7 +61,7 @@ export class LinkIndex implements NoteObserver {
   readonly #ports: LinkIndexPorts
   readonly #notes = new Map<NoteId, IndexedNote>()
   /** The notes that hold a link with this key. */
-  readonly #sources = new Map<string, NoteId[]>()
+  readonly #linkers = new Map<string, NoteId[]>()
   readonly #unnamed = new WorkQueue((id) => this.#name(id))
   readonly #unread = new WorkQueue((id) => this.#read(id))
   readonly #unreadLinks: UnreadLinks
@@ -142,8 +142,8 @@ export class LinkIndex implements NoteObserver {
   }
 
   /** The notes outside the trash with a link that may mean one of these. */
-  sourcesOf(targets: readonly NoteNames[]): ReadonlySet<NoteId> {
-    const all = this.sourcesWith(this.#keysOf(targets))
+  linkersOf(targets: readonly NoteNames[]): ReadonlySet<NoteId> {
+    const all = this.linkersWith(this.#keysOf(targets))
     return new Set([...all].filter((id) => this.#notes.get(id)?.trashed === false))
   }
 
@@ -156,8 +156,8 @@ export class LinkIndex implements NoteObserver {
   }
 
   /** The notes, in the trash or not, with a link that has one of these keys. */
-  sourcesWith(keys: ReadonlySet<string>): ReadonlySet<NoteId> {
-    return new Set([...keys].flatMap((key) => this.#sources.get(key) ?? []))
+  linkersWith(keys: ReadonlySet<string>): ReadonlySet<NoteId> {
+    return new Set([...keys].flatMap((key) => this.#linkers.get(key) ?? []))
   }
 
   /** Whether a link, also in the trash, may mean one of these. Answers at once, and errs towards true. */
@@ -165,7 +165,7 @@ export class LinkIndex implements NoteObserver {
     this.#fill()
     if (this.#unreadLinks.mayExist()) return true
     return (
-      this.#sources.size > 0 && [...this.#keysOf(targets)].some((key) => this.#sources.has(key))
+      this.#linkers.size > 0 && [...this.#keysOf(targets)].some((key) => this.#linkers.has(key))
     )
   }
 
@@ -314,15 +314,15 @@ export class LinkIndex implements NoteObserver {
     const before = keysIn(note.text)
     const after = keysIn(info)
     for (const key of before) {
-      const sources = after.has(key) ? undefined : this.#sources.get(key)
-      sources?.splice(sources.indexOf(id), 1)
-      if (sources?.length === 0) this.#sources.delete(key)
+      const linkers = after.has(key) ? undefined : this.#linkers.get(key)
+      linkers?.splice(linkers.indexOf(id), 1)
+      if (linkers?.length === 0) this.#linkers.delete(key)
     }
     for (const key of after) {
       if (before.has(key)) continue
-      const sources = this.#sources.get(key)
-      if (sources === undefined) this.#sources.set(key, [id])
-      else sources.push(id)
+      const linkers = this.#linkers.get(key)
+      if (linkers === undefined) this.#linkers.set(key, [id])
+      else linkers.push(id)
     }
     const tagsIn = (text: TextInfo | null) =>
       JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none])

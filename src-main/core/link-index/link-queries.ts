@@ -81,9 +81,9 @@ export function linkingNotes(
   option: DataNotesOption,
 ): readonly NoteNames[] {
   const note = index.names.get(id)
-  return [...index.sourcesOf(note === undefined ? [] : [note])]
-    .filter((source) => targetsOf(index, source, option).has(id))
-    .flatMap((source) => index.names.get(source) ?? [])
+  return [...index.linkersOf(note === undefined ? [] : [note])]
+    .filter((linker) => targetsOf(index, linker, option).has(id))
+    .flatMap((linker) => index.names.get(linker) ?? [])
     .filter(({ dataKind }) => isIncluded(dataKind, option))
 }
 
@@ -105,7 +105,7 @@ export async function linkGraph(
     done = ids.size
     for (const each of ring) {
       for (const target of targetsOf(index, each, option)) ids.add(target)
-      for (const source of linkingNotes(index, each, option)) ids.add(source.id)
+      for (const linker of linkingNotes(index, each, option)) ids.add(linker.id)
       await slice()
     }
   }
@@ -114,8 +114,8 @@ export async function linkGraph(
     .filter(({ dataKind }) => isIncluded(dataKind, option))
   const positions = new Map(notes.map((note, at) => [note.id, at]))
   const edges: number[] = []
-  for (const [source, from] of positions) {
-    for (const target of targetsOf(index, source, option)) {
+  for (const [linker, from] of positions) {
+    for (const target of targetsOf(index, linker, option)) {
       const to = positions.get(target)
       if (to !== undefined) edges.push(from, to)
     }

@@ -53,7 +53,7 @@ export class Comparison {
     const found: RedirectedNote[] = []
     const slice = this.#ports.slices()
     const lastStep = changes.reduce((last, { step }) => Math.max(last, step), 0)
-    for (const id of await this.#sourcesFor(changes)) {
+    for (const id of await this.#linkersFor(changes)) {
       if (this.#ports.isClosed()) break
       if ((this.#created.get(id) ?? 0) >= lastStep) continue
       const sites = this.#links.recognize(id, await this.#links.sitesOf(id))
@@ -65,31 +65,31 @@ export class Comparison {
     return found
   }
 
-  async #sourcesFor(changes: readonly NameChange[]): Promise<ReadonlySet<NoteId>> {
+  async #linkersFor(changes: readonly NameChange[]): Promise<ReadonlySet<NoteId>> {
     const { index, notes, slices } = this.#ports
-    const sources = new Set<NoteId>()
+    const linkers = new Set<NoteId>()
     const noteKeys = new Set<string>()
     const fileKeys = new Set<string>()
     for (const change of changes) {
       if (change.kind === 'note') {
         const now = index.get(change.id)
         if (isMove(change.before, now) || (change.before?.trashed && now?.trashed))
-          sources.add(change.id)
+          linkers.add(change.id)
       }
       const isFile = change.kind === 'file' || this.#isDataNote(change)
       const keys = this.#mayConcernOthers(change) ? keysOfChange(index, change) : []
       for (const key of keys) (isFile ? fileKeys : noteKeys).add(key)
     }
     if (noteKeys.size > 0) await index.read()
-    for (const id of index.sourcesWith(noteKeys)) sources.add(id)
+    for (const id of index.linkersWith(noteKeys)) linkers.add(id)
     const slice = slices()
     for (const id of fileKeys.size > 0 ? new Set(notes.ids()) : []) {
       const files = filesOf(this.#ports, id, () => notes.note(id)?.origin ?? null)
       const paths = files.flatMap(({ path, formerPaths = [] }) => [path, ...formerPaths])
-      if (paths.some((path) => fileKeys.has(nameKeyOf(path)))) sources.add(id)
+      if (paths.some((path) => fileKeys.has(nameKeyOf(path)))) linkers.add(id)
       await slice()
     }
-    return sources
+    return linkers
   }
 
   #isDataNote({ id, before }: Extract<NameChange, { kind: 'note' }>): boolean {

@@ -21,7 +21,7 @@ import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { chosenNote, type ExportedNote, exportedNote, originPath } from './export-paths.ts'
 
-export interface NoteSource {
+export interface NoteAccess {
   ids(): readonly NoteId[]
   note(id: NoteId): HeldNote | undefined
   pending(id: NoteId): PendingNote | undefined
@@ -31,28 +31,28 @@ export interface NoteSource {
 
 /** The named notes, or all outside the trash, with their pending edits. Their texts must be in memory. */
 export function* exportedNotes(
-  source: NoteSource,
+  access: NoteAccess,
   named: readonly NoteId[] | null = null,
 ): Iterable<ExportedNote> {
   const toExported = named === null ? exportedNote : chosenNote
-  for (const id of named ?? source.ids()) {
-    const note = source.note(id)
+  for (const id of named ?? access.ids()) {
+    const note = access.note(id)
     const loaded = note === undefined ? null : asLoaded(note)
-    const exported = toExported(id, loaded, source.pending(id) ?? null)
+    const exported = toExported(id, loaded, access.pending(id) ?? null)
     if (exported !== null) yield exported
   }
 }
 
 /** Captures the note as it is now. The function gives it with its text, or by default null if it is in the trash or purged. */
 export function capture(
-  source: NoteSource,
+  access: NoteAccess,
   id: NoteId,
   toExported = exportedNote,
 ): () => Promise<ExportedNote | null> {
-  const note = source.note(id) ?? null
-  const pending = source.pending(id) ?? null
+  const note = access.note(id) ?? null
+  const pending = access.pending(id) ?? null
   return async () =>
-    toExported(id, note === null || isLoaded(note) ? note : await source.whole(note), pending)
+    toExported(id, note === null || isLoaded(note) ? note : await access.whole(note), pending)
 }
 
 /** Other work gets a turn this often, in ms. */
@@ -62,13 +62,13 @@ export const parsedHereLengthMax = 64 * 1024
 
 /** The Markdown notes outside the trash as they are now. `whole` reads the text of one of them again. */
 export async function outlinesOf(
-  source: NoteSource,
+  access: NoteAccess,
   files: Iterable<FileRecord>,
   clock: Clock,
   offload: Offload,
 ) {
   const names = new FileNames(files)
-  const captured = new Map(source.ids().map((id) => [id, capture(source, id)]))
+  const captured = new Map(access.ids().map((id) => [id, capture(access, id)]))
   const outlines: ExportedNote[] = []
   const slice = timeSlices(clock, sliceMs, () => sleep(clock))
   const parseLongNote = async (note: ExportedNote): Promise<ExportedNote> =>

@@ -127,7 +127,7 @@ export class Row implements Searchable {
   readonly trashed: boolean
   /** Empty until `with`. */
   text = ''
-  #source: KeyedText | null = null
+  #keyed: KeyedText | null = null
   #memo: TextMemo | undefined
   #title: string | undefined
   #tags: readonly string[] | undefined
@@ -143,14 +143,14 @@ export class Row implements Searchable {
     this.trashed = metadata.trashed
   }
 
-  with(source: KeyedText): this {
-    this.#source = source
-    this.text = withoutDrawingData(asMarkdown(source.dataKind, source.text))
+  with(keyed: KeyedText): this {
+    this.#keyed = keyed
+    this.text = withoutDrawingData(asMarkdown(keyed.dataKind, keyed.text))
     return this
   }
 
   get hasText(): boolean {
-    return this.#source !== null
+    return this.#keyed !== null
   }
 
   /** Null: it has no signature, or has changed since the search began. */
@@ -162,9 +162,9 @@ export class Row implements Searchable {
   }
 
   get memo(): TextMemo {
-    const source = this.#source
+    const keyed = this.#keyed
     this.#memo ??= new TextMemo(() =>
-      source === null ? undefined : this.#candidates.notes.derived.markupOf(source),
+      keyed === null ? undefined : this.#candidates.notes.derived.markupOf(keyed),
     )
     return this.#memo
   }

@@ -2,7 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ApiClient, ApiError, ApiResult } from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
-import { type ImportOptions, openSource, printReport, upload } from './commands/import.ts'
+import { type ImportOptions, packImport, printReport, upload } from './commands/import.ts'
 import {
   codeLines,
   confirmationText,
@@ -182,7 +182,7 @@ export function setVoters({ api, args: [max = ''] }: Request): Promise<unknown> 
 
 /** Unlike `quire import`, this verb has always left a file's source unnamed. Its earlier imports are recognized by that. */
 export async function importFile({ api, context, args, options }: Request): Promise<void> {
-  const from = await openSource(context, args[0] ?? '')
+  const from = await packImport(context, args[0] ?? '')
   const isFolder = from.notes !== null
   const sent = isFolder ? from : { ...from, source: '' }
   printReport(context, await upload(context, api, sent, options))

@@ -11,7 +11,7 @@ import { listFolder } from '../../features/import/folder-listing.ts'
 import { CommandError } from './command.ts'
 
 /** A file, or a folder as an archive. */
-export interface ImportSource {
+export interface PackedImport {
   readonly name: string
   /** Tells the files of this import from those of the same path in another. */
   readonly source: string
@@ -26,7 +26,7 @@ export interface ImportSource {
 
 const tarBlockBytes = 512
 
-export async function packFolder(folder: string): Promise<ImportSource> {
+export async function packFolder(folder: string): Promise<PackedImport> {
   const { files, refused } = await listFolder(folder)
   if (files.length === 0) throw new CommandError(`There’s nothing to import in ${folder}.`)
   const source = basename(folder)

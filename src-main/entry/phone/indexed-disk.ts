@@ -147,14 +147,14 @@ function blockOf(offset: number): number {
 
 /** Both arrays are parts of one file, which start at these offsets. */
 function copyOverlap(
-  source: Uint8Array,
-  sourceAt: number,
+  given: Uint8Array,
+  givenAt: number,
   target: Uint8Array,
   targetAt: number,
 ): void {
-  const start = Math.max(sourceAt, targetAt)
-  const end = Math.min(sourceAt + source.length, targetAt + target.length)
-  if (start < end) target.set(source.subarray(start - sourceAt, end - sourceAt), start - targetAt)
+  const start = Math.max(givenAt, targetAt)
+  const end = Math.min(givenAt + given.length, targetAt + target.length)
+  if (start < end) target.set(given.subarray(start - givenAt, end - givenAt), start - targetAt)
 }
 
 async function namesIn({ entries }: Stores, dir: string): Promise<string[]> {

@@ -1,7 +1,7 @@
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron'
 import { z } from 'zod'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { type ItemSource, itemsOf, joinWithSeparators } from './menu.ts'
+import { type ItemContext, itemsOf, joinWithSeparators } from './menu.ts'
 import { formatting, menuRowsMax } from './menu-layout.ts'
 import { withMnemonics } from './mnemonics.ts'
 import { outsideAddress } from './navigation.ts'
@@ -15,7 +15,7 @@ export const offerSchema = z.object({
 
 export type Offer = z.infer<typeof offerSchema>
 
-export interface ContextActions extends Omit<ItemSource, 'shellItems'> {
+export interface ContextActions extends Omit<ItemContext, 'shellItems'> {
   correct(word: string): void
   learn(word: string): void
   copy(text: string): void

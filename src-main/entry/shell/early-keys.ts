@@ -8,7 +8,7 @@ const editingKeys = ['Enter', 'Backspace', 'Escape']
 
 /** Holds the keys of `from` until `to` has the focus, and then types them there. Shortcuts are dropped. */
 export function passEarlyKeys(from: BrowserWindow, to: BrowserWindow): void {
-  const source = from.webContents
+  const sender = from.webContents
   const held: string[] = []
   const hold = (event: Event, { type, key, control, meta, alt }: Input): void => {
     if (type !== 'keyDown') return
@@ -17,8 +17,8 @@ export function passEarlyKeys(from: BrowserWindow, to: BrowserWindow): void {
     const isShortcut = meta || (control && !alt)
     if (!isShortcut && (isCharacter(key) || editingKeys.includes(key))) held.push(key)
   }
-  const release = (): void => void source.off('before-input-event', hold)
-  source.on('before-input-event', hold)
+  const release = (): void => void sender.off('before-input-event', hold)
+  sender.on('before-input-event', hold)
   to.once('closed', release)
   to.once('show', () => setTimeout(release, focusMsMax).unref())
   to.once('focus', () => {

@@ -21,7 +21,7 @@ export interface MenuActions extends ShellItemActions {
 }
 
 /** What the items of a layout are made from. */
-export interface ItemSource {
+export interface ItemContext {
   readonly platform: string
   readonly shortcuts: ChangedShortcuts
   readonly shellItems: Partial<Record<ShellItemId, Item | null>>
@@ -55,16 +55,16 @@ export function menuTemplate(platform: string, state: MenuState, actions: MenuAc
   return withMnemonics(menus, platform)
 }
 
-export function itemsOf(group: Group, source: ItemSource): Item[] {
+export function itemsOf(group: Group, context: ItemContext): Item[] {
   return group.flatMap((row): Item | Item[] => {
     if (typeof row !== 'string') {
       const { id, label, groups } = row
       const role = menuRoles[id]
-      const submenu = joinWithSeparators(groups.map((each) => itemsOf(each, source)))
+      const submenu = joinWithSeparators(groups.map((each) => itemsOf(each, context)))
       return { id, label, submenu, ...(role === undefined ? {} : { role }) }
     }
-    if (isCommandId(row)) return commandItem(row, source)
-    const item = source.shellItems[row]
+    if (isCommandId(row)) return commandItem(row, context)
+    const item = context.shellItems[row]
     return item ? { ...item, id: row } : []
   })
 }
@@ -76,7 +76,7 @@ export function joinWithSeparators(groups: readonly (readonly Item[])[]): Item[]
     .flatMap((group, at): readonly Item[] => (at === 0 ? group : [{ type: 'separator' }, ...group]))
 }
 
-function commandItem(id: CommandId, { platform, shortcuts, run }: ItemSource): Item {
+function commandItem(id: CommandId, { platform, shortcuts, run }: ItemContext): Item {
   const command = entryOf(id)
   // The stored changes may be an earlier release's, until a window has sent its own.
   const isChanged =

@@ -12,7 +12,7 @@ import { nullIfDiskFailed } from './data-file.ts'
 import { backupBefore } from './folder.ts'
 import type { OpenedBackup } from './read.ts'
 import type { RestoreParts } from './restore-notes.ts'
-import type { BackupSource } from './write.ts'
+import type { BackupInput } from './write.ts'
 
 /** What backups need of the current membership. */
 export interface BackupParts extends RestoreParts {
@@ -31,7 +31,7 @@ interface Listing extends Opening {
   readonly dataNotes?: boolean | undefined
 }
 
-export interface BackupApiPorts extends Omit<BackupsPorts, 'source'> {
+export interface BackupApiPorts extends Omit<BackupsPorts, 'input'> {
   restored?(notes: readonly NoteId[]): void
 }
 
@@ -44,8 +44,8 @@ export class BackupApi {
   constructor(parts: () => Promise<BackupParts>, ports: BackupApiPorts) {
     this.#parts = parts
     this.#ports = ports
-    const source = async () => sourceOf(await parts())
-    this.backups = new Backups({ ...ports, source })
+    const input = async () => inputOf(await parts())
+    this.backups = new Backups({ ...ports, input })
   }
 
   contents(path: string, opening: Listing = {}): Promise<Outcome<BackupContents, Refusal>> {
@@ -97,7 +97,7 @@ export class BackupApi {
 }
 
 /** All in one turn, so that the state and the pending edits belong together. */
-function sourceOf(member: BackupParts): BackupSource {
+function inputOf(member: BackupParts): BackupInput {
   const { machine, documents, attachments, history, identity, replica, texts } = member
   const pendingFiles = attachments.pending.asNewFiles
   const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')

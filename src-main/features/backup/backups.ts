@@ -40,7 +40,7 @@ import {
   unreadableSettings,
   writeBackupSettings,
 } from './settings.ts'
-import type { BackupSource } from './write.ts'
+import type { BackupInput } from './write.ts'
 
 const hourMs = 3_600_000
 export const intervalMs = 24 * hourMs
@@ -72,7 +72,7 @@ export interface BackupsPorts {
   /** Node's name of the system, by default this one. */
   readonly platform?: string
   name(): string
-  source(): Promise<BackupSource>
+  input(): Promise<BackupInput>
   /** The status has changed. */
   changed(): void
   /** A backup was made (null), or has failed. */
@@ -325,7 +325,7 @@ export class Backups {
     const about = { createdAt: clock.wall(), device: this.#ports.name(), isScheduled }
     const path = await makeBackup(
       setOf(folder, install),
-      await this.#ports.source(),
+      await this.#ports.input(),
       { ...about, keys, signal: this.#closing.signal },
       (partial) => this.#verify(partial, keys),
       this.#patiencePorts,

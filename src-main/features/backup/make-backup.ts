@@ -5,12 +5,12 @@ import { syncDirOrFail } from '../../storage/disk/durable.ts'
 import { DamagedAttachment } from './errors.ts'
 import { nameAt, partialSuffix, removePartial } from './folder.ts'
 import { Patience, type PatiencePorts, writingMsMax } from './patience.ts'
-import { type BackupSource, type Writing, writeBackup } from './write.ts'
+import { type BackupInput, type Writing, writeBackup } from './write.ts'
 
 /** Returns the backup's path. */
 export async function makeBackup(
   set: string,
-  source: BackupSource,
+  input: BackupInput,
   writing: Writing,
   verify: (path: string) => Promise<void>,
   ports: PatiencePorts,
@@ -24,11 +24,11 @@ export async function makeBackup(
   await patience.withDisk(set, async (disk) => {
     const replaced = new Set<string>()
     const leftOut = new Set<string>()
-    const content: BackupSource['content'] = async (file) =>
-      leftOut.has(file.hash) ? null : source.content(file)
+    const content: BackupInput['content'] = async (file) =>
+      leftOut.has(file.hash) ? null : input.content(file)
     for (;;) {
       try {
-        await writeBackup(disk, partial, { ...source, content }, writing)
+        await writeBackup(disk, partial, { ...input, content }, writing)
         await verify(join(set, partial))
         break
       } catch (error) {

@@ -40,7 +40,7 @@ import { type DataRecord, encodeRecord } from './records.ts'
 import { inSlices } from './slices.ts'
 
 /** A device at one moment. Texts, histories and attachments are read later, one by one. */
-export interface BackupSource
+export interface BackupInput
   extends Pick<Manifest, 'clusterId' | 'index' | 'term' | 'notes' | 'trashed' | 'dataNotes'> {
   readonly state: FrozenNotesState
   readonly pending: readonly PendingNote[]
@@ -76,7 +76,7 @@ const noteOverheadBytes = 1024
 export async function writeBackup(
   disk: Disk,
   name: string,
-  source: BackupSource,
+  input: BackupInput,
   { keys, signal, ...about }: Writing,
 ): Promise<void> {
   await makeDurableDir(disk, name)
@@ -86,7 +86,7 @@ export async function writeBackup(
   const records = [] as IndexEntry[]
   async function* parts(): AsyncGenerator<Uint8Array> {
     let size = 0
-    for await (const [record, label] of inSlices(recordsOf(source, tally))) {
+    for await (const [record, label] of inSlices(recordsOf(input, tally))) {
       signal.throwIfAborted()
       const [header, payload] = encodeRecord(record)
       const place = { from: size + header.length, length: payload.length, hash: sha256(payload) }
@@ -98,12 +98,12 @@ export async function writeBackup(
     }
   }
   const pieceBytes = pieceBytesFor(
-    source.state.notes.reduce((sum, { body }) => sum + 2 * body.length + noteOverheadBytes, 0),
+    input.state.notes.reduce((sum, { body }) => sum + 2 * body.length + noteOverheadBytes, 0),
   )
   const pieces = cipher && (await writeEncryptedData(disk, name, parts(), { cipher, pieceBytes }))
   if (cipher === null) await writePlainData(disk, name, parts())
-  const { clusterId, index, term, notes, trashed, dataNotes } = source
-  const hasParcels = source.pending.some(({ carried }) => carried !== undefined)
+  const { clusterId, index, term, notes, trashed, dataNotes } = input
+  const hasParcels = input.pending.some(({ carried }) => carried !== undefined)
   const version = hasParcels ? backupVersion : versionWithoutParcels
   const front = { format: 'quire-backup', version } as const
   const manifest: Manifest = {
@@ -117,7 +117,7 @@ export async function writeBackup(
     dataNotes,
     hashes: { data: data.digest('hex'), notes: tally.notes.hex, history: tally.history.hex },
     ...(pieces && { pieces }),
-    ...(await fillPool(disk, source, cipher, signal)),
+    ...(await fillPool(disk, input, cipher, signal)),
     missingNotes: tally.unreadable.size,
   }
   const write = async (file: string, content: object): Promise<void> => {
@@ -132,8 +132,8 @@ export async function writeBackup(
   await writeIdentityFile(disk, name, cover, keys.wrapped)
 }
 
-async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labeled> {
-  for (const pending of source.pending) {
+async function* recordsOf(input: BackupInput, tally: Tally): AsyncGenerator<Labeled> {
+  for (const pending of input.pending) {
     const shown = withPendingCommands(null, pending)
     const title = shown === null ? '' : headOf({ ...shown, body: shown.text }).title
     yield [
@@ -141,11 +141,11 @@ async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<La
       { id: pending.noteId, title },
     ]
   }
-  for (const file of source.pendingFiles) yield [{ kind: 'pending-file', file }]
-  yield* stateRecordsOf(source, tally)
-  for (const note of source.state.notes) {
+  for (const file of input.pendingFiles) yield [{ kind: 'pending-file', file }]
+  yield* stateRecordsOf(input, tally)
+  for (const note of input.state.notes) {
     const { id } = note
-    const all = tally.unreadable.has(id) ? [] : await source.history(id)
+    const all = tally.unreadable.has(id) ? [] : await input.history(id)
     // The note may have been edited since the backup began, also by a bundle whose first indices lie before the backup's.
     const lastIndex = touchedAt(note)
     const later = all.findIndex((frame) => frame.kind !== 'text' && frame.index > lastIndex)
@@ -159,11 +159,11 @@ async function* recordsOf(source: BackupSource, tally: Tally): AsyncGenerator<La
 }
 
 /** The head follows the notes, because it counts only those that could be read. */
-async function* stateRecordsOf(source: BackupSource, tally: Tally): AsyncGenerator<Labeled> {
-  const { state } = source
+async function* stateRecordsOf(input: BackupInput, tally: Tally): AsyncGenerator<Labeled> {
+  const { state } = input
   const digest = state.digest.slice()
   for (const held of state.notes) {
-    const note = isLoaded(held) ? held : await source.whole(held)
+    const note = isLoaded(held) ? held : await input.whole(held)
     if (note === null) {
       tally.unreadable.add(held.id)
       subtractFromDigest(digest, noteFingerprint(held))
@@ -189,7 +189,7 @@ async function* stateRecordsOf(source: BackupSource, tally: Tally): AsyncGenerat
 
 async function fillPool(
   disk: Disk,
-  source: BackupSource,
+  input: BackupInput,
   cipher: Cipher | null,
   signal: AbortSignal,
 ): Promise<Pick<Manifest, 'files' | 'missingFiles'>> {
@@ -197,11 +197,11 @@ async function fillPool(
   const stored = new Set(await disk.names(poolDir))
   const files: Manifest['files'] = []
   let missingFiles = 0
-  for (const file of new Map(source.files.map((each) => [each.hash, each])).values()) {
+  for (const file of new Map(input.files.map((each) => [each.hash, each])).values()) {
     signal.throwIfAborted()
     const { hash, size } = file
     const name = cipher?.nameOf(hash) ?? hash
-    const content = stored.has(name) ? null : await source.content(file)
+    const content = stored.has(name) ? null : await input.content(file)
     if (content !== null) {
       const chunks = untilUnreadable(content)
       await writeChunksAtomically(

@@ -19,7 +19,7 @@ import { canvasesAmong, withDataNotes } from './data-notes.ts'
 /** The earliest time that the zip format can store. */
 const earliestTime = '1980-01-01T00:00:00.000Z'
 
-export interface ExportSource {
+export interface ExportInput {
   readonly notes: Iterable<ExportedNote>
   readonly files: ExportedFiles
   /** Loads the note that an outline stands for. */
@@ -40,11 +40,11 @@ export interface ExportEntry {
 }
 
 /** The files of an export: notes, attachments and the manifest. */
-export async function* exportEntries(source: ExportSource): AsyncGenerator<ExportEntry> {
-  const { whole, slice, lineageOf } = source
-  const all = [...source.notes]
+export async function* exportEntries(input: ExportInput): AsyncGenerator<ExportEntry> {
+  const { whole, slice, lineageOf } = input
+  const all = [...input.notes]
   const notes = all.filter(({ dataKind }) => dataKind === undefined)
-  const files = withDataNotes(source.files, all)
+  const files = withDataNotes(input.files, all)
   const entries: ManifestEntry[] = []
   const paths = await runStepsInSlices(exportPathsInSteps(notes), slice)
   const placed = await runStepsInSlices(exportFilesInSteps(paths, files.records), slice)
@@ -85,7 +85,7 @@ export async function* exportEntries(source: ExportSource): AsyncGenerator<Expor
   // The manifest comes last, because `entries` is filled while the texts are written.
   const times = paths.map(({ note }) => timeOf(note.updatedAt))
   const mtime = times.reduce((a, b) => (b > a ? b : a), new Date(earliestTime))
-  for (const [path, text] of source.settings ?? [])
+  for (const [path, text] of input.settings ?? [])
     yield { path, mtime, compress: true, content: async () => [encodeMarkdown(text, false)] }
   const content = async () => [manifestOf(entries, manifestFiles)]
   yield { path: manifestName, mtime, compress: true, content }

@@ -3,7 +3,7 @@ import { ZipFile } from 'yazl'
 import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import type { ExportedNote } from '../../core/note-files/export-paths.ts'
-import { type ExportSource, exportEntries } from './export-entries.ts'
+import { type ExportInput, exportEntries } from './export-entries.ts'
 
 const noFiles: ExportedFiles = {
   records: [],
@@ -15,9 +15,9 @@ const noFiles: ExportedFiles = {
 export async function* zipOfNotes(
   notes: Iterable<ExportedNote>,
   files: ExportedFiles = noFiles,
-  whole: ExportSource['whole'] = async (note) => note,
+  whole: ExportInput['whole'] = async (note) => note,
   slice: Slice = () => null,
-  settings: ExportSource['settings'] = new Map(),
+  settings: ExportInput['settings'] = new Map(),
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
   const output = Readable.from(zip.outputStream)
@@ -34,8 +34,8 @@ export async function* zipOfNotes(
 }
 
 /** `isOver`: the consumer has stopped reading. */
-async function fill(zip: ZipFile, source: ExportSource, isOver: () => boolean): Promise<void> {
-  for await (const { path, mtime, compress, content } of exportEntries(source)) {
+async function fill(zip: ZipFile, input: ExportInput, isOver: () => boolean): Promise<void> {
+  for await (const { path, mtime, compress, content } of exportEntries(input)) {
     if (isOver()) return
     zip.addReadStreamLazy(path, { mtime, mode: 0o100644, compress }, (ready) => {
       content().then(

@@ -35,7 +35,7 @@ import type { Wait } from '../../core/requests/wait.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
-import type { ByteSource } from '../../storage/contents/contents.ts'
+import type { ByteChunks } from '../../storage/contents/contents.ts'
 import type { History } from '../../storage/history-files/history.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
 import { homeIn } from './link-names.ts'
@@ -254,7 +254,7 @@ export class FileApi {
   }
 
   /** Stores under this name. If different content has it, replaces that content or takes a similar name. */
-  async put(address: string, bytes: ByteSource, wait: Wait, isReplacing = false): Result<PutFile> {
+  async put(address: string, bytes: ByteChunks, wait: Wait, isReplacing = false): Result<PutFile> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
@@ -304,7 +304,7 @@ export class FileApi {
    * Stores a file under a free name in the note's folder; null: of a note that is yet to be created. The caller may write the link
    * only when this has resolved.
    */
-  async add(note: NoteId | null, name: string, bytes: ByteSource): Result<AddedFile> {
+  async add(note: NoteId | null, name: string, bytes: ByteChunks): Result<AddedFile> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
@@ -328,7 +328,7 @@ export class FileApi {
 async function replaceFile(
   { attachments, conditions, machine }: FileParts,
   address: string,
-  bytes: ByteSource,
+  bytes: ByteChunks,
   wait: Wait,
 ): Result<PutFile> {
   const before = attachments.committedAt(address)

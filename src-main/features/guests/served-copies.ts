@@ -3,7 +3,7 @@
  * compacted them since. So it records how far it has served each guest: one that has more got it from a log that is lost [V20].
  */
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
-import { contradictsLog, type TermSource } from '../../core/cluster/forks/forked-log.ts'
+import { contradictsLog, type LogTerms } from '../../core/cluster/forks/forked-log.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { GuestTable, Served } from './guest-table.ts'
 import type { LogCopy, Verdict } from './protocol.ts'
@@ -11,7 +11,7 @@ import type { LogCopy, Verdict } from './protocol.ts'
 export interface ServedLog {
   readonly selfId: DeviceId
   readonly machine: Pick<StateMachine, 'index' | 'hashes'>
-  readonly files: { readonly storage: TermSource & { lastIndex(): number } }
+  readonly files: { readonly storage: LogTerms & { lastIndex(): number } }
 }
 
 type ServedById = Readonly<Record<string, Served>>

@@ -49,7 +49,7 @@ export function revertChange(
   const now = splice(after, since)
   const texts = isShared ? withConcurrentEdits({ before, after }, now, kind) : { before, after }
   const isOverlapping = texts.before !== before || overlap(after, undoing, laterEdits)
-  const sides = { ours: inverse, theirs: since, first: 'theirs', source: 'changes' } as const
+  const sides = { ours: inverse, theirs: since, first: 'theirs', method: 'changes' } as const
   if (isOverlapping || needsMerge({ text: after, kind, ...sides })) {
     // The current text is passed as `ours`, so its value wins where both have changed a property.
     const { text } = mergeEdit([texts.after, texts.before, now], { kind, rewrites })

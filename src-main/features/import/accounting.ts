@@ -2,14 +2,14 @@
 import { createHash } from 'node:crypto'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { rejectedFile } from '../../core/note-files/reading/report-lines.ts'
-import { type ImportItem, type SourceEntry, Unreadable } from './importer.ts'
+import { type ImportItem, type InputEntry, Unreadable } from './importer.ts'
 import type { Detected } from './importers.ts'
 
 /** An importer's items, followed by a line for each of its files that no item was made from. */
-export async function* accountedItems({ importer, source }: Detected): AsyncGenerator<ImportItem> {
-  const open = new Set(source.entries)
-  const attached = new Map<string, SourceEntry | undefined>()
-  for await (const { from = [], ...item } of importer.read(source)) {
+export async function* accountedItems({ importer, input }: Detected): AsyncGenerator<ImportItem> {
+  const open = new Set(input.entries)
+  const attached = new Map<string, InputEntry | undefined>()
+  for await (const { from = [], ...item } of importer.read(input)) {
     let isRepeated = false
     // The path of a converted attachment stands for its content, and several notes may hold the same picture.
     if (item.kind === 'attachment' && importer.format !== 'markdown') {
@@ -31,7 +31,7 @@ export async function* accountedItems({ importer, source }: Detected): AsyncGene
     )
 }
 
-async function differ(one?: SourceEntry, other?: SourceEntry): Promise<boolean> {
+async function differ(one?: InputEntry, other?: InputEntry): Promise<boolean> {
   if (one === undefined || other === undefined || one === other) return false
   try {
     return (await hashOf(one)) !== (await hashOf(other))
@@ -41,7 +41,7 @@ async function differ(one?: SourceEntry, other?: SourceEntry): Promise<boolean> 
   }
 }
 
-async function hashOf(entry: SourceEntry): Promise<string> {
+async function hashOf(entry: InputEntry): Promise<string> {
   const hash = createHash('sha256')
   for await (const chunk of entry.stream()) hash.update(chunk)
   return hash.digest('hex')

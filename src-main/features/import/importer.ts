@@ -11,7 +11,7 @@ import { DiskFailed } from '../../storage/disk/disk.ts'
 import type { Scratch } from './containers/scratch.ts'
 
 /** A file of an export: a member of an archive, a file of a folder, or the upload itself. */
-export interface SourceEntry {
+export interface InputEntry {
   /** Relative, with `/`. */
   readonly path: string
   /** Unpacked, in bytes. */
@@ -26,10 +26,10 @@ export interface SourceEntry {
 }
 
 /** One export, or what other importers have left of it. */
-export interface ImportSource {
-  readonly entries: readonly SourceEntry[]
+export interface ImportInput {
+  readonly entries: readonly InputEntry[]
   /** With those that other importers have taken. */
-  readonly all: readonly SourceEntry[]
+  readonly all: readonly InputEntry[]
   /** The upload is one file, whose name says nothing about its format. */
   readonly isSingleFile: boolean
   /** It has the settings folder of Obsidian. */
@@ -39,7 +39,7 @@ export interface ImportSource {
   readonly scratch: Scratch
 }
 
-export interface SourceFile {
+export interface InputFile {
   /** Relative, with `/`, as in the folder or zip it came from. */
   readonly path: string
   readonly bytes: Uint8Array
@@ -49,7 +49,7 @@ export interface SourceFile {
   readonly reread?: () => Promise<Uint8Array>
 }
 
-export interface SourceAttachment extends Pick<SourceFile, 'path' | 'modifiedAt'> {
+export interface InputAttachment extends Pick<InputFile, 'path' | 'modifiedAt'> {
   readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 }
 
@@ -57,32 +57,32 @@ export type ImportItem = Traced & Item
 
 /** The files that an item is made from or reports on. A file that no item names gets a line in the report. */
 interface Traced {
-  readonly from?: readonly SourceEntry[]
+  readonly from?: readonly InputEntry[]
 }
 
 /** Files of the export's format that hold nothing of their own: settings, indexes, second copies of notes. */
 export type KnownParts = Traced & { readonly kind: 'part' }
 
-export function knownParts(from: readonly SourceEntry[]): KnownParts {
+export function knownParts(from: readonly InputEntry[]): KnownParts {
   return { kind: 'part', from }
 }
 
-export function attachmentFrom(entry: SourceEntry, path = entry.path): ImportItem {
+export function attachmentFrom(entry: InputEntry, path = entry.path): ImportItem {
   const file = { path, bytes: entry.stream(), modifiedAt: entry.modifiedAt }
   return { kind: 'attachment', file, from: [entry] }
 }
 
 /** The line for a file of the export that is not imported. */
-export function rejectedEntry(entry: SourceEntry, reason: Reason, path = entry.path): ImportItem {
+export function rejectedEntry(entry: InputEntry, reason: Reason, path = entry.path): ImportItem {
   return { ...rejectedFile(path, reason), from: [entry] }
 }
 
 type Item =
   /** Markdown that is taken byte for byte, or the manifest of a Quire export. */
-  | { readonly kind: 'file'; readonly file: SourceFile }
+  | { readonly kind: 'file'; readonly file: InputFile }
   | { readonly kind: 'note'; readonly note: ImportedNote; readonly source?: string }
   /** Read or skip its bytes before requesting the next item. */
-  | { readonly kind: 'attachment'; readonly file: SourceAttachment; readonly source?: string }
+  | { readonly kind: 'attachment'; readonly file: InputAttachment; readonly source?: string }
   | RejectedFile
   | ImportWarning
 
@@ -94,9 +94,9 @@ export interface Importer {
   /** Its notes have keys. All its exports then share one source, named by the label, whatever their files are called. */
   readonly hasKeys: boolean
   /** The entries that belong to an export in this format, told by their content. */
-  detect(source: ImportSource): Promise<readonly SourceEntry[]>
-  /** `source` holds only the detected entries. */
-  read(source: ImportSource): AsyncIterable<ImportItem | KnownParts>
+  detect(input: ImportInput): Promise<readonly InputEntry[]>
+  /** `input` holds only the detected entries. */
+  read(input: ImportInput): AsyncIterable<ImportItem | KnownParts>
 }
 
 /** A file cannot be read. The message is a sentence for the report. */

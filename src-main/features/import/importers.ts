@@ -10,7 +10,7 @@ import { roam } from './formats/roam.ts'
 import { simplenote } from './formats/simplenote.ts'
 import { standardNotes } from './formats/standard-notes.ts'
 import { bear, textBundle } from './formats/textbundle.ts'
-import type { Importer, ImportSource } from './importer.ts'
+import type { Importer, ImportInput } from './importer.ts'
 
 /** Each importer is offered the entries that those before it have left. */
 const importers: readonly Importer[] = [
@@ -32,18 +32,18 @@ const importers: readonly Importer[] = [
 
 export interface Detected {
   readonly importer: Importer
-  readonly source: ImportSource
+  readonly input: ImportInput
 }
 
 /** The one place where the format is detected. A zip or folder may hold exports of several apps. */
-export async function detect(source: ImportSource): Promise<Detected[]> {
+export async function detect(input: ImportInput): Promise<Detected[]> {
   const detected: Detected[] = []
-  let rest = source.entries
+  let rest = input.entries
   for (const importer of importers) {
     if (rest.length === 0) break
-    const entries = await importer.detect({ ...source, entries: rest })
+    const entries = await importer.detect({ ...input, entries: rest })
     if (entries.length === 0) continue
-    detected.push({ importer, source: { ...source, entries } })
+    detected.push({ importer, input: { ...input, entries } })
     const claimed = new Set(entries)
     rest = rest.filter((entry) => !claimed.has(entry))
   }

@@ -13,7 +13,7 @@ import type { Scratch } from './containers/scratch.ts'
 import { Unpacking, type UnpackOptions } from './containers/unpacking.ts'
 import { unrecognizedExport } from './formats/markdown.ts'
 import { isOfficeDocument, unopenedOfficeReason, wordImporter } from './formats/office.ts'
-import type { ImportItem, ImportSource, SourceEntry } from './importer.ts'
+import type { ImportInput, ImportItem, InputEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { unreadableApps } from './unreadable-apps.ts'
 import type { StoredFile, Upload } from './uploads.ts'
@@ -29,7 +29,7 @@ export interface ExportFacts {
 
 export interface OpenedImport extends ExportFacts {
   /** The file that an item with this path was read from. */
-  entryAt(path: string): SourceEntry | undefined
+  entryAt(path: string): InputEntry | undefined
   /** May be called again, but not concurrently. */
   items(): AsyncIterable<ImportItem>
 }
@@ -67,7 +67,7 @@ async function open(
   const files = upload.kind === 'file' ? [upload.file] : upload.files
   const size = files.reduce((sum, { start, end }) => sum + end - start, 0)
   const unpacking = new Unpacking(scratch, options, size)
-  const sourceOf = (entries: readonly SourceEntry[], isSingleFile: boolean): ImportSource => ({
+  const inputOf = (entries: readonly InputEntry[], isSingleFile: boolean): ImportInput => ({
     entries,
     all: entries,
     isSingleFile,
@@ -75,8 +75,8 @@ async function open(
     language: options.language,
     scratch,
   })
-  const find = (entries: readonly SourceEntry[], isSingleFile: boolean) =>
-    detect(sourceOf(entries, isSingleFile))
+  const find = (entries: readonly InputEntry[], isSingleFile: boolean) =>
+    detect(inputOf(entries, isSingleFile))
   const name =
     upload.kind === 'file' ? fileNameOf(upload.file.path.replaceAll('\\', '/')) : upload.source
   let detected: Detected[] = []
@@ -107,7 +107,7 @@ async function open(
       if (await isOfficeDocument(entries)) {
         const document = { ...file, path: name || 'Document.docx' }
         detected = [
-          { importer: await wordImporter(document, entries), source: sourceOf([document], true) },
+          { importer: await wordImporter(document, entries), input: inputOf([document], true) },
         ]
       } else {
         detected = await find(entries, false)
@@ -118,7 +118,7 @@ async function open(
   const { codePage, rejected } = unpacking
   const notices = codePage === null ? [] : [warning(name || 'The zip', aboutCodePage(codePage))]
   const { settings, warnings } = await vaultSettingsIn(unpacking.settings, options.language)
-  let byPath: ReadonlyMap<string, SourceEntry> | undefined
+  let byPath: ReadonlyMap<string, InputEntry> | undefined
   return {
     entryAt: (path) => {
       byPath ??= entriesByPath(detected)
@@ -137,13 +137,13 @@ async function open(
 }
 
 /** Of two files with one path, the first is imported. */
-function entriesByPath(detected: readonly Detected[]): ReadonlyMap<string, SourceEntry> {
-  const entries = detected.flatMap(({ source }) => source.entries)
+function entriesByPath(detected: readonly Detected[]): ReadonlyMap<string, InputEntry> {
+  const entries = detected.flatMap(({ input }) => input.entries)
   return new Map(entries.reverse().map((entry) => [entry.path, entry]))
 }
 
 /** Why a single file that no importer recognizes is rejected. */
-async function unknownReason(file: SourceEntry, head: Uint8Array): Promise<Message> {
+async function unknownReason(file: InputEntry, head: Uint8Array): Promise<Message> {
   if (file.size === 0) return message('import.empty-file', 'The file is empty. Export it again.')
   if (officeName.test(file.path)) return unopenedOfficeReason(file.path, head)
   const [app] = await unreadableApps([file])

@@ -1,7 +1,7 @@
 /** Recognizes the notes of apps that have no importer, so that the report can say what became of them. */
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { formatNames, warning } from '../../core/note-files/reading/report-lines.ts'
-import type { ImportItem, SourceEntry } from './importer.ts'
+import type { ImportItem, InputEntry } from './importer.ts'
 import { headOf } from './text/reading.ts'
 
 interface UnreadableApp {
@@ -30,14 +30,12 @@ const apps: readonly UnreadableApp[] = [
 ]
 
 /** One warning for each such app that has files among these. */
-export async function unreadableAppWarnings(
-  entries: readonly SourceEntry[],
-): Promise<ImportItem[]> {
+export async function unreadableAppWarnings(entries: readonly InputEntry[]): Promise<ImportItem[]> {
   return (await unreadableApps(entries)).map(({ app, reason }) => warning(app, reason))
 }
 
 export async function unreadableApps(
-  entries: readonly SourceEntry[],
+  entries: readonly InputEntry[],
 ): Promise<{ readonly app: string; readonly reason: Message }[]> {
   const found = []
   for (const { app, names, head, isRaw } of apps) {

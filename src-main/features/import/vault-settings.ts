@@ -10,7 +10,7 @@ import {
   warning,
 } from '../../core/note-files/reading/report-lines.ts'
 import { readVaultSettings } from '../../logic/periodic/vault-settings.ts'
-import type { SourceEntry } from './importer.ts'
+import type { InputEntry } from './importer.ts'
 import { settingsBytesMax } from './limits.ts'
 import { quietly, readText } from './text/reading.ts'
 
@@ -21,10 +21,10 @@ interface VaultSettings {
 
 /** Of several vaults, the outermost counts. */
 export async function vaultSettingsIn(
-  files: readonly SourceEntry[],
+  files: readonly InputEntry[],
   language: string,
 ): Promise<VaultSettings> {
-  const rootOf = ({ path }: SourceEntry): string => path.slice(0, path.lastIndexOf('.obsidian/'))
+  const rootOf = ({ path }: InputEntry): string => path.slice(0, path.lastIndexOf('.obsidian/'))
   const [root = ''] = files.map(rootOf).sort((a, b) => a.length - b.length)
   const json = new Map<string, unknown>()
   const warnings: ImportWarning[] = []

@@ -37,7 +37,7 @@ export interface BacklinkPorts extends IndexedNotes {
 }
 
 export interface Backlink {
-  readonly source: NoteNames
+  readonly linker: NoteNames
   readonly text: string
   readonly links: readonly MarkdownLink[]
 }
@@ -60,22 +60,22 @@ export async function findBacklinks<T>(
   present: (backlink: Backlink) => T,
 ): Promise<{ readonly notes: readonly T[]; readonly total: number }> {
   await index.read()
-  const sources = linkingNotes(index, id, option).toSorted(byTitle)
+  const linkers = linkingNotes(index, id, option).toSorted(byTitle)
   const slice = slices()
   const found: T[] = []
-  for (const source of sources.slice(0, limit)) {
-    const text = (await notes.markdown(source.id)) ?? ''
+  for (const linker of linkers.slice(0, limit)) {
+    const text = (await notes.markdown(linker.id)) ?? ''
     const links = (await offloadFor(offload, text.length).run(linksOf, text)).filter((link) => {
       const name = linkNameOf(link)
-      return name !== null && resolveTarget(index, source, name, option) === id
+      return name !== null && resolveTarget(index, linker, name, option) === id
     })
-    if (links.length > 0) found.push(present({ source, text, links }))
+    if (links.length > 0) found.push(present({ linker, text, links }))
     await slice()
   }
-  return { notes: found, total: found.length + Math.max(0, sources.length - limit) }
+  return { notes: found, total: found.length + Math.max(0, linkers.length - limit) }
 }
 
-export function withSentences({ source, text, links }: Backlink): LinkingNote {
+export function withSentences({ linker, text, links }: Backlink): LinkingNote {
   const contexts = links.slice(0, contextsMax).map((link) => {
     const label = link.kind === 'wiki' ? link.label : plainLine(link.label ?? '')
     const context = contextOf(text, link, label || link.destination.replaceAll('#', ' › '))
@@ -84,7 +84,7 @@ export function withSentences({ source, text, links }: Backlink): LinkingNote {
     const key = [...text.slice(0, link.from).matchAll(/^([^\s#-][^:\n]*):/gm)].at(-1)?.[1]
     return { ...context, before: key === undefined ? '' : `${key}: `, after: '' }
   })
-  return { ...linkedNote(source), contexts, count: links.length }
+  return { ...linkedNote(linker), contexts, count: links.length }
 }
 
 export async function findMentions(
@@ -99,8 +99,8 @@ export async function findMentions(
   const found: [NoteNames, LinkingNote][] = []
   for await (const stored of search.textsWith(mentionedNames(index, id))) {
     await slice()
-    const source = stored.id === id ? undefined : index.names.get(stored.id)
-    if (source === undefined || !isIncluded(stored.dataKind, option)) continue
+    const linker = stored.id === id ? undefined : index.names.get(stored.id)
+    if (linker === undefined || !isIncluded(stored.dataKind, option)) continue
     const text = asMarkdown(stored.dataKind, stored.text)
     if (text.search(pattern) < 0) continue
     const all = await offloadFor(offload, text.length).run(mentionsIn, text, pattern)
@@ -109,7 +109,7 @@ export async function findMentions(
     const contexts = spans
       .slice(0, contextsMax)
       .map((span) => contextOf(text, span, text.slice(span.from, span.to)))
-    found.push([source, { ...linkedNote(source), contexts, count: spans.length }])
+    found.push([linker, { ...linkedNote(linker), contexts, count: spans.length }])
   }
   found.sort(([a], [b]) => byTitle(a, b))
   return { notes: found.slice(0, limit).map(([, note]) => note), total: found.length }

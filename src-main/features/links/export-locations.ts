@@ -28,7 +28,7 @@ export function exportLocations(ports: Ports, from: NoteId, text: string): Expor
   // A note in the trash is exported alone.
   const pathOf = (id: NoteId) =>
     paths.get(id) ?? exportPaths(asExported(notes, id))[0]?.path ?? null
-  const [source] = asExported(notes, from)
+  const [linker] = asExported(notes, from)
   let files: ReadonlyMap<FileRecord, string> | null = null
   const filePaths = (note: ExportedNote) => {
     // Only this note's links decide where a file that was added in Quire goes.
@@ -44,9 +44,9 @@ export function exportLocations(ports: Ports, from: NoteId, text: string): Expor
   return {
     note: pathOf,
     file: (link) => {
-      const file = source && attachments.names.resolve(link, homeOfNote(source.origin))
-      if (source === undefined || !file) return null
-      files ??= filePaths(source)
+      const file = linker && attachments.names.resolve(link, homeOfNote(linker.origin))
+      if (linker === undefined || !file) return null
+      files ??= filePaths(linker)
       return files.get(file) ?? null
     },
   }

@@ -22,15 +22,15 @@ export async function findQuotes(
   const paths = [file.path, ...(file.formerPaths ?? [])].flatMap((path) => [path, linkTo(path)])
   const slice = slices()
   const found: FileQuote[] = []
-  for (const id of [...index.sourcesWith(new Set(paths.map(linkKey)))].sort()) {
-    const source = index.names.get(id)
-    if (source === undefined) continue
+  for (const id of [...index.linkersWith(new Set(paths.map(linkKey)))].sort()) {
+    const linker = index.names.get(id)
+    if (linker === undefined) continue
     const text = (await notes.markdown(id)) ?? ''
     if (!text.includes('selection=')) continue
     for (const { link, words } of await offloadFor(offload, text.length).run(quotesIn, text)) {
       const fragment = link.heading ?? ''
       if (fragment.includes('selection=') && findsFile(link, id))
-        found.push({ note: linkedNote(source), offset: link.from, fragment, words })
+        found.push({ note: linkedNote(linker), offset: link.from, fragment, words })
     }
     await slice()
   }

@@ -71,10 +71,10 @@ export async function outerLinkError(
     target === id || allowsNote(notebooks, notes.note(target))
   // A note that returns from Trash gets back the links within the notebooks, wherever they have led meanwhile.
   const isRestored = index.get(id)?.trashed === true
-  const sources = [...index.sourcesWith(keys)].filter((each) =>
+  const linkers = [...index.linkersWith(keys)].filter((each) =>
     isRestored ? !isInside(each) : each !== id,
   )
-  if (sources.length === 0) return null
+  if (linkers.length === 0) return null
   const before = { names: index.names, files: attachments.names }
   const withTrash = { ...before, names: index.names.with(trashedWith(ports, keys)) }
   const after = {
@@ -82,17 +82,17 @@ export async function outerLinkError(
     files: filesWith(ports, dataFiles),
   }
   const slice = slices()
-  for (const source of sources.flatMap((each) => index.get(each) ?? [])) {
-    for (const link of source.text?.links.map(unpackLink) ?? []) {
+  for (const linker of linkers.flatMap((each) => index.get(each) ?? [])) {
+    for (const link of linker.text?.links.map(unpackLink) ?? []) {
       if (!keys.has(linkKey(link.name))) continue
-      const targetIn = (vault: Vault) => targetOf(ports, vault, source.names, link)
+      const targetIn = (vault: Vault) => targetOf(ports, vault, linker.names, link)
       const present = targetIn(before)
-      const isOutside = !isInside(source.names.id)
+      const isOutside = !isInside(linker.names.id)
       // A link from outside waits for its note in Trash, so that trashing a note does not free its name.
       const meant = present ?? (isOutside ? targetIn(withTrash) : null)
       if (meant === null || (!isOutside && isInside(meant))) continue
       const next = targetIn(after)
-      const mayLeadNowhere = present === null || changed.trashed || source.trashed
+      const mayLeadNowhere = present === null || changed.trashed || linker.trashed
       if (next === null ? !mayLeadNowhere : next !== meant) return redirectsLink
     }
     await slice()

@@ -63,9 +63,9 @@ export async function listLinks(
   const dataNotes = request.dataNotes ?? dataKindOf(notes.note(id)?.fields) !== null
   const all = { id, dataNotes, limit: Number.POSITIVE_INFINITY }
   const backlinks = await findBacklinks(ports, all, (found) => {
-    const { source, text, links } = found
+    const { linker, text, links } = found
     const { from, to } = sentenceAround(text, links[0] ?? { from: 0, to: 0 })
-    return { ...linkedNote(source), context: deepCopy(text.slice(from, to).trim()) }
+    return { ...linkedNote(linker), context: deepCopy(text.slice(from, to).trim()) }
   })
   const text = await notes.markdown(id)
   if (text === null) return null

@@ -10,7 +10,7 @@ import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { chosenNote, type ExportedNote } from '../../core/note-files/export-paths.ts'
-import { capture, type NoteSource } from '../../core/note-files/note-outlines.ts'
+import { capture, type NoteAccess } from '../../core/note-files/note-outlines.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
@@ -24,18 +24,18 @@ const finderField = 'foundBy'
 const saved = { ms: 0 }
 
 export class Folding {
-  readonly #source: NoteSource
+  readonly #noteAccess: NoteAccess
   readonly #view: Pick<NotesView, 'metadata'>
   readonly #writes: Writes
   readonly #finder: string
 
   constructor(
-    source: NoteSource,
+    noteAccess: NoteAccess,
     view: Pick<NotesView, 'metadata'>,
     writes: Writes,
     install: string,
   ) {
-    this.#source = source
+    this.#noteAccess = noteAccess
     this.#view = view
     this.#writes = writes
     this.#finder = textHash(install).slice(0, 8)
@@ -79,7 +79,7 @@ export class Folding {
   /** Whether a note in Trash has another text or title than the device that moved it there saw. */
   async isEditedSince(id: NoteId): Promise<boolean> {
     const seen = this.#trashRecord(id)
-    const note = seen === null ? null : await capture(this.#source, id, chosenNote)()
+    const note = seen === null ? null : await capture(this.#noteAccess, id, chosenNote)()
     return note !== null && trashRecordOf({ title: note.title, text: note.body }).value !== seen
   }
 

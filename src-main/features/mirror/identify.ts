@@ -77,7 +77,7 @@ export async function identify(
   const match = async (some: readonly NoteFile[], isFromOtherMirror: boolean) => {
     const notes = candidates.filter((note) => note.isFromOtherMirror === isFromOtherMirror)
     return [...(await matchByKind(some, notes, evidence))].map(([file, note]): Identified => {
-      const movedFrom = placed.has(note.id) ? null : sourceOf(session, file, note)
+      const movedFrom = placed.has(note.id) ? null : movedFromOf(session, file, note)
       placed.add(note.id)
       const isKnownContent = file.hashes.some((hash) => note.hashes.includes(hash))
       return { file, noteId: note.id, movedFrom, isKnownContent }
@@ -247,7 +247,7 @@ async function candidatesFor(
 }
 
 /** Null if the file does not move its note: it is at the note's path, or at an old one. */
-function sourceOf(session: Session, { path, title }: NoteFile, note: Candidate): string | null {
+function movedFromOf(session: Session, { path, title }: NoteFile, note: Candidate): string | null {
   if (note.file === 'present') return null
   if (note.recordedPath !== undefined) return note.recordedPath === path ? null : note.recordedPath
   const [from = path] = note.paths

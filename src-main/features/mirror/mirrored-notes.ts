@@ -34,7 +34,7 @@ import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import type { DeclaredLink } from '../../core/link-keeping/own-links.ts'
 import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
 import { decodeMarkdown, type MarkdownText } from '../../core/note-files/markdown-file.ts'
-import { capture, type NoteSource } from '../../core/note-files/note-outlines.ts'
+import { capture, type NoteAccess } from '../../core/note-files/note-outlines.ts'
 import {
   decodeText,
   systemLanguage,
@@ -97,7 +97,7 @@ export interface SaveBase {
 
 /** What the mirror needs of the current membership. */
 export interface MirrorParts {
-  readonly source: NoteSource
+  readonly noteAccess: NoteAccess
   readonly attachments: Attachments
   readonly machine: { readonly state: Pick<NotesState, 'members' | 'format'> }
   readonly view: Pick<NotesView, 'metadata'>
@@ -124,10 +124,10 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
   const { attachments, view, documents, historyView } = member
   const { renames } = member.links
   const writes = member.writes()
-  const folding = new Folding(member.source, view, writes, install)
+  const folding = new Folding(member.noteAccess, view, writes, install)
   const exists = (id: NoteId): boolean => view.metadata(id) !== null
   /** A note that is purged before it was ever sent leaves no trace. */
-  const known = new Set(member.source.ids())
+  const known = new Set(member.noteAccess.ids())
   const wasHere = (id: NoteId): boolean => known.has(id) || documents.isIdTaken(id)
   const restore = async (id: NoteId): Promise<void> => {
     if (folding.isFolded(id)) await folding.unfold(id)
@@ -135,7 +135,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
       unwrap(await writes.editMetadata(id, { kind: 'restore' }, saved))
   }
   const texts: NoteTexts = {
-    text: async (id) => (await capture(member.source, id)())?.body ?? null,
+    text: async (id) => (await capture(member.noteAccess, id)())?.body ?? null,
     async version(id, rev) {
       const version = await historyView.version(id, rev)
       return version.ok ? version.value.text : null
@@ -161,7 +161,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     const address = { source: mirrorSource, path }
     const { given, next } = noteIdsOf(address, (id) => documents.isIdTaken(id))
     const made = isShared ? given.findLast(lacksFile) : undefined
-    const namesake = made === undefined ? null : await capture(member.source, made)()
+    const namesake = made === undefined ? null : await capture(member.noteAccess, made)()
     if (namesake !== null && preferredPath(namesake) === portablePath(path)) {
       if (await hasVersion(namesake, text)) return namesake.id
       if (continues(writingOf(kind, namesake.body), writingOf(kind, text))) {
@@ -182,11 +182,11 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     return id
   }
   return {
-    ids: member.source.ids,
+    ids: member.noteAccess.ids,
     /** With pending edits; null if the note is in the trash or purged. */
     read(id: NoteId): Promise<ExportedNote | null> {
       if (exists(id)) known.add(id)
-      return capture(member.source, id)()
+      return capture(member.noteAccess, id)()
     },
     exists,
     /** Also of a note in Trash. */
@@ -195,7 +195,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     /** It belongs to another group, or to a later state of this one. */
     isForeign: (id: NoteId): boolean => !exists(id) && !wasHere(id),
     /** The first version that is kept, if earlier ones were deleted. */
-    historyFrom: (id: NoteId): number | undefined => member.source.note(id)?.historyStart?.rev,
+    historyFrom: (id: NoteId): number | undefined => member.noteAccess.note(id)?.historyStart?.rev,
     hadText,
     hasVersion,
     /** With pending versions, newest first. */
@@ -208,7 +208,9 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     },
     /** By the present settings, finds the id that Quire gives the note of the day or week which a path names. Null: it names none. */
     periodicIds(): (path: string) => NoteId | null {
-      const records = recordsIn(member.source.ids().map((id) => view.metadata(id)?.fields ?? {}))
+      const records = recordsIn(
+        member.noteAccess.ids().map((id) => view.metadata(id)?.fields ?? {}),
+      )
       const periods = [new PeriodicNotes('day', records), new PeriodicNotes('week', records)]
       return (path) => {
         for (const periodic of dataKindOfPath(path) === null ? periods : []) {
@@ -220,7 +222,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     },
     folding,
     mayBecomeDataNote,
-    dataKindOf: (id: NoteId): DataKind | null => dataKindOf(member.source.note(id)?.fields),
+    dataKindOf: (id: NoteId): DataKind | null => dataKindOf(member.noteAccess.note(id)?.fields),
     /** The file at the path that it had as an attachment; null if it was made as a note. */
     originalOf(file: DataFile): DataFile | null {
       const { origin } = attachments.dataWriter.metadataOf(file.note)
@@ -289,7 +291,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
       if (base === body) return true
       await restore(id)
       // [I10] Until the group has the note, any save may be the one that shows another mirror's note to be the same file.
-      const isOwnVersion = member.source.note(id) === undefined
+      const isOwnVersion = member.noteAccess.note(id) === undefined
       unwrap(
         await writes.mergeText(id, { base, body, listsRemoved, isOwnVersion, ...stale }, saved),
       )

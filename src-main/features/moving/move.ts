@@ -1,4 +1,4 @@
-/** The source's side of a move: sends the notes, compares the copies, and only then puts the originals into Trash. */
+/** The sender's side of a move: sends the notes, compares the copies, and only then puts the originals into Trash. */
 import { dataKindIn } from '../../../src-shared/basics/data-kind.ts'
 import { type NoteId, newEpoch } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'

@@ -75,7 +75,7 @@ export class Naming {
     const { index } = this.#parts.links
     const titled = { ...names, ...noTextNames, formerNames: [] }
     const after = index.names.with([titled])
-    return [...index.sourcesOf([titled])].some((id) => {
+    return [...index.linkersOf([titled])].some((id) => {
       const from = this.#arriving.has(id) ? undefined : index.get(id)
       return from?.text?.links.map(unpackLink).some((link) => {
         const meant = index.names.resolve(from.names, link)?.note.id

@@ -181,7 +181,7 @@ function finishWalk(document: Document, walk: Walk): Document {
     pending,
     text,
     offlineUpTo: nextOfflineUpTo(walk),
-    pendingSource: pending.commands.length === 0 ? undefined : document.pendingSource,
+    pendingMethod: pending.commands.length === 0 ? undefined : document.pendingMethod,
     proposedSeq: isMapped ? 0 : document.proposedSeq,
     mayPipeline: document.mayPipeline || (confirmed > 0 && pending.sentCount === 0),
   }

@@ -22,7 +22,7 @@ import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { weightOf } from '../../../src-shared/notes/replicated/splice.ts'
-import type { EditSource } from '../../../src-shared/rebasing/decision.ts'
+import type { EditMethod } from '../../../src-shared/rebasing/decision.ts'
 import { outlineOfQueue } from './long-queues.ts'
 import type { Replay } from './parcels/parcel.ts'
 import type { BaseChange, PendingNote } from './pending.ts'
@@ -43,7 +43,7 @@ export interface Document {
   /** Pending commands up to this seq are merged by words, not mapped by characters: offline edits, and see `requireMerge`. 0: none. */
   readonly offlineUpTo: number
   /** Set while a program's edit may be among the pending commands. After a restart, they all count as offline edits. */
-  readonly pendingSource?: EditSource | undefined
+  readonly pendingMethod?: EditMethod | undefined
   /** Null: the next edit starts a new version, as after opening. */
   readonly openVersion: OpenVersion | null
   /** What the screen shows. */

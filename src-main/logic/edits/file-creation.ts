@@ -17,15 +17,15 @@ export interface CommonStart {
   readonly later: readonly NoteCommand[]
 }
 
-export type NoteSource = Pick<Note, 'origin' | 'fields'>
+export type NoteBeginning = Pick<Note, 'origin' | 'fields'>
 
 /** Whether the note comes from an imported file or from a backup. */
-export function isFromFile({ origin, fields }: NoteSource): boolean {
+export function isFromFile({ origin, fields }: NoteBeginning): boolean {
   return origin !== null || backupField in fields
 }
 
 /** Whether the note was created with this text, from a file or a backup. */
-export function beganWith({ origin, fields }: NoteSource, text: string): boolean {
+export function beganWith({ origin, fields }: NoteBeginning, text: string): boolean {
   return origin?.imported.text === textHash(text) || fields[backupField] === shortHash(text)
 }
 

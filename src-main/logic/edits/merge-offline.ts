@@ -7,7 +7,7 @@ import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { ChangeNote, NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { type EditSource, needsMerge } from '../../../src-shared/rebasing/decision.ts'
+import { type EditMethod, needsMerge } from '../../../src-shared/rebasing/decision.ts'
 import { type MergedBatch, withConflictRecord } from './conflict-records.ts'
 import {
   type EarlierMerge,
@@ -41,7 +41,7 @@ export interface RemoteChange {
   /** Commands up to this seq were made offline. */
   readonly offlineUpTo: number
   /** How the other commands were made. */
-  readonly source: EditSource
+  readonly method: EditMethod
   /** The links and tags that renames have rewritten in this note. */
   readonly rewrites: readonly Rewrite[]
   /** The applied note, which has the remote change. */
@@ -95,7 +95,7 @@ export function rebaseOnRemote(
  */
 function mergesLiveEdits(
   commands: readonly NoteCommand[],
-  { text, foreign, offlineUpTo, source, rewrites, note }: RemoteChange,
+  { text, foreign, offlineUpTo, method, rewrites, note }: RemoteChange,
   known: readonly EarlierMerge[],
 ): boolean {
   const edits = commands.filter((each) => each.kind === 'note.change')
@@ -107,7 +107,7 @@ function mergesLiveEdits(
   if (own.some((each) => concurrentWith(each, restorations).length > 0)) return true
   const local = composeAll([first, ...rest])
   const kind = dataKindOf(note.fields)
-  if (needsMerge({ text, kind, ours: local, theirs: foreign, first: 'ours', source })) return true
+  if (needsMerge({ text, kind, ours: local, theirs: foreign, first: 'ours', method })) return true
   if (rewrites.length === 0 || !collide(local, foreign)) return false
   const texts: Texts = [text, splice(text, foreign), splice(text, local)]
   return mergeInputs(texts, { kind, rewrites }).texts !== texts

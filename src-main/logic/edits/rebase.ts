@@ -60,11 +60,11 @@ export function rebaseEdit(
   }
   const changes = changesOf(base)
   const theirs = composeAll(since.changes)
-  const source = typeof edit === 'string' ? 'text' : 'changes'
+  const method = typeof edit === 'string' ? 'text' : 'changes'
   const isLive = kind !== 'apart'
   const isMapped =
     isLive &&
-    !needsMerge({ text: base, kind: dataKind, ours: changes, theirs, first: 'theirs', source })
+    !needsMerge({ text: base, kind: dataKind, ours: changes, theirs, first: 'theirs', method })
   const mapEdit = () => ({ changes: mapByCharacters(base, theirs, changes).foreign })
   if (isMapped && rewrites.length === 0) return mapEdit()
   const given: Texts = [base, screen, splice(base, changes)]

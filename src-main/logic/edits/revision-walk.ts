@@ -13,7 +13,7 @@ import {
   isIdle,
   splice,
 } from '../../../src-shared/notes/replicated/splice.ts'
-import type { EditSource } from '../../../src-shared/rebasing/decision.ts'
+import type { EditMethod } from '../../../src-shared/rebasing/decision.ts'
 import { type Document, noneOffline } from './document.ts'
 import type { EarlierMerge } from './earlier-merge.ts'
 import { type RemoteChange, rebaseOnRemote } from './merge-offline.ts'
@@ -26,7 +26,7 @@ export interface Walk {
   readonly note: Note
   readonly client: DeviceId
   readonly offlineUpTo: number
-  readonly source: EditSource
+  readonly method: EditMethod
   text: string
   base: number
   commands: readonly NoteCommand[]
@@ -49,7 +49,7 @@ export function newWalk(document: Document, note: Note, offlineUpTo: number): Wa
     client: document.client,
     // A pending merge result is merged again, not mapped: the next remote change may contain the same lines.
     offlineUpTo: Math.max(offlineUpTo, document.offlineUpTo),
-    source: document.pendingSource ?? 'typing',
+    method: document.pendingMethod ?? 'typing',
     text: baseText,
     base,
     commands,
@@ -153,9 +153,9 @@ export function remoteChangeOf(
   foreign: Changes,
   over: readonly [number, number],
 ): RemoteChange {
-  const { text, base, offlineUpTo, source, note, commands } = walk
+  const { text, base, offlineUpTo, method, note, commands } = walk
   const rewrites = commands.length === 0 ? [] : rewritesIn(note.fields, commands)
-  return { text, base, foreign, over, offlineUpTo, source, isGuess: false, rewrites, note }
+  return { text, base, foreign, over, offlineUpTo, method, isGuess: false, rewrites, note }
 }
 
 export function addStep(walk: Walk, changes: Changes, author: string): void {

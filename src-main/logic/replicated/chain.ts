@@ -13,7 +13,7 @@ export const chainStart = ''
 
 /**
  * The next hash of the chain: SHA-256 over the previous hash, the log position and the command. With a note's newest hash a
- * device can verify a history from any source.
+ * device can verify a history from anywhere.
  */
 export function chainAfter(previous: string, command: NoteCommand, at: LogPosition): string {
   const { index, term } = at

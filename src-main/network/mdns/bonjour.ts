@@ -196,7 +196,7 @@ function readService(service: Service): Seen {
     instance: service.name,
     addresses: service.addresses ?? [],
     port: service.port,
-    source: service.referer?.address ?? '',
+    sender: service.referer?.address ?? '',
     txt: service.txt ?? {},
     txtBytes: chunks.reduce<number>((sum, chunk) => sum + lengthOf(chunk), 0),
   }

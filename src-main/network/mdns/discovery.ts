@@ -16,7 +16,7 @@ import { formatAddress, isLinkLocal, isLoopback, parseAddress } from '../transpo
 import type { Multicast, MulticastFailure, MulticastSession, Seen } from './multicast.ts'
 
 export const foundMax = 64
-export const foundPerSourceMax = 4
+export const foundPerSenderMax = 4
 export const txtBytesMax = 256
 /** Query interval. A device that misses three queries is forgotten. */
 export const questionMs = 10_000
@@ -85,7 +85,7 @@ export function isJoinable(found: FoundDevice, local: ClusterId, mayJoin: boolea
 interface Entry {
   readonly found: FoundDevice
   readonly instance: string
-  readonly source: string
+  readonly sender: string
   forgetAt: number
 }
 
@@ -93,11 +93,11 @@ export class Discovery {
   readonly #options: DiscoveryOptions
   /** Random, so that it reveals no host name or user name. */
   readonly #instance: string
-  /** Keyed by source and instance, so that one sender cannot overwrite another's entry. */
+  /** Keyed by sender and instance, so that one sender cannot overwrite another's entry. */
   readonly #entries = new Map<string, Entry>()
   readonly #stops: (() => void)[] = []
   /** Source addresses of our own announcements, that is, this machine's addresses. */
-  readonly #localSources = new Set<string>()
+  readonly #localSenders = new Set<string>()
   #announcement: Announcement | null = null
   #session: MulticastSession | null = null
   #nextRef = 1
@@ -138,7 +138,7 @@ export class Discovery {
 
   /** Whether we have received one of our own announcements since the start. */
   get receivesOwnPackets(): boolean {
-    return this.#localSources.size > 0
+    return this.#localSenders.size > 0
   }
 
   /** Socket errors since the sockets were last reopened. */
@@ -198,16 +198,16 @@ export class Discovery {
   }
 
   #onSeen(seen: Seen): void {
-    if (seen.instance === this.#instance) return this.#onLocalAnnouncement(seen.source)
-    const read = readSeen(seen, this.#localSources.has(seen.source))
+    if (seen.instance === this.#instance) return this.#onLocalAnnouncement(seen.sender)
+    const read = readSeen(seen, this.#localSenders.has(seen.sender))
     if (read === null) return
-    const key = `${seen.source} ${seen.instance}`
+    const key = `${seen.sender} ${seen.instance}`
     const forgetAt = this.#options.clock.now() + forgetMs
     const before = this.#entries.get(key)
-    if (before === undefined && !this.#hasRoomFor(seen.source)) return
+    if (before === undefined && !this.#hasRoomFor(seen.sender)) return
     const ref = before?.found.ref ?? this.#refOf(seen.instance, read) ?? `found-${this.#nextRef++}`
     const found: FoundDevice = { ref, ...read }
-    this.#entries.set(key, { found, instance: seen.instance, source: seen.source, forgetAt })
+    this.#entries.set(key, { found, instance: seen.instance, sender: seen.sender, forgetAt })
     if (before !== undefined && same(before.found, found)) return
     this.#options.found(found)
     this.#options.changed()
@@ -222,7 +222,7 @@ export class Discovery {
     return null
   }
 
-  /** Takes the fields of the first fresh entry and the addresses of all entries, source addresses first. */
+  /** Takes the fields of the first fresh entry and the addresses of all entries, sender addresses first. */
   #mergeEntries(entries: readonly Entry[]): FoundDevice {
     const now = this.#options.clock.now()
     // An entry that missed the last query may be unreachable now.
@@ -238,9 +238,9 @@ export class Discovery {
     return { ...first, addresses: [...new Set(all)] }
   }
 
-  #onLocalAnnouncement(source: string): void {
-    if (this.#localSources.size >= localSourcesMax) this.#localSources.clear()
-    this.#localSources.add(source)
+  #onLocalAnnouncement(sender: string): void {
+    if (this.#localSenders.size >= localSendersMax) this.#localSenders.clear()
+    this.#localSenders.add(sender)
   }
 
   /** Only shortens the expiry: a device that is still there will answer the next query. */
@@ -268,10 +268,10 @@ export class Discovery {
     if (this.#entries.size !== before) this.#options.changed()
   }
 
-  #hasRoomFor(source: string): boolean {
+  #hasRoomFor(sender: string): boolean {
     if (this.#entries.size >= foundMax) return false
-    const ofSource = [...this.#entries.values()].filter((entry) => entry.source === source)
-    return ofSource.length < foundPerSourceMax
+    const ofSender = [...this.#entries.values()].filter((entry) => entry.sender === sender)
+    return ofSender.length < foundPerSenderMax
   }
 }
 
@@ -289,13 +289,13 @@ function readSeen(seen: Seen, isLocalMachine: boolean): Omit<FoundDevice, 'ref'>
   return addresses.length === 0 ? null : { name, clusterId, state, addresses }
 }
 
-/** Addresses to dial. The packet's source comes first, because it is known to be connected to our network. */
-function addressesOf({ source, addresses, port }: Seen): readonly string[] {
+/** Addresses to dial. The packet's sender comes first, because it is known to be connected to our network. */
+function addressesOf({ sender, addresses, port }: Seen): readonly string[] {
   // A link-local address means the link on which the packet came.
-  const [, zone = ''] = /^fe[89ab][^%]*(%.+)$/i.exec(source) ?? []
+  const [, zone = ''] = /^fe[89ab][^%]*(%.+)$/i.exec(sender) ?? []
   const hosts = addresses.map((host) => (isLinkLocal(host) ? `${host}${zone}` : host))
-  const rest = hosts.filter((host) => host !== source && !isLoopback(host))
-  return usable(hosts.includes(source) ? [source, ...rest] : rest, port)
+  const rest = hosts.filter((host) => host !== sender && !isLoopback(host))
+  return usable(hosts.includes(sender) ? [sender, ...rest] : rest, port)
 }
 
 function usable(hosts: readonly string[], port: number): readonly string[] {
@@ -306,7 +306,7 @@ function usable(hosts: readonly string[], port: number): readonly string[] {
 }
 
 const addressesMax = 4
-const localSourcesMax = 16
+const localSendersMax = 16
 
 /** A TXT string holds at most 255 bytes, and the name is the only long field. */
 function shortName(name: string): string {

@@ -113,13 +113,13 @@ function listen(family: Family, options: HostNameOptions): Socket {
 }
 
 /** Only a machine on one of our links gets an answer (RFC 6762 §5.5). */
-function isNeighbor(source: string, { address, prefix, zone }: Network): boolean {
-  if (isLinkLocal(source)) return source.endsWith(`%${zone}`)
-  if (isIPv4(source) !== isIPv4(address)) return false
+function isNeighbor(sender: string, { address, prefix, zone }: Network): boolean {
+  if (isLinkLocal(sender)) return sender.endsWith(`%${zone}`)
+  if (isIPv4(sender) !== isIPv4(address)) return false
   const family = isIPv4(address) ? 'ipv4' : 'ipv6'
   const subnet = new BlockList()
   subnet.addSubnet(address, prefix, family)
-  return subnet.check(source, family)
+  return subnet.check(sender, family)
 }
 
 function typeOf(address: string): 'A' | 'AAAA' {

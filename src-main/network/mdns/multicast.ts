@@ -27,13 +27,13 @@ export interface Advertised {
   readonly txt: Readonly<Record<string, string>>
 }
 
-/** A response to a query. Every field may be forged, including `source`. */
+/** A response to a query. Every field may be forged, including `sender`. */
 export interface Seen {
   readonly instance: string
   readonly addresses: readonly string[]
   readonly port: number
   /** Where the packet came from; a link-local IPv6 address with our interface behind a percent sign. */
-  readonly source: string
+  readonly sender: string
   readonly txt: Readonly<Record<string, unknown>>
   readonly txtBytes: number
 }

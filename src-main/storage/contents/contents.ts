@@ -19,7 +19,7 @@ import { chunksOf, contentsDir, damagedDir, fileOf, isSoundIn, newDir } from './
 import { IncomingContent } from './incoming-content.ts'
 import { decodeName, encodeName, NewFile } from './new-file.ts'
 
-export type ByteSource = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
+export type ByteChunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
 export interface Content {
   /** SHA-256, hex. */
@@ -30,7 +30,7 @@ export interface Content {
 
 export type AddFileError =
   | { readonly kind: 'too-large' }
-  /** The source failed before its end. */
+  /** The stream failed before its end. */
   | { readonly kind: 'broken-off' }
   | { readonly kind: 'disk'; readonly failure: DiskFailure }
 
@@ -94,7 +94,7 @@ export class Contents {
   }
 
   /** Resolves when the bytes are durable. They are pinned against removal until `unpin` is called. */
-  async add(name: string, bytes: ByteSource): Promise<Outcome<Content, AddFileError>> {
+  async add(name: string, bytes: ByteChunks): Promise<Outcome<Content, AddFileError>> {
     const temporary = `${newDir}/${this.#next++}-${encodeName(name, this.#isEncrypted)}`
     return this.#guardAddition(temporary, async () => {
       await this.#prepare()
@@ -237,7 +237,7 @@ export class Contents {
     return this.#preparing
   }
 
-  async #write(temporary: string, bytes: ByteSource): Promise<Outcome<Content, AddFileError>> {
+  async #write(temporary: string, bytes: ByteChunks): Promise<Outcome<Content, AddFileError>> {
     const file = this.#newFile(temporary)
     const head: Uint8Array[] = []
     try {
@@ -249,7 +249,7 @@ export class Contents {
       }
     } catch (cause) {
       if (cause instanceof DiskFailed) throw cause
-      return fail({ kind: 'broken-off' }) // the source failed, not the disk
+      return fail({ kind: 'broken-off' }) // the stream failed, not the disk
     }
     return ok({ hash: file.hash(), size: file.size, type: typeOf(Buffer.concat(head)) })
   }

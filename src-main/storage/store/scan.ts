@@ -101,10 +101,10 @@ export async function inParallel<T>(
   workers: number,
   work: (item: T) => Promise<void>,
 ): Promise<void> {
-  const source = items[Symbol.iterator]()
+  const iterator = items[Symbol.iterator]()
   let failure: { readonly cause: unknown } | null = null
   const worker = async (): Promise<void> => {
-    for (let next = source.next(); !next.done && failure === null; next = source.next()) {
+    for (let next = iterator.next(); !next.done && failure === null; next = iterator.next()) {
       try {
         await work(next.value)
       } catch (cause) {

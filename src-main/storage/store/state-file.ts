@@ -42,7 +42,7 @@ export interface StateFileOptions {
 }
 
 /** The log that the state comes from. */
-export interface StateSource {
+export interface FollowedLog {
   readonly logId: string
   /** Index of the newest durable snapshot. */
   snapshotIndex(): number
@@ -63,7 +63,7 @@ export interface Stored extends Reach {
 export class StateFile implements Adapter<AppliedState> {
   readonly #options: StateFileOptions
   readonly #name: string
-  #source: StateSource | null = null
+  #followed: FollowedLog | null = null
   /** Null: the next write makes a new file. */
   #stored: Stored | null = null
   /** Bytes may follow the last commit. */
@@ -82,14 +82,14 @@ export class StateFile implements Adapter<AppliedState> {
   }
 
   /** Call before the first write. */
-  follow(source: StateSource): void {
-    this.#source = source
+  follow(followed: FollowedLog): void {
+    this.#followed = followed
   }
 
   /** Whether the file is up to date with the log applied to `index`. */
   holds(index: number): boolean {
     const stored = this.#stored
-    return stored?.index === index && stored.snapshotIndex === this.#source?.snapshotIndex()
+    return stored?.index === index && stored.snapshotIndex === this.#followed?.snapshotIndex()
   }
 
   /** Whether the file begins like one that `read` can use. */
@@ -135,15 +135,15 @@ export class StateFile implements Adapter<AppliedState> {
 
   /** Stores the state as it is at the call. Rejects with `DiskFailed`; the file then holds an earlier state, or this one. */
   write(data: AppliedState): Promise<void> {
-    const source = this.#source
-    if (source === null) return Promise.resolve()
+    const followed = this.#followed
+    if (followed === null) return Promise.resolve()
     const { index, term, confState } = data
     const position = { index, term, confState }
     const seriesSeen = [...data.seriesSeen]
-    const snapshotIndex = source.snapshotIndex()
+    const snapshotIndex = followed.snapshotIndex()
     const change = { state: freeze(data), position, seriesSeen, snapshotIndex }
     const epoch = this.#epoch
-    return this.#lock.run(() => this.#write(change, source.logId, () => this.#epoch !== epoch))
+    return this.#lock.run(() => this.#write(change, followed.logId, () => this.#epoch !== epoch))
   }
 
   /** Ends the writes under way soon. The file keeps its last whole state. */

@@ -40,7 +40,7 @@ interface Offer {
 }
 
 interface SuggestingProps {
-  readonly source: Suggester | undefined
+  readonly suggestions: Suggester | undefined
   readonly note: NoteId | null
   /** The names or values that the note has already. */
   readonly taken: () => readonly string[]
@@ -58,7 +58,7 @@ export function suggestingIn(view: EditorView, property: string | null) {
       ? list.map(({ name }) => name)
       : list.filter(({ name }) => name === property).flatMap(textsOf)
   }
-  return { source: view.state.facet(suggester), note: noteOf(view.state), taken, property }
+  return { suggestions: view.state.facet(suggester), note: noteOf(view.state), taken, property }
 }
 
 /** Those that contain the typed text, without the ones that the note has. Those that begin with it come first. */
@@ -74,7 +74,7 @@ function matching(used: readonly string[], typed: string, taken: readonly string
 
 /** The box of a property's name or value, with the suggestions for whichever field in it is being typed in. */
 export function SuggestingBox(props: SuggestingProps) {
-  const { source, note, taken, property, onFocusChange, children } = props
+  const { suggestions, note, taken, property, onFocusChange, children } = props
   const id = useId()
   const [offer, setOffer] = useState<Offer | null>(null)
   const requests = useRef(0)
@@ -90,18 +90,23 @@ export function SuggestingBox(props: SuggestingProps) {
   }
   /** Requested once while the box has the focus. */
   const used = useRef<Promise<readonly string[]> | null>(null)
-  const suggestUsed = async (source: Suggester, typed: string): Promise<readonly Suggestion[]> => {
-    if (property?.toLowerCase() === 'tags') return source.tags(typed)
-    used.current ??= property === null ? source.names() : source.values(property, note)
+  const suggestUsed = async (
+    suggestions: Suggester,
+    typed: string,
+  ): Promise<readonly Suggestion[]> => {
+    if (property?.toLowerCase() === 'tags') return suggestions.tags(typed)
+    used.current ??= property === null ? suggestions.names() : suggestions.values(property, note)
     return matching(await used.current, typed, taken())
   }
   const suggest = async (field: Field): Promise<void> => {
     const name = property === null ? undefined : /^\[\[([^[\]|#]*)$/.exec(field.value)?.[1]
     const isText = field.type.startsWith('text') && field.inputMode !== 'decimal'
-    if (source === undefined || !isText || field.value.trim() === '') return show(null)
+    if (suggestions === undefined || !isText || field.value.trim() === '') return show(null)
     const request = ++requests.current
     const found =
-      name === undefined ? suggestUsed(source, field.value.trim()) : source.notes(name, note)
+      name === undefined
+        ? suggestUsed(suggestions, field.value.trim())
+        : suggestions.notes(name, note)
     // Without the device there is nothing to suggest, and typing goes on.
     const answer = found.catch(() => [])
     awaited.current = name === undefined ? null : answer

@@ -68,7 +68,7 @@ export function only({ of, id }: Part): Selection {
   return of === 'nodes' ? selectionOf([id]) : selectionOf([], [id])
 }
 
-export function createBoard(source: DataText, notify: (text: string) => void) {
+export function createBoard(dataText: DataText, notify: (text: string) => void) {
   const state = createStore<BoardState>({
     selection: selectionOf([]),
     edited: null,
@@ -80,7 +80,7 @@ export function createBoard(source: DataText, notify: (text: string) => void) {
 
   /** Null: the text is not there, or is no canvas. */
   const readStored = (): Canvas | null => {
-    const text = source.get()
+    const text = dataText.get()
     const { edited } = state.get()
     const isEdited = ({ id }: Item): boolean => edited?.of === 'nodes' && edited.id === id
     if (read?.text === text && (kept === undefined || isEdited(kept))) {
@@ -103,12 +103,12 @@ export function createBoard(source: DataText, notify: (text: string) => void) {
       return true
     const text = writeCanvas(after)
     // A merge may have taken it beyond the limit, and the user must be able to shorten it.
-    if (text.length > Math.max(canvasLengthMax, source.get()?.length ?? 0)) {
+    if (text.length > Math.max(canvasLengthMax, dataText.get()?.length ?? 0)) {
       notify(t('This change would make the canvas too large.'))
       return false
     }
     read = { text, canvas: after }
-    source.write(text, gesture)
+    dataText.write(text, gesture)
     return true
   }
   const selected = (of: keyof Selection): readonly Item[] =>
@@ -131,7 +131,7 @@ export function createBoard(source: DataText, notify: (text: string) => void) {
   }
   return {
     state,
-    source,
+    dataText,
     readStored,
     canvas,
     change,

@@ -26,7 +26,7 @@ export function actionFor(
   const target = event.target as Element
   const { nodes } = board.canvas()
   const { selection } = board.state.get()
-  const { attached } = board.source
+  const { attached } = board.dataText
   const part = selectedPart(board)
   const visit = (by: number) => (): void => {
     const at = nodes.findIndex(({ id }) => selection.nodes.has(id))

@@ -24,7 +24,7 @@ import type { Actions } from './use-actions.tsx'
 
 export function Toolbar({ actions }: { readonly actions: Actions }) {
   const { board, canWrite } = useOpenCanvas()
-  const { canUndo, canRedo } = useStore(board.source.history)
+  const { canUndo, canRedo } = useStore(board.dataText.history)
   const picker = useRef<FilePickerHandle>(null)
   const button = (
     Icon: LucideIcon,

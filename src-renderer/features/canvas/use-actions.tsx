@@ -139,8 +139,8 @@ export function useActions(surface: RefObject<HTMLElement | null>) {
       },
       deselect: keepingFocus(() => board.select(selectionOf([]))),
       remove: keepingFocus(board.removeSelected),
-      undo: keepingFocus(board.source.undo),
-      redo: keepingFocus(board.source.redo),
+      undo: keepingFocus(board.dataText.undo),
+      redo: keepingFocus(board.dataText.redo),
       pan: (by: Point): void => {
         const { x, y, zoom } = flow.getViewport()
         void flow.setViewport({ x: x - 3 * by.x, y: y - 3 * by.y, zoom })

@@ -76,7 +76,7 @@ function followGraph(board: Board): Readable<Graph> {
       return graph
     },
     subscribe: (listener) => {
-      const stops = [board.source.subscribe(listener), board.state.subscribe(listener)]
+      const stops = [board.dataText.subscribe(listener), board.state.subscribe(listener)]
       return () => {
         for (const stop of stops) stop()
       }

@@ -57,7 +57,7 @@ export function useTypedText({ of, id }: Part, name: 'text' | 'label', label: st
       }
       // An attachment is saved only after a pause.
       const keepDraft = (): void => {
-        const { attached } = board.source
+        const { attached } = board.dataText
         if (attached === null) return
         const isFirst = !drafts.get().has(key)
         drafts.type(key, { note: null, field: { kind: 'other', label } }, shown)
@@ -68,7 +68,7 @@ export function useTypedText({ of, id }: Part, name: 'text' | 'label', label: st
             () => drafts.discard(key),
           )
       }
-      return { write, follow, stop: board.source.subscribe(follow) }
+      return { write, follow, stop: board.dataText.subscribe(follow) }
     },
     [board, of, id, name, drafts, key, label, readStored],
   )

@@ -36,12 +36,12 @@ export function commands(services: Services): CommandTable {
     const session = workspace.editors.session.get()
     const note = router.current()
     if (session === null || note === undefined) return
-    const source = { id: note.id, text: session.state.doc.toString() }
+    const shown = { id: note.id, text: session.state.doc.toString() }
     const page = activePage(workspace.get())
     const view = page.kind === 'note' ? page.view : undefined
     Promise.all([load(), note.dataKind && bridge.call('files/of-note', { id: note.id })])
       .then(([module, data]) =>
-        use(module, { ...source, file: data?.file, view }, note.title || t('Untitled'), {
+        use(module, { ...shown, file: data?.file, view }, note.title || t('Untitled'), {
           bridge,
           notices,
           embedderOf: (file) => embedderOf(session.state, file),

@@ -42,7 +42,7 @@ export interface PagePorts {
   readonly paintDrawing: PaintDrawing | undefined
   fileAt(path: string): Promise<FileInfo | null>
   /** An address for an `img`; null if the picture cannot be read. */
-  pictureSource(file: FileInfo): Promise<string | null>
+  pictureUrl(file: FileInfo): Promise<string | null>
 }
 
 /** An embed that the page shows as a link. */
@@ -74,7 +74,7 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     image.alt = alt
     if (width !== null) image.width = width
     try {
-      image.src = (await ports.pictureSource(file)) ?? 'data:,'
+      image.src = (await ports.pictureUrl(file)) ?? 'data:,'
       await image.decode()
       return image
     } catch {

@@ -49,7 +49,7 @@ export function pagePorts(
     paintDrawing,
     fileAt: async (path) => (await bridge.call('files/info', { path })).file,
     findNote: (from, link) => findNote(bridge, from, link),
-    pictureSource: async (file) => (format === 'html' ? inline(file) : bridge.filesAt + file.hash),
+    pictureUrl: async (file) => (format === 'html' ? inline(file) : bridge.filesAt + file.hash),
   }
 }
 

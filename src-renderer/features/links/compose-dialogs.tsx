@@ -93,10 +93,10 @@ function linkEndNear(text: string, planned: number): number {
 /** False: no dialog has opened. */
 export function askToMerge(services: Services): boolean {
   const { dialogs, notices, router, store } = services
-  const source = router.current()
-  if (source === undefined) return false
+  const original = router.current()
+  if (original === undefined) return false
   const others = new Map(
-    [...store.get().byId].filter(([id, note]) => id !== source.id && !note.dataKind),
+    [...store.get().byId].filter(([id, note]) => id !== original.id && !note.dataKind),
   )
   const matches = (typed: string): readonly FirstRow[] =>
     typed.trim() === ''
@@ -112,7 +112,7 @@ export function askToMerge(services: Services): boolean {
         .join(' · '),
       run: () =>
         keysWaitFor(
-          merge(services, source, note.id).catch((error: unknown) =>
+          merge(services, original, note.id).catch((error: unknown) =>
             notices.report(errorMessage(error)),
           ),
         ),
@@ -121,7 +121,7 @@ export function askToMerge(services: Services): boolean {
     <Picker
       {...props}
       title={t('Merge into another note')}
-      placeholder={t('Merge “{title}” into…', { title: displayTitle(source.title) })}
+      placeholder={t('Merge “{title}” into…', { title: displayTitle(original.title) })}
       choices={choices}
       nothing={() => t('No matching notes')}
     />
@@ -129,17 +129,17 @@ export function askToMerge(services: Services): boolean {
   return true
 }
 
-async function merge(services: Services, source: FirstRow, into: NoteId): Promise<boolean> {
+async function merge(services: Services, original: FirstRow, into: NoteId): Promise<boolean> {
   const { bridge, layout, notices, router, sessions, store } = services
-  await waitUntilSent(sessions, source.id)
+  await waitUntilSent(sessions, original.id)
   const announce = await prepareUndo(services, into)
-  const result = await bridge.call('links/merge', { id: source.id, into })
+  const result = await bridge.call('links/merge', { id: original.id, into })
   if (!result.ok) return notices.report(errorText(result.error))
   await catchUp(services, into)
   layout.showNotes('main')
   router.open(into, isTouch() ? undefined : 'text')
   const done = t('Merged “{source}” into “{target}”.', {
-    source: displayTitle(source.title),
+    source: displayTitle(original.title),
     target: displayTitle(store.get().byId.get(into)?.title ?? ''),
   })
   announce(done, result.value)

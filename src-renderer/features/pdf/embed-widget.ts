@@ -40,7 +40,7 @@ export class PdfWidget extends WidgetType {
     const { width } = this.#embed.found
     host.style.height = `${this.estimatedHeight}px`
     if (width !== null) host.style.maxWidth = `${width}px`
-    host.source = {
+    host.parts = {
       widget: this,
       view,
       load: async () => {
@@ -55,7 +55,7 @@ export class PdfWidget extends WidgetType {
 /** Mounts a viewer, and returns how to unmount it. */
 type Mount = (box: HTMLElement) => () => void
 
-interface Source {
+interface EmbedParts {
   readonly widget: PdfWidget
   readonly view: EditorView
   load(): Promise<Mount>
@@ -69,12 +69,12 @@ const leaving = new Set<EmbedHost>()
  * called inside an embedded note or a preview.
  */
 class EmbedHost extends HTMLElement {
-  source: Source | null = null
+  parts: EmbedParts | null = null
   #viewer: { readonly box: HTMLElement; unmount(): void } | null = null
   readonly #visibility = new IntersectionObserver((entries) => {
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return
     // Only a lost connection makes it fail, and the window already shows that.
-    this.source?.load().then(
+    this.parts?.load().then(
       (mount) => this.#mount(mount),
       () => undefined,
     )
@@ -113,9 +113,7 @@ class EmbedHost extends HTMLElement {
   #takeOver(): void {
     for (const old of leaving) {
       const isSame =
-        old.source?.view === this.source?.view &&
-        old.source &&
-        this.source?.widget.eq(old.source.widget)
+        old.parts?.view === this.parts?.view && old.parts && this.parts?.widget.eq(old.parts.widget)
       if (!isSame || old.isConnected || old.#viewer === null) continue
       this.#viewer = old.#viewer
       old.#viewer = null

@@ -12,7 +12,7 @@ import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
 import { AttachmentImporter } from '../../../src-main/features/import/apply/attachment-importer.ts'
 import { NoteImporter } from '../../../src-main/features/import/apply/note-importer.ts'
 import type { Listing } from '../../../src-main/features/import/apply/vaults.ts'
-import type { SourceFile } from '../../../src-main/features/import/importer.ts'
+import type { InputFile } from '../../../src-main/features/import/importer.ts'
 import { loadedNote } from '../../../src-main/logic/replicated/state.ts'
 import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
@@ -85,7 +85,7 @@ export class ImportBench {
     )
   }
 
-  async importFiles(files: readonly SourceFile[], source = ''): Promise<ImportReport> {
+  async importFiles(files: readonly InputFile[], source = ''): Promise<ImportReport> {
     const importing = this.#importer(source).import(files.map((file) => ({ kind: 'file', file })))
     return this.#agreeingTo(importing)
   }

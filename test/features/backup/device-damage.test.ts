@@ -51,7 +51,7 @@ test('a text that no file has any more, and an attachment on a bad sector, are l
   await bench.settle()
   for (const name of bench.disk.files().keys())
     if (name.startsWith('snap/') || name.includes(noteId(0))) bench.disk.tamper(name, null)
-  const source = {
+  const input = {
     clusterId: 'a'.repeat(32),
     index: 2,
     term: 1,
@@ -73,7 +73,7 @@ test('a text that no file has any more, and an attachment on a bad sector, are l
   const scratch = join(await house.newDir(), 'trial')
   const path = await makeBackup(
     await house.newDir(),
-    source,
+    input,
     { createdAt: at, device: 'Laptop', isScheduled: false, keys: null, signal },
     (partial) =>
       verifyBackup(partial, {}, { clock: systemClock, random: systemRandom, scratch, signal }),

@@ -49,7 +49,7 @@ test.each(['plain', 'encrypted'])(
       vault: fileVault,
       workFactor: 1,
       name: () => 'NAS',
-      source: async () => ({ ...info, ...lists, state: freeze(newState()) }),
+      input: async () => ({ ...info, ...lists, state: freeze(newState()) }),
     }
     const backups = new Backups(ports)
     const pass = async (ms) => {

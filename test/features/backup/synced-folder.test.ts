@@ -82,7 +82,7 @@ async function open(): Promise<Backups> {
     log: { warn: quiet, error: quiet },
     vault: fileVault,
     name: () => 'Laptop',
-    source: async () => ({
+    input: async () => ({
       clusterId: 'a'.repeat(32),
       index: 1,
       term: 1,

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import type { ExportedFiles } from '../../../src-main/core/attachments/exported-files.ts'
 import {
   exportedNotes,
-  type NoteSource,
+  type NoteAccess,
   outlinesOf,
   parsedHereLengthMax,
 } from '../../../src-main/core/note-files/note-outlines.ts'
@@ -59,7 +59,7 @@ test.each([
     const head = { noteId: id, client: '1', seq: 1, at: createdAt }
     const content = { title: null, body, tags: [], fields: {}, origin: null, createdAt }
     const creation = pendingCreation({ kind: 'note.create', ...head, ...content })
-    const source: NoteSource = {
+    const source: NoteAccess = {
       ids: () => [id],
       note: () => undefined,
       pending: () => creation,

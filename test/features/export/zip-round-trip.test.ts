@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
-import type { SourceFile } from '../../../src-main/features/import/importer.ts'
+import type { InputFile } from '../../../src-main/features/import/importer.ts'
 import { isLeftOut, isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { ImportBench } from '../../app/support/import-bench.ts'
 import { exampleNote as note } from '../../core/note-files/example-notes.ts'
@@ -11,8 +11,8 @@ import { rawZip } from './raw-zip.ts'
 const root = join(import.meta.dirname, '../../../node_modules')
 
 /** Every Markdown file that came with our dependencies, and some of a kind that did not. */
-function realFiles(): SourceFile[] {
-  const files: SourceFile[] = []
+function realFiles(): InputFile[] {
+  const files: InputFile[] = []
   for (const each of readdirSync(root, { recursive: true, withFileTypes: true })) {
     if (!each.isFile() || !isNoteFile(each.name)) continue
     const full = join(each.parentPath, each.name)

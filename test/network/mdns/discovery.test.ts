@@ -4,7 +4,7 @@ import {
   type FoundDevice,
   forgetMs,
   foundMax,
-  foundPerSourceMax,
+  foundPerSenderMax,
   goodbyeMs,
   isJoinable,
   questionMs,
@@ -78,7 +78,7 @@ function seen(fields: Partial<Seen> = {}): Seen {
     instance: '0123456789abcdef',
     addresses: ['10.77.0.2'],
     port: 4711,
-    source: '10.77.0.2',
+    sender: '10.77.0.2',
     txt: { v: '1', c: clusterA, s: 'waiting', n: 'ThinkPad' },
     txtBytes: 70,
     ...fields,
@@ -123,7 +123,7 @@ test('[44] a crashed device is dropped after three unanswered queries', () => {
 test('[45] an address that changed is seen with the next answer, under the same name', () => {
   const one = scene()
   one.answer()
-  one.answer({ addresses: ['10.77.0.52'], source: '10.77.0.2' })
+  one.answer({ addresses: ['10.77.0.52'], sender: '10.77.0.2' })
   expect(addresses(one)).toEqual([['10.77.0.52:4711']])
   expect(one.discovery.list()[0]?.ref).toBe('found-1')
   expect(one.found).toHaveLength(2)
@@ -160,17 +160,17 @@ test('[47] of several addresses the one that the packet came from is first', () 
 
 test('[47] a link-local IPv6 address received over IPv6 is dialed on the interface that received it', () => {
   const one = scene()
-  one.answer({ addresses: ['fe80::1', '10.77.0.2'], source: 'fe80::1%eth1' })
+  one.answer({ addresses: ['fe80::1', '10.77.0.2'], sender: 'fe80::1%eth1' })
   expect(addresses(one)).toEqual([['[fe80::1%eth1]:4711', '10.77.0.2:4711']])
 })
 
 test('a device discovered on several routes is listed once, with those routes first', () => {
   const one = scene()
-  one.answer({ addresses: ['fe80::1', '10.77.0.2', '10.88.0.2'], source: 'fe80::1%eth1' })
+  one.answer({ addresses: ['fe80::1', '10.77.0.2', '10.88.0.2'], sender: 'fe80::1%eth1' })
   one.answer({ addresses: ['10.77.0.2', 'fe80::1'] })
   expect(addresses(one)).toEqual([['10.77.0.2:4711', '[fe80::1%eth1]:4711', '10.88.0.2:4711']])
   one.clock.advance(2 * questionMs)
-  one.answer({ addresses: ['10.88.0.2'], source: '10.88.0.2', txt: { ...seen().txt, s: 'other' } })
+  one.answer({ addresses: ['10.88.0.2'], sender: '10.88.0.2', txt: { ...seen().txt, s: 'other' } })
   expect(one.discovery.list()).toMatchObject([{ ref: 'found-1', state: 'other' }])
   expect(addresses(one)[0]?.[0]).toBe('10.88.0.2:4711')
 })
@@ -201,7 +201,7 @@ test('a new session repeats its query after one and three seconds', () => {
 test('[N8] a goodbye only triggers a query: a responding device stays, a silent one is dropped in seconds', () => {
   const { answer, goodbye, discovery, clock, sessions } = scene()
   answer()
-  answer({ instance: 'f'.repeat(16), source: '10.77.0.3', addresses: ['10.77.0.3'] })
+  answer({ instance: 'f'.repeat(16), sender: '10.77.0.3', addresses: ['10.77.0.3'] })
   const questionCount = sessions[0]?.questions ?? 0
   goodbye('0123456789abcdef')
   goodbye('f'.repeat(16))
@@ -243,7 +243,7 @@ test('[N8] a third host cannot move or rename another device: its answer is list
   const one = scene()
   one.answer()
   one.answer({
-    source: '10.77.0.3',
+    sender: '10.77.0.3',
     addresses: ['10.77.0.3'],
     port: 6_666,
     txt: { v: '1', c: clusterB, s: 'other', n: 'Evil' },
@@ -252,14 +252,14 @@ test('[N8] a third host cannot move or rename another device: its answer is list
   expect(one.discovery.list()[0]?.name).toBe('ThinkPad')
 })
 
-test('twenty thousand forged services leave 64 entries, 4 from one source', () => {
+test('twenty thousand forged services leave 64 entries, 4 from one sender', () => {
   const { answer, discovery } = scene()
   const instance = (at: number) => at.toString(16).padStart(16, '0')
   for (let at = 0; at < 10_000; at++) answer({ instance: instance(at) })
-  expect(discovery.list()).toHaveLength(foundPerSourceMax)
+  expect(discovery.list()).toHaveLength(foundPerSenderMax)
   for (let at = 0; at < 10_000; at++) {
-    const source = `10.1.${at >> 8}.${at & 255}`
-    answer({ instance: instance(10_000 + at), source, addresses: [source] })
+    const sender = `10.1.${at >> 8}.${at & 255}`
+    answer({ instance: instance(10_000 + at), sender, addresses: [sender] })
   }
   expect(discovery.list()).toHaveLength(foundMax)
 })
@@ -268,7 +268,7 @@ test('device names are sanitized, and an empty one counts as missing', () => {
   const { answer, discovery } = scene()
   answer({ txt: { v: '1', c: clusterA, s: 'other', n: '\u202eevil\u0000 \u001b[2J' } })
   expect(discovery.list()[0]?.name).toBe('evil [2J')
-  answer({ source: '10.0.0.9', txt: { v: '1', c: clusterA, s: 'other', n: '\u200b' } })
+  answer({ sender: '10.0.0.9', txt: { v: '1', c: clusterA, s: 'other', n: '\u200b' } })
   expect(discovery.list()).toHaveLength(1)
 })
 
@@ -288,7 +288,7 @@ test('a service that is not a valid Quire announcement is not listed', () => {
     { port: 70_000 },
     { addresses: [] },
     { addresses: ['not an address!'] },
-    { addresses: ['127.0.0.1'], source: '10.0.0.9' },
+    { addresses: ['127.0.0.1'], sender: '10.0.0.9' },
   ]
   for (const fields of odd) answer(fields)
   expect(discovery.list()).toEqual([])
@@ -304,11 +304,11 @@ test('a loopback address is announced and accepted only on the same machine', ()
   const txt = { v: '1', c: clusterA, s: 'other', n: 'x', a: '127.0.0.1' }
   answer({ txt })
   expect(discovery.list()).toEqual([])
-  answer({ instance: advertised?.instance ?? '', source: '10.77.0.1' })
+  answer({ instance: advertised?.instance ?? '', sender: '10.77.0.1' })
   answer({ txt })
-  answer({ txt: { ...txt, a: '10.0.0.5' }, source: '10.77.0.1' })
+  answer({ txt: { ...txt, a: '10.0.0.5' }, sender: '10.77.0.1' })
   expect(discovery.list()).toEqual([])
-  answer({ txt, source: '10.77.0.1' })
+  answer({ txt, sender: '10.77.0.1' })
   expect(discovery.list()[0]?.addresses).toEqual(['127.0.0.1:4711'])
 })
 

@@ -31,7 +31,7 @@ async function pageOf(text: string): Promise<HTMLElement> {
     printView: undefined,
     paintDrawing: undefined,
     fileAt: async () => null,
-    pictureSource: async () => null,
+    pictureUrl: async () => null,
   }
   return (await notePage({ id: 'thesis' as NoteId, text }, 'Thesis', ports)).element
 }

@@ -22,7 +22,7 @@ async function pageOf(text: string, notes: Notes): Promise<HTMLElement> {
     printView: undefined,
     paintDrawing: undefined,
     fileAt: async () => null,
-    pictureSource: async () => null,
+    pictureUrl: async () => null,
   }
   return (await notePage({ id: 'thesis' as NoteId, text }, 'Thesis', ports)).element
 }

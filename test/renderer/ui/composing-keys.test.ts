@@ -17,7 +17,7 @@ test.each([
 
 const root = join(import.meta.dirname, '../../../src-renderer')
 
-function sourcesWith(pattern: RegExp): string[] {
+function linkersWith(pattern: RegExp): string[] {
   return readdirSync(root, { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.tsx?$/.test(name) && pattern.test(readFileSync(join(root, name), 'utf8')))
     .map((name) => name.replaceAll(sep, '/'))
@@ -25,7 +25,7 @@ function sourcesWith(pattern: RegExp): string[] {
 }
 
 test('no handler has a test of its own for composing keys', () => {
-  expect(sourcesWith(/\.isComposing\b|\bisComposing\b.*\}(?::| =|\))|keyCode [!=]==/)).toEqual([
+  expect(linkersWith(/\.isComposing\b|\bisComposing\b.*\}(?::| =|\))|keyCode [!=]==/)).toEqual([
     'ui/composing-keys.ts',
     // It must also tell the key that starts a composition.
     'ui/held-keys/capture.ts',
@@ -33,5 +33,5 @@ test('no handler has a test of its own for composing keys', () => {
 })
 
 test('both pages hide composing keys from their handlers', () => {
-  expect(sourcesWith(/^hideComposingKeys\(\)/m)).toEqual(['main.tsx', 'phone-main.ts'])
+  expect(linkersWith(/^hideComposingKeys\(\)/m)).toEqual(['main.tsx', 'phone-main.ts'])
 })

@@ -39,13 +39,13 @@ export function provesLeadersFork(
   return (termAt(index) ?? logTerm) !== logTerm
 }
 
-export interface TermSource {
+export interface LogTerms {
   term(index: number): Outcome<number, unknown>
   snapshotMetadata(): LogPosition
 }
 
 /** On a host: this log cannot have had a guest's last entry. Terms never fall, which also speaks for compacted entries. */
-export function contradictsLog({ index, term }: LogPosition, log: TermSource): boolean {
+export function contradictsLog({ index, term }: LogPosition, log: LogTerms): boolean {
   const own = log.term(index)
   if (own.ok) return own.value !== term
   const snapshot = log.snapshotMetadata()

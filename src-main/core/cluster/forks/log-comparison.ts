@@ -5,7 +5,7 @@ import type { Message } from '../../../consensus/raft/message.ts'
 import { countSchema } from '../../../network/identity/schemas.ts'
 import { passedOn } from '../../../network/transport/hello-verdict.ts'
 import { isUnknownRequest, type Peers } from '../../../network/transport/peer-requests.ts'
-import { contradictsLog, type TermSource } from './forked-log.ts'
+import { contradictsLog, type LogTerms } from './forked-log.ts'
 import { contradictsMarks, type LocalLog, markLog, marksSchema } from './log-marks.ts'
 import { contradictsSamples, type LogSamples, samplesSchema } from './log-samples.ts'
 
@@ -44,7 +44,7 @@ type LogSide = z.infer<typeof sideSchema>
 export interface LogComparisonPorts {
   readonly selfId: DeviceId
   readonly peers: Peers
-  readonly terms: TermSource
+  readonly terms: LogTerms
   readonly samples: Pick<LogSamples, 'upTo' | 'tailFrom' | 'hasRivalOf' | 'offer'>
   local(): LocalLog
   backing(): LogSide['backing']

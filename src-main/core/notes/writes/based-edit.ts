@@ -23,7 +23,7 @@ import {
   replacing,
   weightOf,
 } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type EditSource, mayNeedMerge } from '../../../../src-shared/rebasing/decision.ts'
+import { type EditMethod, mayNeedMerge } from '../../../../src-shared/rebasing/decision.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { revAfter } from '../../../logic/edits/queue.ts'
 import { type Rebased, rebaseEdit, type SinceBase } from '../../../logic/edits/rebase.ts'
@@ -86,7 +86,7 @@ export function planChanges(
     since !== null &&
     (since.kind === 'apart' ||
       since.rewrites.length > 0 ||
-      mayNeedMerge({ text: base, kind: since.dataKind, ours: changes, source: 'changes' }))
+      mayNeedMerge({ text: base, kind: since.dataKind, ours: changes, method: 'changes' }))
   const length = isMerged ? weight + base.length : weight
   const finish = pushFrom('changes')
   return ok({ work: rebaseEdit, args: [document.text, changes, since], length, finish })
@@ -154,12 +154,12 @@ export function pushEdit(document: Document, edit: Rebased, at: string): Edited 
   return error === null ? after : fail(error)
 }
 
-/** Like `pushEdit`. If another device's change arrives while the edit is pending, its source decides whether they are merged [D11]. */
-export function pushFrom(source: EditSource): typeof pushEdit {
+/** Like `pushEdit`. If another device's change arrives while the edit is pending, its method decides whether they are merged [D11]. */
+export function pushFrom(method: EditMethod): typeof pushEdit {
   return (document, edit, at) => {
     const after = pushEdit(document, edit, at)
-    if (!after.ok || after.value === document || document.pendingSource === 'text') return after
-    return ok({ ...after.value, pendingSource: source })
+    if (!after.ok || after.value === document || document.pendingMethod === 'text') return after
+    return ok({ ...after.value, pendingMethod: method })
   }
 }
 

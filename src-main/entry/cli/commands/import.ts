@@ -3,7 +3,7 @@ import type { ImportReport } from '../../../../src-shared/ipc/imports.ts'
 import { type ApiClient, ApiError } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
-import type { ImportSource } from '../folder-archive.ts'
+import type { PackedImport } from '../folder-archive.ts'
 import { formatBytes, formatCount, printableField } from '../printable.ts'
 import { type Progress, withProgress } from '../progress.ts'
 
@@ -30,7 +30,7 @@ export const importNotes: Command<ImportOptions> = {
   examples: ['import ~/Documents/Vault', 'import Travel.enex --notebook Evernote'],
   options: importOptions,
   async run(context, [path = ''], options) {
-    const from = await openSource(context, path)
+    const from = await packImport(context, path)
     const report = await withDevice(context, ({ api }) => upload(context, api, from, options), {
       mayCreate: true,
     })
@@ -38,14 +38,14 @@ export const importNotes: Command<ImportOptions> = {
   },
 }
 
-export async function openSource({ cwd }: Context, path: string): Promise<ImportSource> {
-  return (await import('../import-source.ts')).openSource(cwd, path)
+export async function packImport({ cwd }: Context, path: string): Promise<PackedImport> {
+  return (await import('../import-input.ts')).packImport(cwd, path)
 }
 
 export async function upload(
   { out }: Context,
   api: ApiClient,
-  from: ImportSource,
+  from: PackedImport,
   { source = from.source, codePage = '', yes = false, notebook = '' }: ImportOptions,
 ): Promise<ImportReport> {
   const query = {

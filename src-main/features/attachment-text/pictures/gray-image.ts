@@ -79,7 +79,7 @@ export function draw(
   const area = a * d - b * c
   if (Math.abs(area) < 1) return
   const reduction = Math.min(picture.width / Math.hypot(a, b), picture.height / Math.hypot(c, d))
-  const source = shrink(picture, Math.floor(reduction))
+  const shrunk = shrink(picture, Math.floor(reduction))
   const alpha = paint.alpha && shrink(paint.alpha, Math.floor(reduction))
   const whole: Box = [0, 0, target.width, target.height]
   const { opacity = 1, darkens = false, clip = whole } = paint
@@ -92,7 +92,7 @@ export function draw(
       const at = y * target.width + x
       const below = target.pixels[at] as number
       const cover = alpha ? (opacity * Math.floor(sample(alpha, u, v))) / 255 : opacity
-      const gray = mix(below, sample(source, u, v), cover)
+      const gray = mix(below, sample(shrunk, u, v), cover)
       target.pixels[at] = darkens ? Math.min(below, gray) : gray
     }
   }

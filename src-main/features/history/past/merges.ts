@@ -45,8 +45,8 @@ export function mergesOf(notes: readonly (Stamps & NameTrace)[]): readonly Place
   )
 }
 
-function mergeAfter(time: number, source: Stamps, into: NoteId): PlacedMerge[] {
-  const { id, indexes, times, actions } = source
+function mergeAfter(time: number, absorbed: Stamps, into: NoteId): PlacedMerge[] {
+  const { id, indexes, times, actions } = absorbed
   const trashed = actions.findIndex(
     (action, at) => action === 'trashed' && (times[at] as number) >= time,
   )

@@ -26,7 +26,7 @@ import { datesOf } from '../../../core/note-files/reading/front-matter-metadata.
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
 import { MirrorCounterparts } from '../../../logic/matching/mirrored-files.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
-import type { SourceAttachment } from '../importer.ts'
+import type { InputAttachment } from '../importer.ts'
 import { putBeside, takeCopiedAttachment } from './copies/copied-attachment.ts'
 import type { CopiedFile } from './copies/copy-importer.ts'
 import type { NewDataFile } from './import-undo.ts'
@@ -61,10 +61,7 @@ export class AttachmentImporter {
   }
 
   /** Call `name` or `drop` for the result. `named`: the name that it will have, apart from a top folder. */
-  async store(
-    { path, bytes }: SourceAttachment,
-    named: Address,
-  ): Promise<Outcome<Content, Reason>> {
+  async store({ path, bytes }: InputAttachment, named: Address): Promise<Outcome<Content, Reason>> {
     const error = validatePath(named.path)
     if (error !== null) return fail(badName(error))
     this.#storedKeys.add(fileKey({ source: sourceOf(named.source), path: named.path }))

@@ -20,7 +20,7 @@ import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { DiskScratch } from '../containers/scratch.ts'
-import type { ImportItem, SourceFile } from '../importer.ts'
+import type { ImportItem, InputFile } from '../importer.ts'
 import { ExportReader, type ReadExport } from '../reader/export-reader.ts'
 import type { ReaderOptions } from '../reader/reader-process.ts'
 import { turns } from '../turns.ts'
@@ -140,7 +140,7 @@ export class Importing {
   }
 
   /** Imports Markdown files and attachments at once, without a preview. */
-  files(run: ImportRun, files: readonly SourceFile[], by?: WindowId): Result<ImportReport> {
+  files(run: ImportRun, files: readonly InputFile[], by?: WindowId): Result<ImportReport> {
     const items = files.map((file) => ({ kind: 'file', file }) as const)
     return this.#importPart(run, items, by)
   }

@@ -6,7 +6,7 @@ import type { MarkdownText } from '../../../core/note-files/markdown-file.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import type { Converted } from '../../../core/note-files/reading/note-metadata.ts'
 import { mirrorSource } from '../../../logic/matching/mirrored-files.ts'
-import type { SourceFile } from '../importer.ts'
+import type { InputFile } from '../importer.ts'
 
 export interface FileName {
   readonly source: string
@@ -15,7 +15,7 @@ export interface FileName {
   readonly hash: string
 }
 
-export interface KnownFile extends FileName, MarkdownText, Pick<SourceFile, 'modifiedAt'> {
+export interface KnownFile extends FileName, MarkdownText, Pick<InputFile, 'modifiedAt'> {
   /** The file's manifest entry, if it comes from a Quire export. */
   readonly entry: ManifestEntry | null
   /** What the text says about itself, if the reader has found that out. */

@@ -25,7 +25,7 @@ import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { type Converted, validMetadata } from '../../../core/note-files/reading/note-metadata.ts'
 import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
 import { offloadFor } from '../../../logic/scheduling/offload.ts'
-import { type ImportItem, type SourceFile, Unreadable } from '../importer.ts'
+import { type ImportItem, type InputFile, Unreadable } from '../importer.ts'
 import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
 import type { AttachmentItem, NoteItem, ReadItem, TextItem } from '../reader/read-items.ts'
 import { turns } from '../turns.ts'
@@ -191,7 +191,7 @@ export class NoteImporter {
   }
 
   async #file(
-    { path: given, bytes, modifiedAt, reread }: SourceFile,
+    { path: given, bytes, modifiedAt, reread }: InputFile,
     report: Report,
   ): Promise<void> {
     const manifest = given === manifestName ? readManifest(bytes) : null

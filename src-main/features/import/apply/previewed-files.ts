@@ -8,7 +8,7 @@ import {
   isReadableFile,
 } from '../../../core/attachments/data-notes/file-identity.ts'
 import type { Content } from '../../../storage/contents/contents.ts'
-import { type SourceAttachment, Unreadable } from '../importer.ts'
+import { type InputAttachment, Unreadable } from '../importer.ts'
 import type { ImporterPorts } from './note-importer.ts'
 
 type Files = ImporterPorts['files']
@@ -18,7 +18,7 @@ export class PreviewedFiles implements Files {
   readonly newDataFiles = []
   readonly dataUpdates = []
 
-  async store(file: SourceAttachment): Promise<Outcome<Content, never>> {
+  async store(file: InputAttachment): Promise<Outcome<Content, never>> {
     const { path } = file
     if (originalPathOf(path) === null && isReadableFile(path, await readData(file)))
       this.dataPaths.push(path)
@@ -36,7 +36,7 @@ export class PreviewedFiles implements Files {
 }
 
 /** Null for any other file, and for one that is damaged, too large or not UTF-8. */
-async function readData({ path, bytes }: SourceAttachment): Promise<string | null> {
+async function readData({ path, bytes }: InputAttachment): Promise<string | null> {
   const kind = dataKindOfPath(path)
   if (kind === null) return null
   const chunks: Uint8Array[] = []

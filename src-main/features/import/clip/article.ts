@@ -88,19 +88,19 @@ function printable(html: string): string {
 }
 
 function articleIn(root: HtmlElement, url: string | null): Outcome<Article, Message> {
-  const source = url ?? ownAddressOf(root)
+  const pageUrl = url ?? ownAddressOf(root)
   const baseElement = root.querySelector('base[href]')?.getAttribute('href') ?? ''
-  const base = URL.parse(baseElement, source ?? undefined)?.href ?? source ?? undefined
+  const base = URL.parse(baseElement, pageUrl ?? undefined)?.href ?? pageUrl ?? undefined
   const published = publishedIn(root)
-  preparePage(root, source)
+  preparePage(root, pageUrl)
   const found = runReadability(root)
   if (!found?.content) return fail(noArticle)
-  const title = titleOf(root, found, source)
+  const title = titleOf(root, found, pageUrl)
   const datelines = datelinesIn(
     root,
     found.content.find(({ nodeType }) => nodeType === 3),
   )
-  const dateInAddress = /\/(\d{4}\/\d\d\/\d\d)\//.exec(source ?? '')?.[1] ?? ''
+  const dateInAddress = /\/(\d{4}\/\d\d\/\d\d)\//.exec(pageUrl ?? '')?.[1] ?? ''
   const content = cutOut(root, found.content)
   if (proseBytesIn(content) < articleBytesMin) return fail(noArticle)
   const heading = content.querySelector('h2')
@@ -108,7 +108,7 @@ function articleIn(root: HtmlElement, url: string | null): Outcome<Article, Mess
   resolveLinks(content, base)
   escapeOpenBrackets(content)
   const frontMatter = frontMatterFor({
-    source,
+    source: pageUrl,
     author: found.byline ?? '',
     dates: [found.publishedTime ?? '', ...published, dateInAddress, ...datelines],
   })

@@ -37,7 +37,7 @@ export type Clipped = Written & {
   readonly skipped: readonly { readonly address: string; readonly reason: string }[]
 }
 
-type SourcePage = Page & { readonly isPublic: boolean }
+type FetchedPage = Page & { readonly isPublic: boolean }
 
 interface PictureRequest {
   readonly isPublicOnly: boolean
@@ -47,7 +47,7 @@ interface PictureRequest {
 
 export interface ClipPorts {
   readonly files: {
-    pageFromWeb(address: string, signal: AbortSignal): Result<SourcePage>
+    pageFromWeb(address: string, signal: AbortSignal): Result<FetchedPage>
     fromWeb(address: string, request: PictureRequest): Result<OpenedPicture>
     add(note: null, name: string, bytes: Iterable<Uint8Array>): Result<AddedFile>
   }
@@ -108,7 +108,7 @@ async function pageFor(
   { files }: ClipPorts,
   { url, html }: ClipRequest,
   signal: AbortSignal,
-): Result<SourcePage> {
+): Result<FetchedPage> {
   if (url !== undefined && !(isPageAddress(url) && URL.canParse(url)))
     return failWith(
       'malformed',

@@ -44,7 +44,7 @@ interface Found {
 function ranksIn(
   root: HtmlElement,
   { siteName }: Found,
-  source: string | null,
+  pageUrl: string | null,
 ): Map<string, number> {
   const ranks = new Map<string, number>()
   for (const heading of selectAll(root, 'h1,h2,h3')) {
@@ -57,7 +57,7 @@ function ranksIn(
     const rank = isOfArticle ? 2 : isInBanner ? 0 : 1
     ranks.set(key, namesSite(heading) ? -2 : Math.max(rank, ranks.get(key) ?? 0))
   }
-  const host = URL.parse(source ?? '')?.hostname.replace(/^www\./, '') ?? ''
+  const host = URL.parse(pageUrl ?? '')?.hostname.replace(/^www\./, '') ?? ''
   // A heading may be about what the site is named after.
   for (const key of [host, host.split('.').at(-2) ?? ''].map(keyOf))
     ranks.set(key, (ranks.get(key) ?? 0) > 0 ? 0 : -2)
@@ -83,8 +83,8 @@ function articlePartOf(whole: string, rankOf: (text: string) => number): string 
   return choices.sort((a, b) => b.lead - a.lead)[0]?.part
 }
 
-export function titleOf(root: HtmlElement, found: Found, source: string | null): string | null {
-  const ranks = ranksIn(root, found, source)
+export function titleOf(root: HtmlElement, found: Found, pageUrl: string | null): string | null {
+  const ranks = ranksIn(root, found, pageUrl)
   const rankOf = (text: string): number => ranks.get(keyOf(text)) ?? 0
   const proposed = typeable(found.title)
   const inTab = typeable(root.querySelector('title')?.textContent)

@@ -28,11 +28,11 @@ export function wordsOf(element: HtmlElement): string {
   return onOneLine(element.textContent ?? '')
 }
 
-export function preparePage(root: HtmlElement, source: string | null): void {
+export function preparePage(root: HtmlElement, pageUrl: string | null): void {
   for (const attribute of [markdownAttribute, noteAttribute, referenceAttribute])
     for (const element of selectAll(root, `[${attribute}]`)) element.removeAttribute(attribute)
   placeStreamedParts(root)
-  if (source !== null && !root.querySelector('base[href]')) shortenOwnLinks(root, source)
+  if (pageUrl !== null && !root.querySelector('base[href]')) shortenOwnLinks(root, pageUrl)
   findPictures(root)
   convertFormulas(root)
   markHidden(root)
@@ -43,8 +43,8 @@ export function preparePage(root: HtmlElement, source: string | null): void {
 }
 
 /** A browser saves the links within a page with the page's whole address. */
-function shortenOwnLinks(root: HtmlElement, source: string): void {
-  const page = source.replace(/#.*/, '')
+function shortenOwnLinks(root: HtmlElement, pageUrl: string): void {
+  const page = pageUrl.replace(/#.*/, '')
   for (const link of selectAll(root, 'a[href]')) {
     const address = link.getAttribute('href') ?? ''
     if (address.startsWith(`${page}#`)) link.setAttribute('href', address.slice(page.length))
@@ -115,13 +115,13 @@ const lazySources = ['data-src', 'data-original', 'data-lazy-src', 'data-actuals
 function findPictures(root: HtmlElement): void {
   for (const figure of selectAll(root, 'figure')) fillFigure(figure)
   for (const image of selectAll(root, 'img')) {
-    const source = sourceOf(image)
-    if (source === '') continue
+    const pageUrl = sourceOf(image)
+    if (pageUrl === '') continue
     const isPixel = ['width', 'height'].every((side) =>
       /^[01]$/.test(image.getAttribute(side) ?? ''),
     )
-    if (isPixel && source === image.getAttribute('src')) remove(image)
-    image.setAttribute('src', source)
+    if (isPixel && pageUrl === image.getAttribute('src')) remove(image)
+    image.setAttribute('src', pageUrl)
     // Readability would put any address from another attribute in its place.
     if (/lazy/i.test(image.getAttribute('class') ?? '')) image.removeAttribute('class')
   }
@@ -130,10 +130,10 @@ function findPictures(root: HtmlElement): void {
 
 /** A script would put the picture into its empty figure. */
 function fillFigure(figure: HtmlElement): void {
-  const source = [...lazySources, 'itemid'].map((name) => figure.getAttribute(name)).find(Boolean)
-  if (!source || !/\b(jpe?g|png|webp)\b/i.test(source) || figure.querySelector('img')) return
+  const pageUrl = [...lazySources, 'itemid'].map((name) => figure.getAttribute(name)).find(Boolean)
+  if (!pageUrl || !/\b(jpe?g|png|webp)\b/i.test(pageUrl) || figure.querySelector('img')) return
   const image = figure.ownerDocument.createElement('img')
-  image.setAttribute('src', source)
+  image.setAttribute('src', pageUrl)
   figure.insertBefore(image, figure.firstChild)
 }
 

@@ -70,8 +70,8 @@ export function runReadability(root: HtmlElement) {
     (article as Copy).getElementsByTagName('*').flatMap((copy) => {
       const piece = pieces[Number(copy.getAttribute(placeAttribute) ?? -1)]
       // It finds some more lazy pictures.
-      const source = copy.getAttribute('src')
-      if (source && piece && isElement(piece)) piece.setAttribute('src', source)
+      const src = copy.getAttribute('src')
+      if (src && piece && isElement(piece)) piece.setAttribute('src', src)
       return piece ?? []
     })
   return new Readability(document, { keepClasses: true, serializer }).parse()

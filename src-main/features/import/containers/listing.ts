@@ -1,11 +1,11 @@
 import { type Text, TextError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
-import type { SourceEntry } from '../importer.ts'
+import type { InputEntry } from '../importer.ts'
 import { type ByteRange, chunksOf } from './scratch.ts'
 
 /** A file or folder as its container lists it. The path is not checked yet; that of a folder ends in `/`. */
-export interface ListedEntry extends SourceEntry {
+export interface ListedEntry extends InputEntry {
   /** Why it cannot be read. */
   readonly error?: Reason | undefined
 }
@@ -24,7 +24,7 @@ export class ImportRejectedError extends TextError {
 }
 
 /** A file whose bytes are stored as they are. */
-export function storedEntry(path: string, range: ByteRange, modifiedAt?: string): SourceEntry {
+export function storedEntry(path: string, range: ByteRange, modifiedAt?: string): InputEntry {
   const bytes = () => range.read(0, range.size)
   return { path, size: range.size, modifiedAt, bytes, stream: () => chunksOf(range) }
 }

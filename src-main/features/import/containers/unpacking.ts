@@ -12,7 +12,7 @@ import { exportName, joinPath, normalizePath } from '../../../../src-shared/note
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { type RejectedFile, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import { archiveName, exportArchive, exportPart } from '../archive-names.ts'
-import { type SourceEntry, Unreadable } from '../importer.ts'
+import { type InputEntry, Unreadable } from '../importer.ts'
 import {
   archiveEntriesMax,
   archiveFilesBytesMax,
@@ -43,7 +43,7 @@ export class Unpacking {
   readonly rejected: RejectedFile[] = []
   isVault = false
   /** Obsidian's settings for daily notes, but not those of an archive within the upload. */
-  settings: readonly SourceEntry[] = []
+  settings: readonly InputEntry[] = []
   /** The folder that holds all files of the archive and stays in their paths; "" if there is none. */
   top = ''
   codePage: CodePageGuess | null = null
@@ -60,7 +60,7 @@ export class Unpacking {
   }
 
   /** The files in an archive. If all are in one folder called `source`, that folder is stripped from their paths. */
-  async archive(name: string, range: ByteRange, source: string): Promise<SourceEntry[]> {
+  async archive(name: string, range: ByteRange, source: string): Promise<InputEntry[]> {
     const listed = await this.#list(name, range).catch((cause: unknown) => {
       throw cause instanceof Unreadable
         ? new ImportRejectedError('malformed', causeOf(cause))
@@ -82,7 +82,7 @@ export class Unpacking {
   }
 
   /** The files of a folder. The user has chosen each of them, so only archives among them count against the limits. */
-  async folder(files: readonly SourceEntry[]): Promise<SourceEntry[]> {
+  async folder(files: readonly InputEntry[]): Promise<InputEntry[]> {
     this.settings = files.filter(isSettingsFile)
     const chosen = this.#accept(files)
     const entries = await this.#expand(chosen, 0)
@@ -91,8 +91,8 @@ export class Unpacking {
     return entries
   }
 
-  #accept(listed: readonly ListedEntry[]): SourceEntry[] {
-    const entries: SourceEntry[] = []
+  #accept(listed: readonly ListedEntry[]): InputEntry[] {
+    const entries: InputEntry[] = []
     for (const entry of listed) {
       const { path, error } = entry
       this.isVault ||= /(^|\/)\.obsidian\//.test(path)
@@ -105,10 +105,10 @@ export class Unpacking {
     return entries
   }
 
-  async #expand(entries: readonly SourceEntry[], depth: number): Promise<SourceEntry[]> {
+  async #expand(entries: readonly InputEntry[], depth: number): Promise<InputEntry[]> {
     const hasNotes = entries.some(({ path }) => holdsNotes.test(path))
     const hasPages = entries.some(({ path }) => / [0-9a-f]{32}\.(md|html)$/.test(path))
-    const expanded: SourceEntry[] = []
+    const expanded: InputEntry[] = []
     for (const entry of entries) {
       const { path } = entry
       const isPart = exportPart.test(path) && (!hasNotes || (hasPages && !path.includes('/')))
@@ -131,7 +131,7 @@ export class Unpacking {
     return expanded
   }
 
-  async #inner(entry: SourceEntry, folder: string, depth: number): Promise<SourceEntry[]> {
+  async #inner(entry: InputEntry, folder: string, depth: number): Promise<InputEntry[]> {
     try {
       const listed = await this.#list(entry.path, await this.#spool(entry.stream()))
       const entries = await this.#expand(this.#accept(listed), depth)
@@ -192,7 +192,7 @@ export class Unpacking {
     return this.#scratch.since(start)
   }
 
-  #checkSizes(entries: readonly SourceEntry[]): void {
+  #checkSizes(entries: readonly InputEntry[]): void {
     let texts = 0
     let files = 0
     for (const { path, size } of entries) {

@@ -166,10 +166,12 @@ async function* unpackInChunks(packed: Packed): AsyncGenerator<Uint8Array> {
   try {
     const data = chunksOf(await dataOf(packed))
     const inflate = () => createInflateRaw({ chunkSize: 128 * 1024 })
-    const source = () => Readable.from(data, { objectMode: false })
+    const packedBytes = () => Readable.from(data, { objectMode: false })
     let size = 0
     let sum = 0
-    for await (const chunk of packed.isStored ? data : pipeline(source(), inflate(), () => {})) {
+    for await (const chunk of packed.isStored
+      ? data
+      : pipeline(packedBytes(), inflate(), () => {})) {
       size += chunk.length
       if (size > packed.size) throw new TextError(wrongSize)
       sum = crc32(chunk, sum)

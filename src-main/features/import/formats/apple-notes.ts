@@ -15,25 +15,25 @@ export const appleNotes: Importer = {
   format: 'apple-notes',
   label: 'Apple Notes',
   hasKeys: false,
-  async detect(source) {
-    if (source.isVault) return []
-    const notes = source.entries.filter(({ path }) => path.endsWith('.md'))
-    const files = source.entries.filter(({ path }) => attachmentName.test(path))
+  async detect(input) {
+    if (input.isVault) return []
+    const notes = input.entries.filter(({ path }) => path.endsWith('.md'))
+    const files = input.entries.filter(({ path }) => attachmentName.test(path))
     const isMarked = (head: string) =>
       /\]\(applenotes:/.test(head) ||
       (/ {2}$/m.test(head) && /(^|\s)\+\+[^\s+][^+\n]*\+\+/.test(head))
     const isApple =
       files.length > 0 ||
-      (await sniff({ ...source, entries: notes.slice(0, samplesMax) }, /./, isMarked)).length > 0
+      (await sniff({ ...input, entries: notes.slice(0, samplesMax) }, /./, isMarked)).length > 0
     return isApple && notes.length > 0 ? [...notes, ...files] : []
   },
 
-  async *read(source) {
-    const notes = source.entries.filter(({ path }) => path.endsWith('.md'))
+  async *read(input) {
+    const notes = input.entries.filter(({ path }) => path.endsWith('.md'))
     const byTitle = new Map<string, string | null>()
     for (const { path } of notes)
       byTitle.set(stemOf(path).normalize(), byTitle.has(stemOf(path).normalize()) ? null : path)
-    for (const entry of source.entries) {
+    for (const entry of input.entries) {
       const { path, modifiedAt } = entry
       if (!path.endsWith('.md')) {
         yield attachmentFrom(entry)
@@ -47,7 +47,7 @@ export const appleNotes: Importer = {
           )
         continue
       }
-      const written = yield* readText(entry, source)
+      const written = yield* readText(entry, input)
       if (written === null) continue
       const missing = new Missing()
       const underlined = outsideCode(written, (part) =>

@@ -10,7 +10,7 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import { wideEncodingOf } from '../../../core/note-files/reading/encoding.ts'
 import { formatNames } from '../../../core/note-files/reading/report-lines.ts'
 import { chunksOf, type Scratch } from '../containers/scratch.ts'
-import { type SourceAttachment, type SourceEntry, Unreadable } from '../importer.ts'
+import { type InputAttachment, type InputEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
 import { beginStep } from '../steps.ts'
 import { declaredEncoding } from '../text/html-note.ts'
@@ -23,7 +23,7 @@ interface EnexResource {
   /** MD5 in hex, by which the note refers to it. */
   readonly hash: string
   /** Valid until the next note is requested. */
-  readonly bytes: SourceAttachment['bytes']
+  readonly bytes: InputAttachment['bytes']
 }
 
 export interface EnexNote {
@@ -41,7 +41,7 @@ const bypassed = /<!\[CDATA\[|<!--|<data(?:\s[^<>]*)?(?<!\/)>/
 
 /** Without `scratch`, resources are skipped. Rejects with `Unreadable` where the file is cut off. */
 export async function* readEnex(
-  entry: SourceEntry,
+  entry: InputEntry,
   scratch: Scratch | null,
 ): AsyncGenerator<EnexNote> {
   const builder = new NoteBuilder(scratch)
@@ -96,7 +96,7 @@ export async function* readEnex(
   )
 }
 
-async function* decodeChunks(entry: SourceEntry): AsyncGenerator<string> {
+async function* decodeChunks(entry: InputEntry): AsyncGenerator<string> {
   let decoder: ReturnType<typeof iconv.getDecoder> | undefined
   for await (const chunk of entry.stream()) {
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length)

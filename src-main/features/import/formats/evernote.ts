@@ -19,8 +19,8 @@ import { rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import {
   type Importer,
   type ImportItem,
+  type InputEntry,
   rejectedEntry,
-  type SourceEntry,
   Unreadable,
 } from '../importer.ts'
 import { convertHtml } from '../text/html-note.ts'
@@ -44,8 +44,8 @@ export const evernote: Importer = {
   format: 'enex',
   label: 'Evernote',
   hasKeys: true,
-  detect: (source) =>
-    sniff(source, /\.(enex|xml|notes)$/i, (head) =>
+  detect: (input) =>
+    sniff(input, /\.(enex|xml|notes)$/i, (head) =>
       /^\s*(<[?!][^>]*>\s*)*<en-export[\s>/]/.test(head),
     ),
 
@@ -69,7 +69,7 @@ export const evernote: Importer = {
   },
 }
 
-function notebookOf({ path }: SourceEntry): string {
+function notebookOf({ path }: InputEntry): string {
   return notebookPath([folderOf(path), exportName(path)])
 }
 
@@ -81,7 +81,7 @@ function titleKey(title: string): string {
   return title.normalize().replace(/\s+/g, ' ').trim()
 }
 
-async function titlesIn(entries: readonly SourceEntry[]): Promise<Titles> {
+async function titlesIn(entries: readonly InputEntry[]): Promise<Titles> {
   const paths = new NotePaths()
   const titles = new Map<string, string | null>()
   for (const entry of entries) {

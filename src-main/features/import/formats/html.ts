@@ -11,7 +11,7 @@ import {
 } from '../../../core/note-files/reading/front-matter-metadata.ts'
 import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
 import { warning } from '../../../core/note-files/reading/report-lines.ts'
-import type { Importer, ImportItem, SourceEntry } from '../importer.ts'
+import type { Importer, ImportItem, InputEntry } from '../importer.ts'
 import { convertHtml, declaredEncoding } from '../text/html-note.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import { convertIsolated, readText, sniff } from '../text/reading.ts'
@@ -24,32 +24,32 @@ export const html: Importer = {
   format: 'html',
   label: 'HTML',
   hasKeys: false,
-  async detect(source) {
+  async detect(input) {
     // A browser saves frames in the page's folder of files.
-    const pages = source.entries.filter(
+    const pages = input.entries.filter(
       ({ path }) => htmlName.test(path) && !/_files\/[^/]*$/.test(path),
     )
-    const isNote = source.entries.some(({ path }) => isNoteFile(path))
-    if (pages.length > 0 || !source.isSingleFile || isNote) return pages
-    return sniff(source, htmlName, (head) =>
+    const isNote = input.entries.some(({ path }) => isNoteFile(path))
+    if (pages.length > 0 || !input.isSingleFile || isNote) return pages
+    return sniff(input, htmlName, (head) =>
       /^\s*(<\?xml[^>]*>\s*|<!--.*?-->\s*)*<(!doctype html|html)\b/is.test(head),
     )
   },
 
-  async *read(source) {
+  async *read(input) {
     const paths = new NotePaths()
     const pages = new Addresses<string>()
-    for (const { path } of source.all)
+    for (const { path } of input.all)
       if (isNoteFile(path)) paths.add(notebookPath([folderOf(path)]), stemOf(path))
-    for (const { path } of source.all) pages.set(path, path)
-    const notes = source.entries.map((entry) => ({
+    for (const { path } of input.all) pages.set(path, path)
+    const notes = input.entries.map((entry) => ({
       entry,
       path: paths.add(notebookPath([folderOf(entry.path)]), stemOf(entry.path)),
     }))
     for (const { entry, path } of notes) pages.set(entry.path, path)
-    const isAmongMarkdown = source.all.some(({ path }) => isNoteFile(path))
+    const isAmongMarkdown = input.all.some(({ path }) => isNoteFile(path))
     for (const { entry, path } of notes) {
-      const page = yield* readText(entry, source, declaredEncoding)
+      const page = yield* readText(entry, input, declaredEncoding)
       if (page === null) continue
       yield* convertIsolated(entry.path, [entry], () => convert(entry, page, path, pages))
       if (isAmongMarkdown)
@@ -59,7 +59,7 @@ export const html: Importer = {
 }
 
 function* convert(
-  entry: SourceEntry,
+  entry: InputEntry,
   page: string,
   path: string,
   pages: Addresses<string>,

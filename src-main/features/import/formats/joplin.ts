@@ -7,11 +7,11 @@ import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
 import {
   attachmentFrom,
   type Importer,
+  type ImportInput,
   type ImportItem,
-  type ImportSource,
+  type InputEntry,
   knownParts,
   rejectedEntry,
-  type SourceEntry,
 } from '../importer.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { entryPath, NotePaths, relativeLink, withExtension } from '../text/note-paths.ts'
@@ -25,7 +25,7 @@ const types = { note: '1', notebook: '2', resource: '4', tag: '5', tagging: '6' 
 const triesMax = 8
 
 interface Item {
-  readonly entry: SourceEntry
+  readonly entry: InputEntry
   readonly title: string
   readonly body: string
   readonly properties: Readonly<Record<string, string | undefined>>
@@ -45,12 +45,12 @@ export const joplin: Importer = {
     return []
   },
 
-  async *read(source) {
+  async *read(input) {
     const items = new Map<string, Item>()
     const encrypted = new Set<string>()
-    for (const entry of source.entries) {
+    for (const entry of input.entries) {
       if (!itemName.test(entry.path) || resourceName.test(entry.path)) continue
-      const item = yield* readItem(entry, source)
+      const item = yield* readItem(entry, input)
       const id = item?.properties.id ?? fileNameOf(entry.path).slice(0, 32)
       if (item?.properties.encryption_applied === '1') {
         encrypted.add(id)
@@ -73,7 +73,7 @@ export const joplin: Importer = {
     const ofType = (type: string) =>
       [...items].filter(([, { properties }]) => properties.type_ === type)
     const targets = new Map<string, string>()
-    for (const entry of source.entries) {
+    for (const entry of input.entries) {
       const id = resourceName.exec(entry.path)?.[1]
       // The report names the item of an encrypted file.
       if (id !== undefined && encrypted.has(id)) yield knownParts([entry])
@@ -96,7 +96,7 @@ export const joplin: Importer = {
     const notes = ofType(types.note).sort((a, b) => (order(a) < order(b) ? -1 : 1))
     for (const [id, item] of notes) targets.set(id, paths.add(notebookOf(item, items), item.title))
     for (const [id, { entry, title }] of notes) {
-      const item = await quietly(readItem(entry, source))
+      const item = await quietly(readItem(entry, input))
       const path = targets.get(id) ?? ''
       const context = { path, targets, items, tags: tags.get(id) }
       if (item !== null)
@@ -106,8 +106,8 @@ export const joplin: Importer = {
 }
 
 /** The properties are the last paragraph only: a body can imitate them. */
-async function* readItem(entry: SourceEntry, source: ImportSource): Reporting<Item | null> {
-  const read = yield* readText(entry, source)
+async function* readItem(entry: InputEntry, input: ImportInput): Reporting<Item | null> {
+  const read = yield* readText(entry, input)
   if (read === null) return null
   const text = (
     /\r\ntype_: \d+\s*$/.test(read.slice(-40)) ? read.replaceAll('\r\n', '\n') : read

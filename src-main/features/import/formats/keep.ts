@@ -11,8 +11,8 @@ import {
   attachmentFrom,
   type Importer,
   type ImportItem,
+  type InputEntry,
   knownParts,
-  type SourceEntry,
 } from '../importer.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { attachmentLink, entryPath, NotePaths } from '../text/note-paths.ts'
@@ -29,7 +29,7 @@ import {
 import { Missing, withLineFeeds } from '../text/rewriting.ts'
 
 const withoutExtension = (path: string): string => joinPath(folderOf(path), stemOf(path))
-const isLabels = ({ path }: SourceEntry): boolean => fileNameOf(path) === 'Labels.txt'
+const isLabels = ({ path }: InputEntry): boolean => fileNameOf(path) === 'Labels.txt'
 /** Takeout numbers the files of notes with one title. */
 const counter = /\(\d+\)$/
 /** The keys may follow a long text. */
@@ -39,26 +39,26 @@ export const keep: Importer = {
   format: 'keep',
   label: 'Google Keep',
   hasKeys: true,
-  async detect(source) {
+  async detect(input) {
     const isNote = (head: string) =>
       /^\s*\{/.test(head) &&
       /"isTrashed"\s*:/.test(head) &&
       /"userEditedTimestampUsec"\s*:/.test(head)
-    const notes = await sniff(source, /\.json$/i, isNote, sniffedBytes)
+    const notes = await sniff(input, /\.json$/i, isNote, sniffedBytes)
     if (notes.length === 0) return []
     const stems = new Set(notes.map(({ path }) => withoutExtension(path)))
     const folders = new Set(notes.map(({ path }) => folderOf(path)))
     const above = new Set([...folders].filter((folder) => folder !== '').map(folderOf))
-    const pagesAbove = source.entries.filter(
+    const pagesAbove = input.entries.filter(
       ({ path }) => above.has(folderOf(path)) && path.endsWith('.html'),
     )
     // The name of Takeout's overview page is translated.
-    const isOverview = (entry: SourceEntry) =>
+    const isOverview = (entry: InputEntry) =>
       fileNameOf(entry.path) === 'archive_browser.html' ||
       (fileNameOf(folderOf(entry.path)) === 'Takeout' && pagesAbove.length === 1)
     const attached = await findAttachmentPaths(notes)
     const claimed = new Set([...notes, ...pagesAbove.filter(isOverview)])
-    return source.entries.filter((entry) => {
+    return input.entries.filter((entry) => {
       const { path } = entry
       if (claimed.has(entry) || attached.has(path)) return true
       if (/\.html$/i.test(path)) return stems.has(withoutExtension(path))
@@ -67,11 +67,11 @@ export const keep: Importer = {
     })
   },
 
-  async *read(source) {
-    const isNote = ({ path }: SourceEntry) => source.isSingleFile || /\.json$/i.test(path)
-    const files = new Map<string, SourceEntry>()
-    const isPart = (entry: SourceEntry) => /\.html$/i.test(entry.path) || isLabels(entry)
-    const others = source.entries.filter((entry) => !isNote(entry))
+  async *read(input) {
+    const isNote = ({ path }: InputEntry) => input.isSingleFile || /\.json$/i.test(path)
+    const files = new Map<string, InputEntry>()
+    const isPart = (entry: InputEntry) => /\.html$/i.test(entry.path) || isLabels(entry)
+    const others = input.entries.filter((entry) => !isNote(entry))
     yield knownParts(others.filter(isPart))
     const unused = new Set(others.filter((entry) => !isPart(entry)))
     // The JSON says `.jpeg` where the file is `.jpg`.
@@ -79,11 +79,11 @@ export const keep: Importer = {
     for (const entry of unused) files.set(entry.path, entry)
     const paths = new NotePaths()
     const decorated: string[] = []
-    for (const entry of source.entries.filter(isNote)) {
-      const json = yield* readJson(entry, source)
+    for (const entry of input.entries.filter(isNote)) {
+      const json = yield* readJson(entry, input)
       if (json === undefined) continue
       const note = asObject(json)
-      const find = (name: string): SourceEntry | undefined => {
+      const find = (name: string): InputEntry | undefined => {
         const path = joinPath(folderOf(entry.path), name)
         const found = files.get(path) ?? files.get(withoutExtension(path))
         if (found !== undefined) unused.delete(found)
@@ -111,7 +111,7 @@ export const keep: Importer = {
 }
 
 /** The paths of the notes' attachments, with and without their extensions. */
-async function findAttachmentPaths(notes: readonly SourceEntry[]): Promise<ReadonlySet<string>> {
+async function findAttachmentPaths(notes: readonly InputEntry[]): Promise<ReadonlySet<string>> {
   const paths = new Set<string>()
   for (const note of notes) {
     const head = await headOf(note, sniffedBytes)
@@ -123,7 +123,7 @@ async function findAttachmentPaths(notes: readonly SourceEntry[]): Promise<Reado
   return paths
 }
 
-function attachment(entry: SourceEntry): ImportItem {
+function attachment(entry: InputEntry): ImportItem {
   return attachmentFrom(entry, entryPath(entry, ''))
 }
 
@@ -131,7 +131,7 @@ function* convert(
   note: JsonObject,
   name: string,
   paths: NotePaths,
-  find: (name: string) => SourceEntry | undefined,
+  find: (name: string) => InputEntry | undefined,
 ): Generator<ImportItem> {
   const plain = withLineFeeds(asText(note.textContent))
   const list = asObjects(note.listContent)

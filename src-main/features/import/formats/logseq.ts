@@ -10,11 +10,11 @@ import { isDocumentName } from '../archive-names.ts'
 import {
   attachmentFrom,
   type Importer,
+  type ImportInput,
   type ImportItem,
-  type ImportSource,
+  type InputEntry,
   knownParts,
   rejectedEntry,
-  type SourceEntry,
 } from '../importer.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import { convertIsolated, headOf, quietly, type Reporting, readText } from '../text/reading.ts'
@@ -38,7 +38,7 @@ const isSettings = (inner: string): boolean =>
   /^logseq\/((bak|version-files|\.recycle)\/|.*\.(edn|css|js)$)/.test(inner)
 const idPattern = '[0-9a-f-]{36}'
 
-function configIn(entries: readonly SourceEntry[]): SourceEntry | undefined {
+function configIn(entries: readonly InputEntry[]): InputEntry | undefined {
   return entries.find(({ path }) => path === configName || path.endsWith(`/${configName}`))
 }
 
@@ -57,18 +57,18 @@ export const logseq: Importer = {
     return entries.filter(({ path }) => path.startsWith(root) && isOwn(path.slice(root.length)))
   },
 
-  async *read(source) {
-    const config = configIn(source.entries) as SourceEntry
+  async *read(input) {
+    const config = configIn(input.entries) as InputEntry
     const root = config.path.slice(0, -configName.length)
     const hasOldNames = !/^[^;\n]*:triple-lowbar/m.test(await headOf(config, 2 ** 20))
     const paths = new NotePaths()
-    const notes: { entry: SourceEntry; path: string; title: string }[] = []
+    const notes: { entry: InputEntry; path: string; title: string }[] = []
     const graph = {
       pages: new Map<string, string>(),
       blocks: new Map<string, { path: string; text: string }>(),
     }
     const files = new Addresses<string>()
-    for (const entry of source.entries) {
+    for (const entry of input.entries) {
       const inner = entry.path.slice(root.length)
       if (isSettings(inner)) yield knownParts([entry])
       else if (inner.startsWith('whiteboards/'))
@@ -80,7 +80,7 @@ export const logseq: Importer = {
         files.set(entry.path, inner)
         yield attachmentFrom(entry, inner)
       } else {
-        const page = await quietly(readPage(entry, source))
+        const page = await quietly(readPage(entry, input))
         const day = inner.startsWith('journals/') ? dayOf(stemOf(inner)) : null
         const named = page?.properties.get('title') ?? frontMatterMetadataOf(page?.body ?? '').title
         const title = Buffer.from(
@@ -96,7 +96,7 @@ export const logseq: Importer = {
       }
     }
     for (const note of notes) {
-      const page = yield* readPage(note.entry, source)
+      const page = yield* readPage(note.entry, input)
       if (page === null) continue
       const findFile = (address: string) =>
         files.find(note.entry.path, address) ??
@@ -120,8 +120,8 @@ interface Page {
   readonly body: string
 }
 
-async function* readPage(entry: SourceEntry, source: ImportSource): Reporting<Page | null> {
-  const read = yield* readText(entry, source)
+async function* readPage(entry: InputEntry, input: ImportInput): Reporting<Page | null> {
+  const read = yield* readText(entry, input)
   if (read === null) return null
   const text = /\.org$/i.test(entry.path) ? orgToOutline(withLineFeeds(read)) : withLineFeeds(read)
   // The page's properties come first, sometimes as a block.
@@ -178,7 +178,7 @@ function convertBlocks(body: string): { text: string; ids: { id: string; text: s
 }
 
 interface PageNote extends Page {
-  readonly entry: SourceEntry
+  readonly entry: InputEntry
   readonly path: string
   readonly title: string
 }

@@ -9,8 +9,8 @@ import {
   attachmentFrom,
   type Importer,
   type ImportItem,
+  type InputEntry,
   rejectedEntry,
-  type SourceEntry,
   Unreadable,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
@@ -78,13 +78,13 @@ export const quire: Importer = {
   },
 }
 
-async function asItIs(entry: SourceEntry): Promise<ImportItem> {
+async function asItIs(entry: InputEntry): Promise<ImportItem> {
   const { path, size } = entry
   if (!isNoteFile(path)) return attachmentFrom(entry)
   return size > mergedBodyBytesMax + bomBytes ? rejectedEntry(entry, tooLong) : wholeFile(entry)
 }
 
-async function wholeFile(entry: SourceEntry): Promise<ImportItem> {
+async function wholeFile(entry: InputEntry): Promise<ImportItem> {
   const { path, modifiedAt } = entry
   try {
     const reread = () => entry.bytes()

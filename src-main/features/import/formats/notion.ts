@@ -9,8 +9,8 @@ import {
   attachmentFrom,
   type Importer,
   type ImportItem,
+  type InputEntry,
   knownParts,
-  type SourceEntry,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
 import { readCsv } from '../text/csv.ts'
@@ -30,10 +30,10 @@ import {
 import { type PageProperties, prepareNotionPage } from './notion-html.ts'
 
 const pageName = /(?:^|[ /])([0-9a-f]{32})(_all)?\.(md|html|csv)$/
-const isIndex = ({ path }: SourceEntry): boolean => /^(Export-[^/]*\/)?index\.html$/.test(path)
+const isIndex = ({ path }: InputEntry): boolean => /^(Export-[^/]*\/)?index\.html$/.test(path)
 
 interface Page {
-  readonly entry: SourceEntry
+  readonly entry: InputEntry
   readonly id: string
   readonly title: string
   readonly path: string
@@ -62,15 +62,15 @@ export const notion: Importer = {
     return pages > others && !isVault ? withoutForeignFiles(entries) : []
   },
 
-  async *read(source) {
-    const chosen = new Map<string, SourceEntry>()
+  async *read(input) {
+    const chosen = new Map<string, InputEntry>()
     const files = new Addresses<string>()
     // A database comes up to three times. Its page is best, then the CSV with all columns.
-    const rank = ({ path }: SourceEntry) =>
+    const rank = ({ path }: InputEntry) =>
       path.endsWith('_all.csv') ? 1 : path.endsWith('.csv') ? 0 : 2
-    const copies = new Map<string, SourceEntry[]>()
-    const tables = new Map<string, SourceEntry>()
-    for (const entry of source.entries.toSorted(
+    const copies = new Map<string, InputEntry[]>()
+    const tables = new Map<string, InputEntry>()
+    for (const entry of input.entries.toSorted(
       (a, b) => rank(a) - rank(b) || (a.path < b.path ? -1 : 1),
     )) {
       const id = pageName.exec(entry.path)?.[1]
@@ -107,11 +107,11 @@ export const notion: Importer = {
     const databases = new Set([...tables.values()].map(({ path }) => withoutIds(bareName(path))))
     for (const page of pages.values()) {
       const table = tables.get(page.id)
-      const text = page.entry === table ? '' : yield* readText(page.entry, source)
+      const text = page.entry === table ? '' : yield* readText(page.entry, input)
       const csv =
         table === undefined || page.entry.path.endsWith('.html')
           ? null
-          : yield* readText(table, source)
+          : yield* readText(table, input)
       if (text !== null)
         yield* convertIsolated(page.entry.path, [page.entry, ...(copies.get(page.id) ?? [])], () =>
           convert(page, text, csv, { pages, files, children, databases }),
@@ -121,12 +121,10 @@ export const notion: Importer = {
 }
 
 /** Where other notes lie among the export, only the files that are in a page's folder, or that a page names, are Notion's. */
-async function withoutForeignFiles(
-  entries: readonly SourceEntry[],
-): Promise<readonly SourceEntry[]> {
+async function withoutForeignFiles(entries: readonly InputEntry[]): Promise<readonly InputEntry[]> {
   const pages = entries.filter(({ path }) => pageName.test(path))
   const folders = new Set(pages.map(({ path }) => withoutIds(bareName(path))))
-  const isOwn = (entry: SourceEntry) =>
+  const isOwn = (entry: InputEntry) =>
     pageName.test(entry.path) || isIndex(entry) || folders.has(withoutIds(folderOf(entry.path)))
   if (entries.every((entry) => isOwn(entry) || !isDocumentName(entry.path))) return entries
   const strays = new Set(
@@ -146,7 +144,7 @@ const bareName = (path: string): string => path.replace(/(_all)?\.\w+$/, '')
 const withoutIds = (path: string): string =>
   path.replace(/ ([0-9a-f]{32}|[0-9a-f]{4}-[0-9a-f]{4})(?=\/|$)/g, '')
 
-async function titleOf(entry: SourceEntry): Promise<string> {
+async function titleOf(entry: InputEntry): Promise<string> {
   const head = entry.path.endsWith('.csv') ? '' : await headOf(entry)
   const inHead = /<title>([^<]*)<\/title>/.exec(head)?.[1]
   const title = entry.path.endsWith('.md')

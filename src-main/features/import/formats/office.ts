@@ -5,7 +5,7 @@ import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { isNoteFile } from '../../../../src-shared/notes/file-names.ts'
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { containerKind, ImportRejectedError } from '../containers/listing.ts'
-import { type Importer, rejectedEntry, type SourceEntry, Unreadable } from '../importer.ts'
+import { type Importer, type InputEntry, rejectedEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax, wordParagraphsMax } from '../limits.ts'
 import { beginStep, StepRefused } from '../steps.ts'
 import { convertHtml } from '../text/html-note.ts'
@@ -47,7 +47,7 @@ export function unopenedOfficeReason(path: string, head: Uint8Array): Message {
 }
 
 /** Whether these are the members of an office document, which is a zip, and not of an export. */
-export async function isOfficeDocument(members: readonly SourceEntry[]): Promise<boolean> {
+export async function isOfficeDocument(members: readonly InputEntry[]): Promise<boolean> {
   if (members.some(({ path }) => isNoteFile(path))) return false
   const type = members.find(({ path }) => path === 'mimetype')
   return (
@@ -67,8 +67,8 @@ const styleMap = [
 
 /** The importer of one Word document. Throws `ImportRejectedError` for another kind of document, or a damaged one. */
 export async function wordImporter(
-  file: SourceEntry,
-  members: readonly SourceEntry[],
+  file: InputEntry,
+  members: readonly InputEntry[],
 ): Promise<Importer> {
   if (!members.some(({ path }) => /^word\/document\d*\.xml$/.test(path)))
     throw new ImportRejectedError('malformed', notConvertible)
@@ -98,7 +98,7 @@ export async function wordImporter(
   }
 }
 
-async function readDocument(file: SourceEntry, members: readonly SourceEntry[]) {
+async function readDocument(file: InputEntry, members: readonly InputEntry[]) {
   await beginStep(file.path)
   const texts: string[] = []
   let paragraphs = 0

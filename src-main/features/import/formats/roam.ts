@@ -21,9 +21,9 @@ export const roam: Importer = {
   format: 'roam',
   label: 'Roam Research',
   hasKeys: false,
-  detect: (source) =>
+  detect: (input) =>
     sniff(
-      source,
+      input,
       /\.json$/i,
       (head) =>
         /^\s*\[\s*\{/.test(head) &&
@@ -32,10 +32,10 @@ export const roam: Importer = {
       256 * 1024,
     ),
 
-  async *read(source) {
+  async *read(input) {
     const paths = new NotePaths()
-    for (const entry of source.entries) {
-      const all = asObjects(yield* readJson(entry, source, 1))
+    for (const entry of input.entries) {
+      const all = asObjects(yield* readJson(entry, input, 1))
       const isEmpty = (page: JsonObject) =>
         blocksIn(page).every((block) => asText(block.string).trim() === '')
       const pages = all

@@ -2,7 +2,7 @@ import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
-import { type Importer, type ImportSource, knownParts, type SourceEntry } from '../importer.ts'
+import { type Importer, type ImportInput, type InputEntry, knownParts } from '../importer.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import {
   asObject,
@@ -23,20 +23,20 @@ export const simplenote: Importer = {
   format: 'simplenote',
   label: 'Simplenote',
   hasKeys: true,
-  async detect(source) {
-    const lists = await sniff(source, /\.json$/i, (head) =>
+  async detect(input) {
+    const lists = await sniff(input, /\.json$/i, (head) =>
       /^\s*\{\s*"(active|trashed)Notes"\s*:/.test(head),
     )
-    return [...lists, ...(await copiesIn(source, lists)).keys()]
+    return [...lists, ...(await copiesIn(input, lists)).keys()]
   },
 
-  async *read(source) {
+  async *read(input) {
     const paths = new NotePaths()
-    const lists = source.entries.filter(({ path }) => source.isSingleFile || !path.endsWith('.txt'))
-    for (const [entry, isExact] of await copiesIn(source, lists))
+    const lists = input.entries.filter(({ path }) => input.isSingleFile || !path.endsWith('.txt'))
+    for (const [entry, isExact] of await copiesIn(input, lists))
       if (isExact) yield knownParts([entry])
     for (const entry of lists) {
-      const { activeNotes, trashedNotes } = asObject(yield* readJson(entry, source, 2))
+      const { activeNotes, trashedNotes } = asObject(yield* readJson(entry, input, 2))
       const active = asObjects(activeNotes)
       const notes = [...active, ...asObjects(trashedNotes)].map((note, at) => {
         const text = withLineFeeds(asText(note.content)).replace(notATask, '\\$&')
@@ -75,25 +75,25 @@ export const simplenote: Importer = {
 
 /** The text files beside `source/` that begin like a note of the list, and whether each only repeats it, perhaps with its tags. */
 async function copiesIn(
-  source: ImportSource,
-  lists: readonly SourceEntry[],
-): Promise<Map<SourceEntry, boolean>> {
+  input: ImportInput,
+  lists: readonly InputEntry[],
+): Promise<Map<InputEntry, boolean>> {
   const bare = (text: string) => text.replace(/\s+/g, '')
   const firstLine = (text: string) => bare(text.trimStart().split('\n', 1)[0] ?? '')
-  const copies = new Map<SourceEntry, boolean>()
+  const copies = new Map<InputEntry, boolean>()
   for (const list of lists.filter(({ path }) => /(^|\/)source\/[^/]*$/.test(path))) {
     const root = folderOf(folderOf(list.path))
-    const { activeNotes, trashedNotes } = asObject(await quietly(readJson(list, source, 2)))
+    const { activeNotes, trashedNotes } = asObject(await quietly(readJson(list, input, 2)))
     const contents = [...asObjects(activeNotes), ...asObjects(trashedNotes)].map(({ content }) =>
       asText(content),
     )
     const texts = new Set(contents.map(bare))
     const titles = new Set(contents.map(firstLine))
-    for (const entry of source.entries) {
+    for (const entry of input.entries) {
       const isInNotesFolder = [root, joinPath(root, 'trash')].includes(folderOf(entry.path))
       const text =
         isInNotesFolder && entry.path.endsWith('.txt')
-          ? await quietly(readText(entry, source))
+          ? await quietly(readText(entry, input))
           : null
       if (text === null) continue
       const untagged = text.replace(/^Tags:\r?\n(?: {2}.*\s*)?$(?![\s\S])/m, '')

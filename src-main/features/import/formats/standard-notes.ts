@@ -9,9 +9,9 @@ import { rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import {
   type Importer,
   type ImportItem,
+  type InputEntry,
   knownParts,
   rejectedEntry,
-  type SourceEntry,
 } from '../importer.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
@@ -29,25 +29,25 @@ import { escapeHtml, lexicalToHtml, type References } from './lexical.ts'
 
 /** A backup is a `.txt` file. Only this many, the largest near the top, are looked into. */
 const candidatesMax = 32
-const isCopy = ({ path }: SourceEntry): boolean =>
+const isCopy = ({ path }: InputEntry): boolean =>
   /(^|\/)Items\/[^/]+\/[^/]*-[0-9a-f]{8}\.txt$/.test(path)
 
 export const standardNotes: Importer = {
   format: 'standardnotes',
   label: 'Standard Notes',
   hasKeys: true,
-  async detect(source) {
-    const candidates = source.entries
+  async detect(input) {
+    const candidates = input.entries
       .filter(
         (entry) =>
-          source.isSingleFile ||
+          input.isSingleFile ||
           (/^([^/]+\/){0,2}[^/]+\.(txt|json)$/i.test(entry.path) && !isCopy(entry)),
       )
       .sort((a, b) => b.size - a.size)
     const isBackup = (head: string) =>
       /^\s*\{/.test(head) && /"items"\s*:\s*\[/.test(head) && /"content_type"\s*:/.test(head)
     const backups = await sniff(
-      { ...source, entries: candidates.slice(0, candidatesMax) },
+      { ...input, entries: candidates.slice(0, candidatesMax) },
       /./,
       isBackup,
       1024 * 1024,
@@ -55,17 +55,17 @@ export const standardNotes: Importer = {
     const folders = backups.map(({ path }) => joinPath(folderOf(path), 'Items/'))
     return [
       ...backups,
-      ...source.entries.filter(
+      ...input.entries.filter(
         (entry) => isCopy(entry) && folders.some((folder) => entry.path.startsWith(folder)),
       ),
     ]
   },
 
-  async *read(source) {
+  async *read(input) {
     const paths = new NotePaths()
-    yield knownParts(source.entries.filter(isCopy))
-    for (const entry of source.entries.filter((entry) => !isCopy(entry))) {
-      const all = asObjects(asObject(yield* readJson(entry, source, 2)).items).filter(
+    yield knownParts(input.entries.filter(isCopy))
+    for (const entry of input.entries.filter((entry) => !isCopy(entry))) {
+      const all = asObjects(asObject(yield* readJson(entry, input, 2)).items).filter(
         ({ deleted }) => deleted !== true,
       )
       if (all.some(({ content }) => typeof content === 'string'))

@@ -12,12 +12,12 @@ import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
 import {
   attachmentFrom,
   type Importer,
+  type ImportInput,
   type ImportItem,
-  type ImportSource,
+  type InputEntry,
   type KnownParts,
   knownParts,
   rejectedEntry,
-  type SourceEntry,
 } from '../importer.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { entryPath, NotePaths, relativeLink } from '../text/note-paths.ts'
@@ -41,12 +41,12 @@ const textName = /^text\.(md|markdown|txt|text|html|fountain)$/i
 
 interface Bundle {
   readonly folder: string
-  readonly text: SourceEntry
-  readonly info: SourceEntry | undefined
-  readonly assets: SourceEntry[]
+  readonly text: InputEntry
+  readonly info: InputEntry | undefined
+  readonly assets: InputEntry[]
 }
 
-function bundlesIn(entries: readonly SourceEntry[]): Bundle[] {
+function bundlesIn(entries: readonly InputEntry[]): Bundle[] {
   const infos = new Map(
     entries
       .filter(({ path }) => fileNameOf(path) === 'info.json')
@@ -69,7 +69,7 @@ function bundlesIn(entries: readonly SourceEntry[]): Bundle[] {
   return [...bundles.values()]
 }
 
-function entriesOf({ text, info, assets }: Bundle): SourceEntry[] {
+function entriesOf({ text, info, assets }: Bundle): InputEntry[] {
   return [text, ...(info === undefined ? [] : [info]), ...assets]
 }
 
@@ -78,7 +78,7 @@ export const textBundle: Importer = {
   label: 'TextBundle',
   hasKeys: false,
   detect: async ({ entries }) => bundlesIn(entries).flatMap(entriesOf),
-  read: (source) => readBundles(source, false),
+  read: (input) => readBundles(input, false),
 }
 
 /** A backup of Bear is a zip of text bundles. */
@@ -96,7 +96,7 @@ export const bear: Importer = {
     )
     return [...bundles.flatMap(entriesOf), ...entries.filter(({ path }) => lists.has(path))]
   },
-  read: (source) => readBundles(source, true),
+  read: (input) => readBundles(input, true),
 }
 
 interface BundledNote {
@@ -108,23 +108,23 @@ interface BundledNote {
 }
 
 async function* readBundles(
-  source: ImportSource,
+  input: ImportInput,
   isBear: boolean,
 ): AsyncGenerator<ImportItem | KnownParts> {
   const paths = new NotePaths()
   const notes: BundledNote[] = []
-  const bundles = bundlesIn(source.entries)
+  const bundles = bundlesIn(input.entries)
   const bundled = new Set(bundles.flatMap(entriesOf))
   yield knownParts(
-    source.entries.filter(
+    input.entries.filter(
       (entry) => !bundled.has(entry) && bearLists.includes(fileNameOf(entry.path)),
     ),
   )
   for (const bundle of bundles) {
     if (bundle.info !== undefined) yield knownParts([bundle.info])
-    const info = asObject(bundle.info && (yield* readJson(bundle.info, source)))
+    const info = asObject(bundle.info && (yield* readJson(bundle.info, input)))
     const bear = isBear ? asObject(info[bearKey]) : null
-    const head = ((await quietly(readText(bundle.text, source))) ?? '').slice(
+    const head = ((await quietly(readText(bundle.text, input))) ?? '').slice(
       0,
       frontMatterLengthMax + 8192,
     )
@@ -154,7 +154,7 @@ async function* readBundles(
       )
       if (entry.size === 0) continue
     }
-    const text = yield* readText(entry, source)
+    const text = yield* readText(entry, input)
     if (text !== null) yield* convertIsolated(folder, [entry], () => convert(note, text, targets))
   }
 }

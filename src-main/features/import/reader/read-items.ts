@@ -20,13 +20,13 @@ import {
   warning,
 } from '../../../core/note-files/reading/report-lines.ts'
 import { noOffload } from '../../../logic/scheduling/offload.ts'
-import type { ImportItem, SourceFile } from '../importer.ts'
+import type { ImportItem, InputFile } from '../importer.ts'
 import { beginStep, StepRefused } from '../steps.ts'
 import { type DecodedFile, decodeFile } from './decoded-file.ts'
 
 export type NoteItem = Extract<ImportItem, { kind: 'note' }>
 
-export interface TextItem extends Pick<SourceFile, 'path' | 'modifiedAt'> {
+export interface TextItem extends Pick<InputFile, 'path' | 'modifiedAt'> {
   readonly kind: 'text'
   readonly entry: ManifestEntry | null
   readonly decoded: Outcome<DecodedFile, Reason>
@@ -74,7 +74,7 @@ export async function* readItems(
   }
 }
 
-async function readFile(file: SourceFile, manifest: Manifest, language: string): Promise<ReadItem> {
+async function readFile(file: InputFile, manifest: Manifest, language: string): Promise<ReadItem> {
   const { bytes, modifiedAt } = file
   const path = normalizeIfValid(file.path)
   const kind = kindOfFile(path)

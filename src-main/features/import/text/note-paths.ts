@@ -6,7 +6,7 @@ import { escapeMarkdown, linkLabel } from '../../../../src-shared/html/escape.ts
 import { pathFrom } from '../../../../src-shared/markdown/paths.ts'
 import { joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { oneLine, stemBytesMax } from '../../../core/note-files/reading/notebook-path.ts'
-import type { SourceEntry } from '../importer.ts'
+import type { InputEntry } from '../importer.ts'
 
 /** Gives each note of an export a path of its own, by which other notes can link to it. */
 export class NotePaths {
@@ -38,11 +38,7 @@ export function attachmentPath(identity: string, name: string): string {
 }
 
 /** `owner`: the id of the note or resource that the file belongs to. */
-export function entryPath(
-  entry: SourceEntry,
-  owner: string,
-  name = fileNameOf(entry.path),
-): string {
+export function entryPath(entry: InputEntry, owner: string, name = fileNameOf(entry.path)): string {
   return attachmentPath(`${owner}\n${entry.size}`, name)
 }
 

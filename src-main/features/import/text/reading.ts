@@ -11,10 +11,10 @@ import {
 import { rejectedFile, warning } from '../../../core/note-files/reading/report-lines.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
 import {
+  type ImportInput,
   type ImportItem,
-  type ImportSource,
+  type InputEntry,
   rejectedEntry,
-  type SourceEntry,
   Unreadable,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
@@ -24,7 +24,7 @@ import { beginStep, StepRefused } from '../steps.ts'
 const smallBytesMax = 256 * 1024
 
 /** The start of a file, to detect its format; "" if it is damaged. */
-export async function headOf(entry: SourceEntry, size = 4096): Promise<string> {
+export async function headOf(entry: InputEntry, size = 4096): Promise<string> {
   try {
     let bytes: Uint8Array = new Uint8Array(0)
     if (entry.size <= smallBytesMax) bytes = await entry.bytes()
@@ -44,14 +44,14 @@ export async function headOf(entry: SourceEntry, size = 4096): Promise<string> {
 
 /** The entries with such a name whose start passes the test. The name of a single upload does not matter. */
 export async function sniff(
-  source: ImportSource,
+  input: ImportInput,
   names: RegExp,
   test: (head: string) => boolean,
   size?: number,
-): Promise<SourceEntry[]> {
-  const found: SourceEntry[] = []
-  for (const entry of source.entries) {
-    if (!source.isSingleFile && !names.test(entry.path)) continue
+): Promise<InputEntry[]> {
+  const found: InputEntry[] = []
+  for (const entry of input.entries) {
+    if (!input.isSingleFile && !names.test(entry.path)) continue
     if (test(await headOf(entry, size))) found.push(entry)
   }
   return found
@@ -66,8 +66,8 @@ export type Reporting<T> = AsyncGenerator<ImportItem, T>
 
 /** Null, with the reason in the report, if the file is damaged, too long or not text. */
 export async function* readText(
-  entry: SourceEntry,
-  { language }: Pick<ImportSource, 'language'>,
+  entry: InputEntry,
+  { language }: Pick<ImportInput, 'language'>,
   declaredIn: (head: string) => string = () => '',
 ): Reporting<string | null> {
   try {
@@ -97,7 +97,7 @@ export async function quietly<T>(reading: Reporting<T>): Promise<T> {
 /** Runs the conversion of one note, so that a note that we fail on does not end the import. The note is made `from` these files. */
 export async function* convertIsolated(
   path: string,
-  from: readonly SourceEntry[],
+  from: readonly InputEntry[],
   convert: () => Iterable<ImportItem>,
 ): AsyncGenerator<ImportItem> {
   // Nothing is yielded before the end, so that a step that exceeds a limit leaves nothing behind.
@@ -134,11 +134,11 @@ export function asText(value: unknown): string {
 
 /** Of a file that is cut off, returns the records that are whole. `depth`: how many brackets enclose a record. */
 export async function* readJson(
-  entry: SourceEntry,
-  source: ImportSource,
+  entry: InputEntry,
+  input: ImportInput,
   depth = 0,
 ): Reporting<unknown> {
-  const text = yield* readText(entry, source)
+  const text = yield* readText(entry, input)
   if (text === null) return undefined
   const whole = jsonIn(text)
   if (whole !== undefined) return whole

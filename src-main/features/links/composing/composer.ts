@@ -84,17 +84,17 @@ export class Composer {
     const { from, text, title } = request
     const read = await this.#read(request.id)
     if (!read.ok) return read
-    const source = read.value
-    if (!source.text.startsWith(text, from)) return fail(errors.changed)
+    const original = read.value
+    if (!original.text.startsWith(text, from)) return fail(errors.changed)
     const id = newNoteId()
-    const fields = toStoredFields({ notebook: source.names.folder || null })
+    const fields = toStoredFields({ notebook: original.names.folder || null })
     const names = namesOf({ id, title, fields, origin: null, createdAt: now() })
     if (index.names.at(names).length > 0) return fail(nameTaken(names))
     const target = { names, home: homeOfNote(null), text: '' }
-    const plan = planExtraction(vault(), source, { from, to: from + text.length }, target)
+    const plan = planExtraction(vault(), original, { from, to: from + text.length }, target)
     if (!plan.ok) return fail(errors[plan.error])
     const { text: body, rest, move, linkEnd } = plan.value
-    const links = await planRedirections(this.#ports, [source.names, names], move)
+    const links = await planRedirections(this.#ports, [original.names, names], move)
     const ownTitle = derivedTitle(body) === title ? null : title
     const creation: Step = {
       run: () =>
@@ -108,7 +108,7 @@ export class Composer {
     const steps = [
       creation,
       this.#linkStep(links, false),
-      ...this.#textSteps(source, rest, plan.value),
+      ...this.#textSteps(original, rest, plan.value),
     ]
     const done = await this.#run(steps, links)
     return done.ok ? ok({ ...done.value, id, linkEnd }) : done
@@ -116,20 +116,20 @@ export class Composer {
 
   async #merge(id: NoteId, into: NoteId): Result<Renamed> {
     if (id === into) return fail(errors.same)
-    const source = await this.#read(id)
-    if (!source.ok) return source
+    const original = await this.#read(id)
+    if (!original.ok) return original
     const target = await this.#read(into)
     if (!target.ok) return target
-    const plan = planMerge(this.#ports.vault(), source.value, target.value)
+    const plan = planMerge(this.#ports.vault(), original.value, target.value)
     if (!plan.ok) return fail(errors[plan.error])
-    const pair = [source.value.names, target.value.names]
+    const pair = [original.value.names, target.value.names]
     const links = await planRedirections(this.#ports, pair, plan.value.move)
     const removal: Step = {
-      run: () => this.#trash(id, source.value.text, errors.changed),
+      run: () => this.#trash(id, original.value.text, errors.changed),
       undo: () => this.#ports.writes().editMetadata(id, { kind: 'restore' }, saved),
     }
     const steps = [
-      this.#filingStep(source.value, target.value),
+      this.#filingStep(original.value, target.value),
       ...this.#textSteps(target.value, plan.value.text),
       this.#linkStep(links, true),
       removal,
@@ -205,10 +205,10 @@ export class Composer {
     return written.ok ? ok(base) : written
   }
 
-  /** The source's names become former names of the target, which serve the links that an offline device still writes. */
-  #filingStep(source: Read, { note, names }: Read): Step {
-    const tags = source.note.tags.filter((tag) => !hasName(note.tags, tag))
-    const paths = [...source.names.formerNames, source.names].filter(
+  /** The original's names become former names of the target, which serve the links that an offline device still writes. */
+  #filingStep(original: Read, { note, names }: Read): Step {
+    const tags = original.note.tags.filter((tag) => !hasName(note.tags, tag))
+    const paths = [...original.names.formerNames, original.names].filter(
       (path) => !isSameName(pathOf(path), pathOf(names)),
     )
     const settings = remembering(note.fields, paths)

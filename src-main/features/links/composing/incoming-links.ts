@@ -29,7 +29,7 @@ export async function planRedirections(
 ): Promise<readonly Redirection[]> {
   const planned: Redirection[] = []
   const slice = slices()
-  for (const id of index.sourcesOf(pair)) {
+  for (const id of index.linkersOf(pair)) {
     await slice()
     const text = await notes.markdown(id)
     const names = index.names.get(id)

@@ -17,17 +17,17 @@ import { setProperty } from '../../../../src-shared/properties/set-property.ts'
 
 interface JoinedProperties {
   readonly text: string
-  /** The lines of the source's front matter that `text` has no place for. */
+  /** The lines of the original's front matter that `text` has no place for. */
   readonly leftover: string
 }
 
-/** `title`: that of the source, which its heading shows. */
-export function joinProperties(target: string, source: string, title: string): JoinedProperties {
-  const matter = frontMatterOf(source)
+/** `title`: that of the original, which its heading shows. */
+export function joinProperties(target: string, original: string, title: string): JoinedProperties {
+  const matter = frontMatterOf(original)
   if (matter === null) return { text: target, leftover: '' }
   let text = target
   const removals: Edit[] = []
-  for (const field of readProperties(source)?.problem === null ? matter.fields : []) {
+  for (const field of readProperties(original)?.problem === null ? matter.fields : []) {
     const isShown = field.key === 'title' && textsOf(matter, field).join() === title
     const joined = isShown ? text : withField(text, matter, field)
     if (joined === null) continue
@@ -35,7 +35,7 @@ export function joinProperties(target: string, source: string, title: string): J
     removals.push({ ...linesOfField(matter.source, field), insert: '' })
   }
   const { from, to } = matter.content
-  return { text, leftover: applyEdits(source.slice(0, to), removals).slice(from).trimEnd() }
+  return { text, leftover: applyEdits(original.slice(0, to), removals).slice(from).trimEnd() }
 }
 
 /** Null: the text cannot take the value. A list of dates or of numbers would break the views that sort by them. */

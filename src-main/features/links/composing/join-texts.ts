@@ -21,9 +21,9 @@ export interface Section {
   readonly blocks: ReadonlyMap<string, string>
 }
 
-/** The source as a section of `target`: below its title, and with names that the target does not use. */
-export function asSection(source: string, title: string, target: string): Section {
-  const text = withTitleHeading(source, title)
+/** The original as a section of `target`: below its title, and with names that the target does not use. */
+export function asSection(original: string, title: string, target: string): Section {
+  const text = withTitleHeading(original, title)
   const ids = blockIdsOf(text)
   const inTarget = new Set(blockIdsOf(target).map(({ id }) => foldName(id)))
   const taken = new Set([...inTarget, ...ids.map(({ id }) => foldName(id))])

@@ -42,26 +42,26 @@ export interface Swap {
   readonly left: string
 }
 
-/** `target` does not exist yet. `rest` is the source's new text. */
+/** `target` does not exist yet. `rest` is the original's new text. */
 export function planExtraction(
   vault: Vault,
-  source: PlacedText,
+  original: PlacedText,
   selection: Span,
   target: PlacedText,
 ): Outcome<Plan & Swap & { readonly rest: string; readonly linkEnd: number }, Problem> {
   const after = vault.names.with([target.names])
-  const link = `[[${wikiLinkTo(after, source.names, target.names)}]]`
-  const split = splitText(source.text, selection, link)
+  const link = `[[${wikiLinkTo(after, original.names, target.names)}]]`
+  const split = splitText(original.text, selection, link)
   if (!split.ok) return split
   const { span, extracted, rest, left } = split.value
-  const blocks = blockIdsOf(source.text)
-  const all = headingsOf(source.text)
+  const blocks = blockIdsOf(original.text)
+  const all = headingsOf(original.text)
   const leaving = all.filter(({ from }) => span.from <= from && from < span.to)
   const staying = all.filter((each) => !leaving.includes(each))
   const inTarget = headingsOf(extracted)
   const inRest = headingsOf(rest)
   const follow: TextMove['follow'] = (old) => {
-    if (old.id !== source.names.id) return old
+    if (old.id !== original.names.id) return old
     const moved = { ...old, id: target.names.id }
     const block = blocks.find(({ id }) => foldName(id) === foldName(old.block ?? ''))
     if (block !== undefined) return isWithin(block, span) ? moved : old
@@ -72,11 +72,11 @@ export function planExtraction(
       : { ...old, heading: chainTo(inRest, staying.indexOf(heading), old.heading) }
   }
   const move = { before: vault.names, after, follow }
-  const text = moveText(vault, { ...source, text: extracted }, target, move)
+  const text = moveText(vault, { ...original, text: extracted }, target, move)
   if (text === null) return fail('attachment')
-  const edits = redirectEdits(rest, placesOf(vault, source), move)
+  const edits = redirectEdits(rest, placesOf(vault, original), move)
   const others = edits.filter((edit) => !isWithin(edit, split.value.link))
-  const words = source.text.slice(span.from, span.to)
+  const words = original.text.slice(span.from, span.to)
   const { to } = split.value.link
   const above = others.filter(({ from }) => from < to)
   const linkEnd = applyEdits(rest.slice(0, to), above).length
@@ -85,35 +85,35 @@ export function planExtraction(
 
 export function planMerge(
   vault: Vault,
-  source: PlacedText,
+  original: PlacedText,
   target: PlacedText,
 ): Outcome<Plan, Problem> {
-  const { title } = source.names
-  const section = asSection(source.text, title, target.text)
+  const { title } = original.names
+  const section = asSection(original.text, title, target.text)
   const joined = joinTexts(target.text, section.text, title)
   const all = headingsOf(joined)
-  const inSource = headingsOf(source.text)
+  const inOriginal = headingsOf(original.text)
   const inTarget = headingsOf(target.text)
   if (all.length !== inTarget.length + headingsOf(section.text).length) return fail('unclosed')
   const { id } = target.names
   const follow: TextMove['follow'] = (old, isExact) => {
-    const isMoved = old.id === source.names.id
+    const isMoved = old.id === original.names.id
     if (!isMoved && old.id !== id) return old
     if (isMoved && old.block !== null)
       return { ...old, id, block: section.blocks.get(foldName(old.block)) ?? old.block }
     if (isMoved && old.heading === null && isExact && title !== '')
       return { ...old, id, heading: chainTo(all, inTarget.length, null) }
-    const index = headingIndex(isMoved ? inSource : inTarget, old.heading)
+    const index = headingIndex(isMoved ? inOriginal : inTarget, old.heading)
     if (index < 0) return { ...old, id }
-    const shift = isMoved ? all.length - inSource.length : 0
+    const shift = isMoved ? all.length - inOriginal.length : 0
     return { ...old, id, heading: chainTo(all, index + shift, old.heading) }
   }
   const after = vault.names.with([
-    { ...source.names, ...noTextNames, name: '', title: '', formerNames: [] },
+    { ...original.names, ...noTextNames, name: '', title: '', formerNames: [] },
     { ...target.names, ...textNamesOf(joined) },
   ])
   const move = { before: vault.names, after, follow }
-  const added = moveText(vault, { ...source, text: section.text }, target, move)
+  const added = moveText(vault, { ...original, text: section.text }, target, move)
   if (added === null) return fail('attachment')
   const own = applyEdits(target.text, redirectEdits(target.text, placesOf(vault, target), move))
   const text = withLeftoverFiles(joinTexts(own, added, title), added, vault.files, target.home)

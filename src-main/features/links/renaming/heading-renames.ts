@@ -115,23 +115,23 @@ export class HeadingRenames {
     if (undo) undo.heading = deepCopy(plan.after[plan.index]?.name ?? undo.heading)
     const after = applyEdits(before, [plan.edit])
     const texts = new Map([[id, after]])
-    const textOf = async (source: NoteId) => texts.get(source) ?? notes.markdown(source)
+    const textOf = async (linker: NoteId) => texts.get(linker) ?? notes.markdown(linker)
     const repairs: PlannedRepair[] = []
     const slice = slices()
-    for (const source of new Set([id, ...index.sourcesOf([names])])) {
+    for (const linker of new Set([id, ...index.linkersOf([names])])) {
       await slice()
-      const text = (await textOf(source)) ?? ''
-      const edits = this.#editsIn(source, text, rename, plan)
+      const text = (await textOf(linker)) ?? ''
+      const edits = this.#editsIn(linker, text, rename, plan)
       if (!edits.ok) return edits
       if (edits.value.length === 0) continue
       const replacements = replacementsOf(text, edits.value)
       repairs.push({
         kind: 'heading',
-        id: source,
+        id: linker,
         replacements,
         ready: { text, edits: edits.value },
       })
-      texts.set(source, applyEdits(text, edits.value))
+      texts.set(linker, applyEdits(text, edits.value))
     }
     // A first heading may be the note's name as well. Those links are repaired in the texts as they will be by then.
     const requests = derivedTitle(after) === derivedTitle(before) ? [] : [{ id, text: after }]
@@ -147,14 +147,14 @@ export class HeadingRenames {
 
   /** Also records what they replace. An undo restores each link as it was written. */
   #editsIn(
-    source: NoteId,
+    linker: NoteId,
     text: string,
     { id, undo, earlier }: Rename,
     plan: HeadingPlan,
   ): Outcome<readonly TextEdit[], ApiError> {
     const { index, notes, isFile } = this.#ports
-    const from = index.names.get(source)
-    const origin = notes.note(source)?.origin ?? null
+    const from = index.names.get(linker)
+    const origin = notes.note(linker)?.origin ?? null
     const edits = linkEdits(text, plan, (link) => {
       const name = linkNameOf(link)
       if (name === null || from === undefined) return false
@@ -165,8 +165,8 @@ export class HeadingRenames {
       before: text.slice(edit.from, edit.to),
       after: edit.insert,
     }))
-    if (changes.length > 0) undo?.replaced.set(source, deepCopy(changes))
-    const left = [...(earlier?.get(source) ?? [])]
+    if (changes.length > 0) undo?.replaced.set(linker, deepCopy(changes))
+    const left = [...(earlier?.get(linker) ?? [])]
     return ok(
       edits.value.map((edit, at) => {
         const found = left.findIndex(({ after }) => after === changes[at]?.before)

@@ -158,7 +158,7 @@ export class AllRenames {
     // Leaving out the others keeps the rename of a notebook without links one entry in the log.
     const mayHaveLinks = (note: NoteNames): boolean =>
       note.dataKind !== undefined ||
-      index.sourcesOf([note]).size > 0 ||
+      index.linkersOf([note]).size > 0 ||
       Boolean(index.get(note.id)?.text?.links.length)
     const moves = notes
       .filter(mayHaveLinks)

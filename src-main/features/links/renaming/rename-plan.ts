@@ -172,7 +172,7 @@ async function repairsOf(
   const preferredIn = new Map(preferred.map(({ id, rewrites }) => [id, rewrites]))
   const moved = steps.filter(({ before, after }) => before.folder !== after.folder)
   const ids = new Set([
-    ...index.sourcesOf(steps.flatMap(({ before, after }) => [before, after])),
+    ...index.linkersOf(steps.flatMap(({ before, after }) => [before, after])),
     ...moved.map(({ note }) => note.id).filter((id) => index.get(id)?.text?.links.length !== 0),
     ...preferredIn.keys(),
   ])

@@ -11,7 +11,7 @@ import { merge } from '../../../../src-shared/merging/merge.ts'
 import type { CreateNote } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { beganWith, isFromFile, type NoteSource } from '../file-creation.ts'
+import { beganWith, isFromFile, type NoteBeginning } from '../file-creation.ts'
 import { mapRange } from '../map-range.ts'
 import { mergeEdit } from '../merge-edit.ts'
 import { restorationsIn } from '../restorations/records.ts'
@@ -40,12 +40,12 @@ export function rewritesAmong(note: Note | null, { parcels }: ParcelList): reado
  */
 export function mergeSecondCreation(
   text: string,
-  source: NoteSource | null,
+  beginning: NoteBeginning | null,
   create: CreateNote,
 ): { readonly text: string; readonly spans: readonly Span[] } {
-  const isSameFile = source !== null && isFromFile(create) && beganWith(source, create.body)
+  const isSameFile = beginning !== null && isFromFile(create) && beganWith(beginning, create.body)
   if (isSameFile || isBareTemplate(create)) return { text, spans: noSpans }
-  const kind = dataKindOf((source ?? create).fields)
+  const kind = dataKindOf((beginning ?? create).fields)
   if (kind !== null) {
     const merged = merge('', text, create.body, kind)
     return { text: merged.text, spans: merged.conflicts.map((each) => each.merged) }
@@ -67,8 +67,8 @@ export function replayParcels(
   const from = checkpoints.pop()
   const commands = parcels.map(({ command }) => command)
   const [first] = commands
-  const source = note === null && first?.kind === 'note.create' ? first : note
-  const kind = source === null ? guessDataKind(list.start) : dataKindOf(source.fields)
+  const beginning = note === null && first?.kind === 'note.create' ? first : note
+  const kind = beginning === null ? guessDataKind(list.start) : dataKindOf(beginning.fields)
   const openConflicts = new Set(note?.conflicts.map(({ index }) => index))
   let text = from?.text ?? note?.body ?? ''
   let conflicts = from?.conflicts ?? []
@@ -88,7 +88,7 @@ export function replayParcels(
     let next = { text, spans: noSpans }
     if (command.kind === 'note.create') {
       const isFirst = note === null && at === 0
-      next = isFirst ? { ...next, text: reached } : mergeSecondCreation(text, source, command)
+      next = isFirst ? { ...next, text: reached } : mergeSecondCreation(text, beginning, command)
     } else if (choice === undefined || openConflicts.has(choice.receipt)) {
       const restorations = restorationsIn(note?.fields, commands.slice(0, end))
       const own = {

@@ -115,9 +115,9 @@ const queryFileFields = new Map<string, FileField>([
   [
     'inlinks',
     (file, { vault, budget }) => {
-      const sources = vault.backlinks(file)
-      budget.spend(sources.length)
-      return sources.filter(isNote).map((source) => linkToFile(source))
+      const linkers = vault.backlinks(file)
+      budget.spend(linkers.length)
+      return linkers.filter(isNote).map((source) => linkToFile(source))
     },
   ],
   ['etags', ({ tags }, { budget }) => budget.read(tags.map(({ text }) => `#${text}`))],

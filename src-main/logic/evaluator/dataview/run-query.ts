@@ -9,11 +9,11 @@ import { Run, type Work } from '../run.ts'
 import type { Environment } from '../scope.ts'
 import type { Value } from '../values.ts'
 import { type Compiled, compile } from './compile.ts'
+import { notesFrom } from './from-clause.ts'
 import { linkToFile } from './note-fields.ts'
 import { parseInline, parseQuery, type Query } from './parse-query.ts'
 import { checkRowCount, evaluateIn, stageOf } from './pipeline.ts'
 import { type QueryRow, rowOf, taskRowsOf, withoutRows } from './rows.ts'
-import { notesFrom } from './sources.ts'
 import { hintsFor, type UnknownPath } from './unknown-paths.ts'
 
 interface QueryColumn {

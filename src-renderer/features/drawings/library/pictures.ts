@@ -16,7 +16,7 @@ import { backgroundOf, restoreCopies } from './elements.ts'
 import { formulaSvg, placeholderSvg, type Size, svgUrl } from './formula.ts'
 import { loadFonts } from './text-sizes.ts'
 
-export interface PictureSource {
+export interface PictureAccess {
   readonly bridge: Pick<WindowBridge, 'call' | 'readFile'>
   /** Whose links name the pictures. Null for a plain file. */
   readonly note: NoteId | null
@@ -33,7 +33,7 @@ interface Pictures {
 /** Leaves out the files that `isKnown`. */
 export async function picturesOf(
   drawing: Drawing,
-  source: PictureSource,
+  access: PictureAccess,
   isKnown: (id: string) => boolean = () => false,
 ): Promise<Pictures> {
   const found: BinaryFileData[] = []
@@ -43,7 +43,7 @@ export async function picturesOf(
     if (isKnown(id)) continue
     const size = { width: numberIn(image, 'width'), height: numberIn(image, 'height') }
     // The connection may be lost, and a name may be too long to look up.
-    const url = await pictureUrl(drawing, id, size, source).catch(() => null)
+    const url = await pictureUrl(drawing, id, size, access).catch(() => null)
     if (url !== null) found.push(fileData(id, url))
     else placeholders.push(fileData(id, svgUrl(placeholderSvg(pictureName(drawing, id), size))))
   }
@@ -69,17 +69,17 @@ async function pictureUrl(
   { embeds, files }: Drawing,
   id: string,
   size: Size,
-  source: PictureSource,
+  access: PictureAccess,
 ): Promise<string | null> {
   const embed = embeds.get(id)
   if (embed?.kind === 'formula') return svgUrl(await formulaSvg(embed.latex, size))
-  const linked = embed?.kind === 'link' ? await linkedUrl(nameIn(embed.link), source) : null
+  const linked = embed?.kind === 'link' ? await linkedUrl(nameIn(embed.link), access) : null
   const held = isFields(files[id]) ? files[id].dataURL : null
   return linked ?? (typeof held === 'string' && held.startsWith('data:image/') ? held : null)
 }
 
-async function linkedUrl(name: string, source: PictureSource): Promise<string | null> {
-  const { bridge, note, isNested = false } = source
+async function linkedUrl(name: string, access: PictureAccess): Promise<string | null> {
+  const { bridge, note, isNested = false } = access
   if (note === null) return null
   const [file] = await bridge.call('files/look', { note, links: [`[[${name}]]`] })
   if (file) {
@@ -106,8 +106,8 @@ export interface DrawnScene extends Size {
   readonly isPartial: boolean
 }
 
-export async function drawnScene(drawing: Drawing, source: PictureSource): Promise<DrawnScene> {
-  const { found, placeholders } = await picturesOf(drawing, source)
+export async function drawnScene(drawing: Drawing, access: PictureAccess): Promise<DrawnScene> {
+  const { found, placeholders } = await picturesOf(drawing, access)
   await loadFonts(drawing.elements)
   const background = backgroundOf(drawing)
   const svg: SVGSVGElement = await exportToSvg({

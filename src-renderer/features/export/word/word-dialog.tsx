@@ -12,7 +12,7 @@ import { useStore } from '../../../ui/store.ts'
 import { createStoredChoice, createStoredFlag } from '../../../ui/stored.ts'
 import { type Remark, type RemarkKind, remarkTitles } from './remarks.ts'
 import type { PaperSize } from './request.ts'
-import { type WordSource, wordFile } from './word-file.ts'
+import { type WordInput, wordFile } from './word-file.ts'
 import './word-dialog.css'
 
 type Step =
@@ -27,11 +27,11 @@ const paperChoice = createStoredChoice<PaperSize>(
 )
 const contentsChoice = createStoredFlag('quire.word.contents')
 
-export function wordDialog(source: WordSource): ComponentType<DialogProps> {
-  return ({ onClose }) => <WordDialog source={source} onClose={onClose} />
+export function wordDialog(input: WordInput): ComponentType<DialogProps> {
+  return ({ onClose }) => <WordDialog input={input} onClose={onClose} />
 }
 
-function WordDialog({ source, onClose }: DialogProps & { readonly source: WordSource }) {
+function WordDialog({ input, onClose }: DialogProps & { readonly input: WordInput }) {
   const paper = useStore(paperChoice)
   const hasContents = useStore(contentsChoice)
   const [step, setStep] = useState<Step>({ kind: 'options', problem: null })
@@ -40,7 +40,7 @@ function WordDialog({ source, onClose }: DialogProps & { readonly source: WordSo
   useEffect(() => () => running?.abort(), [running])
 
   const save = async (): Promise<void> => {
-    const { bridge, notices } = source.ports
+    const { bridge, notices } = input.ports
     const controller = new AbortController()
     setRunning(controller)
     let reached = 0
@@ -50,9 +50,9 @@ function WordDialog({ source, onClose }: DialogProps & { readonly source: WordSo
     }
     onProgress(0)
     const { signal } = controller
-    const { bytes, remarks } = await wordFile(source, { paper, hasContents, signal, onProgress })
+    const { bytes, remarks } = await wordFile(input, { paper, hasContents, signal, onProgress })
     onProgress(1)
-    const saved = await bridge.saveWord(source.title, bytes)
+    const saved = await bridge.saveWord(input.title, bytes)
     if (saved.kind === 'cancelled') return setStep({ kind: 'options', problem: null })
     if (saved.kind === 'failed') return setStep({ kind: 'options', problem: errorText(saved) })
     if (remarks.length > 0) return setStep({ kind: 'saved', name: saved.name, remarks })

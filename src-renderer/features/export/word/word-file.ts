@@ -26,7 +26,7 @@ import {
 import { adaptTables, indentOf } from './tables.ts'
 import { xmlText } from './xml-text.ts'
 
-export interface WordSource {
+export interface WordInput {
   readonly note: NoteText
   readonly title: string
   readonly ports: PaperPorts
@@ -51,8 +51,8 @@ const shares = { page: 0.25, pictures: 0.5, converted: 0.7 } as const
 const belowPicture = 80
 
 /** Rejects when it is canceled. */
-export async function wordFile(source: WordSource, job: WordJob): Promise<WordFile> {
-  const { note, title, ports } = source
+export async function wordFile(input: WordInput, job: WordJob): Promise<WordFile> {
+  const { note, title, ports } = input
   const { paper, signal } = job
   const remarks: Remark[] = []
   const remark: AddRemark = (kind, subject) => void remarks.push(remarkOf(kind, subject))
@@ -150,8 +150,8 @@ function watchedPorts(ports: PagePorts, files: Map<string, FileInfo>, job: WordJ
     ...ports,
     findFile: (note, destination) => watch(() => ports.findFile(note, destination)),
     findNote: (from, link) => watch(() => ports.findNote(from, link)),
-    pictureSource: async (file) => {
-      const address = await watch(() => ports.pictureSource(file))
+    pictureUrl: async (file) => {
+      const address = await watch(() => ports.pictureUrl(file))
       if (address !== null) files.set(address, file)
       return address
     },

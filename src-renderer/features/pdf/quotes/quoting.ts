@@ -30,7 +30,7 @@ import { itemsOf } from './text-layer.ts'
 
 export type QuoteTarget = () => Promise<EditorView>
 
-export interface Source {
+export interface QuotedPdf {
   readonly ports: PdfPorts
   readonly file: FileInfo
   readonly pdf: PDFDocumentProxy
@@ -44,12 +44,12 @@ interface Excerpt {
 }
 
 /** Returns what to tell the user. Without a target, the quote goes to the clipboard. */
-export async function quote(source: Source, target?: QuoteTarget): Promise<string | null> {
-  const excerpts = await selectedExcerpts(source)
+export async function quote(quoted: QuotedPdf, target?: QuoteTarget): Promise<string | null> {
+  const excerpts = await selectedExcerpts(quoted)
   if (excerpts === null)
     return t('A quote can have up to {count, number} pages.', { count: quotePagesMax })
   const view = await target?.()
-  const parts = await withLinks(source, excerpts, (view && noteOf(view.state)) ?? undefined)
+  const parts = await withLinks(quoted, excerpts, (view && noteOf(view.state)) ?? undefined)
   if (parts === null) return t('No link can name this file, because another one has its path.')
   if (view !== undefined) return insert(view, parts) ? null : t('This note can’t take a quote now.')
   await copyText(quoteText(parts))
@@ -65,7 +65,7 @@ function insert(view: EditorView, parts: readonly QuotePart[]): boolean {
 }
 
 /** Without selected text, as in a scan, the page that is shown. Null: too many pages are selected. */
-async function selectedExcerpts({ pdf, reader }: Source): Promise<readonly Excerpt[] | null> {
+async function selectedExcerpts({ pdf, reader }: QuotedPdf): Promise<readonly Excerpt[] | null> {
   const shown = reader.get().page
   const selected = reader.selected()
   if (selected.length > quotePagesMax) return null
@@ -109,7 +109,7 @@ async function printedNumber(pdf: PDFDocumentProxy, page: number): Promise<strin
 }
 
 async function withLinks(
-  { ports, pdf, file: { path } }: Source,
+  { ports, pdf, file: { path } }: QuotedPdf,
   excerpts: readonly Excerpt[],
   from: LinkOrigin | undefined,
 ): Promise<readonly QuotePart[] | null> {

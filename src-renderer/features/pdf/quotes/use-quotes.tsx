@@ -15,11 +15,11 @@ import type { Reader } from '../reader.ts'
 import { HighlightList } from './highlight-list.tsx'
 import { type Highlight, highlightsOf } from './highlights.ts'
 import type { LinkedPassage } from './passages.ts'
-import { type QuoteTarget, quote, type Source } from './quoting.ts'
+import { type QuotedPdf, type QuoteTarget, quote } from './quoting.ts'
 import { SelectionBar } from './selection-bar.tsx'
 import './quotes.css'
 
-interface QuotesProps extends Pick<Source, 'ports' | 'file'> {
+interface QuotesProps extends Pick<QuotedPdf, 'ports' | 'file'> {
   readonly pdf: PDFDocumentProxy | null
   readonly reader: Reader | null
   readonly scroller: RefObject<HTMLElement | null>

@@ -66,7 +66,7 @@ export interface Editing {
 export function CellEditor({ editing }: { readonly editing: Editing }) {
   const { id, property, noteName, within } = editing
   const bridge = useBridge()
-  const source = useMemo(() => propertySuggester(bridge), [bridge])
+  const suggestions = useMemo(() => propertySuggester(bridge), [bridge])
   const { session } = useWorkspace().editors
   const [pane] = useState(() => within.closest('[data-pane]') ?? document.body)
   const box = useRef<HTMLDivElement>(null)
@@ -227,7 +227,7 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
       <p className="cell-editor-owner" aria-hidden>
         {t('{property} of “{name}”', { property, name: noteName })}
       </p>
-      <SuggestingBox source={source} note={id} property={property} taken={() => items}>
+      <SuggestingBox suggestions={suggestions} note={id} property={property} taken={() => items}>
         <CellField
           ref={field}
           label={property}

@@ -243,7 +243,7 @@ export class MirroredDesk {
       documents,
       machine: { state: { format: dataNotesFormat } },
       writes: () => writes,
-      source: {
+      noteAccess: {
         ids: () => this.ids(),
         note: (id: string) => machine.state.notes.get(id),
         pending: (id: string) => documents.get(id)?.pending,

@@ -15,12 +15,12 @@ type Test = (file: VaultFile) => boolean
 
 /** In the order of their names. The paths that name nothing are added to `unknown`. */
 export function* notesFrom(
-  source: Expression | null,
+  fromClause: Expression | null,
   run: Run,
   unknown: UnknownPath[],
 ): Work<VaultFile[]> {
   const { scope } = run
-  const test = source === null ? () => true : yield* testOf(source, run, unknown)
+  const test = fromClause === null ? () => true : yield* testOf(fromClause, run, unknown)
   const notes: VaultFile[] = []
   for (const file of scope.vault.files) {
     if (run.isTurnOver) yield
@@ -30,26 +30,28 @@ export function* notesFrom(
   return notes
 }
 
-function* testOf(source: Expression, run: Run, unknown: UnknownPath[]): Work<Test> {
-  if (source.kind === 'unary') {
+function* testOf(fromClause: Expression, run: Run, unknown: UnknownPath[]): Work<Test> {
+  if (fromClause.kind === 'unary') {
     const excluded: UnknownPath[] = []
-    const test = yield* testOf(source.of, run, excluded)
+    const test = yield* testOf(fromClause.of, run, excluded)
     unknown.push(...excluded.map((path) => ({ ...path, isExcluded: !path.isExcluded })))
     return (file) => !test(file)
   }
-  if (source.kind === 'binary') {
-    const left = yield* testOf(source.left, run, unknown)
-    const right = yield* testOf(source.right, run, unknown)
-    if (source.operator === '&&') return (file) => left(file) && right(file)
+  if (fromClause.kind === 'binary') {
+    const left = yield* testOf(fromClause.left, run, unknown)
+    const right = yield* testOf(fromClause.right, run, unknown)
+    if (fromClause.operator === '&&') return (file) => left(file) && right(file)
     return (file) => left(file) || right(file)
   }
   if (run.isTurnOver) yield
   const scope = run.scope.enter(null)
-  const literal = source.kind === 'call' ? source.args[0] : source
+  const literal = fromClause.kind === 'call' ? fromClause.args[0] : fromClause
   const text = literal?.kind === 'literal' ? String(literal.value) : ''
-  if (source.kind !== 'call')
-    return pathTest(text, scope, (path) => unknown.push({ path, at: source.at, isExcluded: false }))
-  if (source.name !== 'tag') return linkTest(text, source.name === 'outgoing', scope)
+  if (fromClause.kind !== 'call')
+    return pathTest(text, scope, (path) =>
+      unknown.push({ path, at: fromClause.at, isExcluded: false }),
+    )
+  if (fromClause.name !== 'tag') return linkTest(text, fromClause.name === 'outgoing', scope)
   return ({ tags }) => {
     scope.budget.spend(1 + tags.length * (1 + (text.length >> 5)))
     return tags.some((tag) => isWithin(tag.text, text))

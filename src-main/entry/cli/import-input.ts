@@ -6,9 +6,9 @@ import { exportName } from '../../../src-shared/notes/file-path.ts'
 import { isArchiveName } from '../../features/import/archive-names.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../features/import/limits.ts'
 import { CommandError, usageError } from './command.ts'
-import { type ImportSource, packFolder } from './folder-archive.ts'
+import { type PackedImport, packFolder } from './folder-archive.ts'
 
-export async function openSource(cwd: string, given: string): Promise<ImportSource> {
+export async function packImport(cwd: string, given: string): Promise<PackedImport> {
   if (given === '') throw usageError('Name the file or folder to import.')
   const path = resolve(cwd, given)
   const found = await stat(path).catch(() => null)
@@ -18,12 +18,12 @@ export async function openSource(cwd: string, given: string): Promise<ImportSour
   })
   if (!found.isDirectory() && !found.isFile())
     throw new CommandError(`${path} isn’t a file or a folder.`)
-  const source = found.isFile() ? fileSource(path, found.size) : await packFolder(path)
-  if (source.size > uploadBytesMax) throw new CommandError(uploadTooLarge.text)
-  return source
+  const packed = found.isFile() ? packFile(path, found.size) : await packFolder(path)
+  if (packed.size > uploadBytesMax) throw new CommandError(uploadTooLarge.text)
+  return packed
 }
 
-function fileSource(path: string, size: number): ImportSource {
+function packFile(path: string, size: number): PackedImport {
   const name = basename(path)
   // The same name as in the window, so that either recognizes what the other has imported.
   const source = isArchiveName(name) ? exportName(name) : ''
