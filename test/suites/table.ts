@@ -402,6 +402,7 @@ const gate = [
   'sim/clashes.test.ts',
   'sim/copied.test.ts',
   'sim/editing.test.ts',
+  'sim/encrypted.test.ts',
   'sim/erasing.test.ts',
   'sim/full-disks.test.ts',
   'sim/full-join.test.ts',
