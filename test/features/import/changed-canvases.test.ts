@@ -34,8 +34,8 @@ async function opened(context: Parameters<typeof household>[0], form = 'attachme
       const { hash: baseHash } = await read(name)
       value(await replaceText(member, { path: `Vault/${name}`, text, baseHash }))
     },
-    async bring(name: string, text: string) {
-      const report = await importVault(device, { 'Soup.md': 'Tomatoes', [name]: text })
+    async bring(name: string, text: string, others = {}) {
+      const report = await importVault(device, { 'Soup.md': 'Tomatoes', ...others, [name]: text })
       expect(report.refused).toEqual([])
       if (form === 'note') await noteAt(device, `Vault/${name}`)
       return report.warnings.map(({ reason }) => reason).join()
@@ -109,30 +109,52 @@ test.for(forms)(
   },
 )
 
+/**
+ * Plays each history on a canvas of its own. All have the same cards, so the earlier ones stay in the vault: a file that has the cards of
+ * one that is gone counts as that one, moved [I49].
+ */
+async function playHistories({ read, save, bring }, histories) {
+  const cardsOf = async (name: string) => new Set(nodeValues((await read(name)).text))
+  const earlierFiles: Record<string, string> = {}
+  const expectedByName = new Map<string, Set<string>>()
+  for (const [run, steps] of histories.entries()) {
+    const name = `Board ${run}.canvas`
+    const inVault = new Set(['first'])
+    const expected = new Set(inVault)
+    expectedByName.set(name, expected)
+    await bring(name, board(inVault), earlierFiles)
+    for (const [at, { isInQuire, deletes }] of steps.entries()) {
+      const side = isInQuire ? expected : inVault
+      const deleted = deletes ? [...side].at(-1) : undefined
+      for (const cards of [side, expected]) {
+        if (deleted !== undefined) cards.delete(deleted)
+        cards.add(`card ${at}`)
+      }
+      await (isInQuire ? save(name, board(side)) : bring(name, board(side), earlierFiles))
+      for (const [each, cards] of expectedByName) expect(await cardsOf(each), each).toEqual(cards)
+    }
+    earlierFiles[name] = board(inVault)
+  }
+}
+
 test.for(forms)(
   '%s: repeated imports lose no card of either side, and bring no deleted one back',
   async (form, context) => {
-    const { read, save, bring } = await opened(context, form)
     const step = fc.record({ isInQuire: fc.boolean(), deletes: fc.boolean() })
     const histories = fc.sample(fc.array(step, { minLength: 5, maxLength: 5 }), cases(2))
-    for (const [run, steps] of histories.entries()) {
-      const name = `Board ${run}.canvas`
-      const inVault = new Set(['first'])
-      const expected = new Set(inVault)
-      await bring(name, board(inVault))
-      for (const [at, { isInQuire, deletes }] of steps.entries()) {
-        const side = isInQuire ? expected : inVault
-        const deleted = deletes ? [...side].at(-1) : undefined
-        for (const cards of [side, expected]) {
-          if (deleted !== undefined) cards.delete(deleted)
-          cards.add(`card ${at}`)
-        }
-        await (isInQuire ? save : bring)(name, board(side))
-        expect(new Set(nodeValues((await read(name)).text))).toEqual(expected)
-      }
-    }
+    await playHistories(await opened(context, form), histories)
   },
 )
+
+test('[I49] a canvas whose only card is one that Quire has put on another canvas still updates its own note', async (context) => {
+  const [vaultAdds, vaultSwaps, quireAdds, quireSwaps] = [false, true].flatMap((isInQuire) =>
+    [false, true].map((deletes) => ({ isInQuire, deletes })),
+  )
+  await playHistories(await opened(context, 'note'), [
+    [quireSwaps, vaultSwaps, vaultAdds, vaultAdds, quireAdds],
+    [vaultSwaps, quireSwaps, vaultSwaps, quireAdds, vaultSwaps],
+  ])
+})
 
 test('a canvas that was edited as an attachment and renamed as a note merges from the first import', async (context) => {
   const { device, read, save, bring } = await opened(context)
