@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { reviewedElsewhere } from '../../src-main/core/notes/writes/write-requests.ts'
 import { fail } from '../../src-shared/basics/outcome.ts'
+import { value } from '../app/support/devices.ts'
 import { run } from '../app/support/operations.ts'
 import { command } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
@@ -149,12 +150,7 @@ test('by keyboard: the history shows what is retained, and deletes older version
   await expect(forget).toHaveAttribute('aria-disabled', 'true')
 })
 
-test('a slip and its removal in one entry are deleted with the older versions', async ({
-  page,
-  device,
-}) => {
-  await page.goto(device.open)
-  const id = await device.add({ body: 'Bank\n\nCall them.' })
+async function typeAndRemoveSlip(page: Page, device: TestDevice, id: string): Promise<void> {
   await page.getByRole('option', { name: 'Bank' }).click()
   await page.locator('.cm-content').click()
   await page.keyboard.press('ControlOrMeta+End')
@@ -162,13 +158,54 @@ test('a slip and its removal in one entry are deleted with the older versions', 
   await expect.poll(() => device.text(id)).toContain('xyzzy')
   for (const _ of ' xyzzy') await page.keyboard.press('Backspace')
   await expect.poll(() => device.text(id)).toBe('Bank\n\nCall them.')
-  const { rev } = await device.note(id)
-  await page.keyboard.press('ControlOrMeta+Shift+h')
-  await expect(page.getByText('All versions are kept on all your devices.')).toBeVisible()
+}
+
+async function deleteOlderVersions(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Delete older versions…' }).click()
   await page.getByRole('button', { name: 'Delete permanently' }).click()
   await expect(page.getByText(/Deleted the versions from before/)).toBeVisible()
+}
+
+async function keptRevs(device: TestDevice, id: string): Promise<number[]> {
+  const { versions } = value(await device.call('notes/history', { id, cursor: null }))
+  return versions.map(({ rev }) => rev)
+}
+
+test('a slip and its removal in one entry are deleted with the older versions', async ({
+  page,
+  device,
+}) => {
+  await page.goto(device.open)
+  const id = await device.add({ body: 'Bank\n\nCall them.' })
+  await typeAndRemoveSlip(page, device, id)
+  // The text has the pending edits, and the revision does not.
+  await expect.poll(() => device.note(id)).toMatchObject({ pending: 0 })
+  const { rev } = await device.note(id)
+  await page.keyboard.press('ControlOrMeta+Shift+h')
+  await expect(page.getByText('All versions are kept on all your devices.')).toBeVisible()
+  await deleteOlderVersions(page)
   expect(device.proxy.requests('notes/forget')).toMatchObject([{ id, before: rev }])
+  await expect.poll(() => keptRevs(device, id)).toEqual([rev])
+})
+
+test('a slip whose removal is not committed yet is deleted with the older versions', async ({
+  page,
+  device,
+}) => {
+  const desktop = await device.addDevice('Desktop')
+  await page.goto(device.open)
+  const id = await device.add({ body: 'Bank\n\nCall them.' })
+  await device.synced()
+  await desktop.stop()
+  await typeAndRemoveSlip(page, device, id)
+  await page.keyboard.press('ControlOrMeta+Shift+h')
+  await expect(page.getByText('Versions that are not safe yet are saved here')).toBeVisible()
+  await deleteOlderVersions(page)
+  await desktop.restart()
+  await expect.poll(() => device.note(id)).toMatchObject({ pending: 0 })
+  const { rev } = await device.note(id)
+  await expect.poll(() => keptRevs(device, id)).toEqual([rev])
+  expect(await device.text(id)).toBe('Bank\n\nCall them.')
 })
 
 test('Escape closes the history and returns focus to the text', async ({ page, device }) => {
