@@ -92,8 +92,8 @@ export class GuestEraser {
 
   async #scrub(): Promise<void> {
     if (!(await this.#scrubber.isDue())) return
-    const areNamesErased = await this.#parts.links.keeper.eraseDeleted()
-    if (!areNamesErased || !(await this.#scrubber.scrub())) this.#isDue = true
+    const eraseNames = () => this.#parts.links.keeper.eraseDeleted()
+    if (!(await this.#scrubber.scrub(eraseNames))) this.#isDue = true
     this.#notBefore = this.#parts.clock.now() + logScrubEveryMs
   }
 }

@@ -76,7 +76,7 @@ export class LogScrubber {
    * False: some of the text is still there, so try again later. The log is scrubbed even if `eraseStores` gives false. Rejects as the
    * disk does, and with `HistoryIncomplete`.
    */
-  async scrub(eraseStores = async (): Promise<boolean> => true): Promise<boolean> {
+  async scrub(eraseStores: () => Promise<boolean>): Promise<boolean> {
     const { disk, file, machine, replica, journal, history, hasSecondCopy } = this.#ports
     // Counted first: a later deletion may be too late for some of the steps.
     const deletions = deletionsIn(machine.state)

@@ -1,6 +1,6 @@
 /** Permanently deleted text, in the bytes that a phone receives and stores. */
 
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { logScrubEveryMs, logScrubRetryMs } from '../../../src-main/app/guest/guest-eraser.ts'
 import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { scaledList, stride } from '../../support/volume.ts'
@@ -161,6 +161,18 @@ test('deletions in a row share a scrub, and a start repeats none', async () => {
   await home.restartPhone()
   await home.run(brieflyMs)
   expect(snapshotIndex()).toBe(second)
+})
+
+test('a phone that cannot store its link names still erases the log, and the names once it can [V25]', async () => {
+  const home = await withSecret()
+  const { keeper } = home.guest.current.links
+  const eraseNames = vi.spyOn(keeper, 'eraseDeleted').mockResolvedValue(false)
+  await purge(home)
+  await home.run(brieflyMs)
+  expect(filesWithSecret(home)).toEqual([])
+  eraseNames.mockReset()
+  await home.run(logScrubEveryMs + brieflyMs)
+  expect(eraseNames).toHaveResolvedWith(true)
 })
 
 test('a scrub without space leaves no half snapshot, and is tried again', async () => {
