@@ -13,6 +13,7 @@ import { backupTime, summaryOf } from './backup-time.ts'
 import { EncryptionSettings } from './encryption-settings.tsx'
 import { FolderField } from './fields.tsx'
 import { RestoreNotes } from './restore-notes.tsx'
+import '../../ui/record-list.css'
 import './backup.css'
 
 export function BackupsPage() {
@@ -90,14 +91,14 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
         plainBackups={backups.filter(({ isEncrypted }) => !isEncrypted).length}
       />
       {backups.length === 0 ? null : (
-        <ul className="backup-list" aria-label={t('Backups')}>
+        <ul className="record-list" aria-label={t('Backups')}>
           {backups.map((backup) => (
             <li key={backup.path}>
               <div>
                 <span className="backup-when">{backupTime(backup.createdAt, now)}</span>
-                <span className={classes('backup-detail', !backup.verified && 'attention')}>
+                <small className={classes(!backup.verified && 'attention')}>
                   {detailOf(backup, status.isEncrypted)}
-                </span>
+                </small>
               </div>
               <Button
                 variant="quiet"

@@ -8,6 +8,7 @@ import { Button, classes } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Explained } from '../../workspace/manual-link.tsx'
 import { FolderField } from './fields.tsx'
+import '../../ui/record-list.css'
 import './backup.css'
 
 export function MirrorPage() {
@@ -85,14 +86,12 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
         </Confirm>
       )}
       {status === null || status.skipped.length === 0 ? null : (
-        <ul className="backup-list" aria-label={t('Skipped files')}>
+        <ul className="record-list" aria-label={t('Skipped files')}>
           {status.skipped.map((file) => (
             <li key={file.path}>
               <div>
                 <bdi>{file.path}</bdi>
-                <span className="backup-detail">
-                  {t('Skipped: {reason}', { reason: fieldText(file, 'reason') })}
-                </span>
+                <small>{t('Skipped: {reason}', { reason: fieldText(file, 'reason') })}</small>
               </div>
             </li>
           ))}

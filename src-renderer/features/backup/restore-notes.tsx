@@ -124,13 +124,13 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
           {message}
         </p>
         {damage === null ? null : <DamageReport damage={damage} onOpen={onOpen} />}
-        <ul className="backup-list" aria-label={t('Notes in this backup')}>
+        <ul className="record-list" aria-label={t('Notes in this backup')}>
           {found.slice(0, visibleMax).map(({ id, title, trashed }) => (
             <li key={id}>
               <label>
                 <input type="checkbox" checked={chosen.has(id)} onChange={() => toggle(id)} />
                 <bdi>{title || t('Untitled')}</bdi>
-                {trashed ? <span className="backup-detail">{t('In Trash')}</span> : null}
+                {trashed ? <small>{t('In Trash')}</small> : null}
               </label>
             </li>
           ))}

@@ -44,7 +44,7 @@ export function CopyList({ copies }: { readonly copies: readonly KeptCopy[] }) {
           : t('They may contain text that you have deleted since, and stay until you delete them.')}
       </p>
       {copies.length === 0 ? null : (
-        <ul className="kept-copies">
+        <ul className="record-list">
           {copies.map((copy) => (
             <li key={copy.path}>
               <CopyFacts copy={copy} />

@@ -7,6 +7,7 @@ import { useStatus } from '../../bridge/status.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { CopyList } from './copy-list.tsx'
+import '../../ui/record-list.css'
 import './deleted-data.css'
 
 /** The device also erases by itself, and sends no event for that. */
