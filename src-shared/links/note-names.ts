@@ -143,6 +143,13 @@ export function remembering(
   ]
 }
 
+/** The field settings that take a name out of a note's former names, in whichever notebook it had it. */
+export function droppingName(fields: FieldMap, name: string): readonly FieldSetting[] {
+  return formerNamesIn(fields)
+    .filter((former) => foldName(former.name) === foldName(name))
+    .map((former) => ({ field: formerField(former), value: null }))
+}
+
 /** The fields of a note that is imported from `file`, with the record that it has its path only since then. */
 export function recordNamedSince(fields: FieldMap, file: string, since: string): FieldMap {
   const path = {

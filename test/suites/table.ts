@@ -483,6 +483,7 @@ const sweep = [
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
   'core/erasing/file-texts.test.ts',
+  'core/erasing/first-lines.test.ts',
   'core/erasing/marker-stories.test.ts',
   'core/link-keeping/assistants.test.ts',
   'core/link-keeping/devices.test.ts',

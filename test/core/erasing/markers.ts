@@ -38,6 +38,7 @@ const erasedKinds = [
   'keptnote',
   'link',
   'oldversion',
+  'oldfirstline',
   'oldassistant',
   'oldmirror',
 ] as const
@@ -55,7 +56,6 @@ const listedKinds = [
   'linkedtitle',
   // After Delete older versions: the note's former names, and what it remembers of its import.
   'formername',
-  'oldfirstline',
   'importedname',
 ] as const
 

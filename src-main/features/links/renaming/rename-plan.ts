@@ -11,6 +11,7 @@ import { numberedName } from '../../../../src-shared/links/link-spelling.ts'
 import type { NameTable } from '../../../../src-shared/links/name-table.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'
 import {
+  droppingName,
   type FormerName,
   isSamePath,
   type NoteNames,
@@ -100,7 +101,8 @@ export async function planRename(
     })),
   )
   const repairs = await repairsOf(ports, listed, names, precedents, onProgress)
-  const changes = steps.map((step) => changeOf(step, names, steps.length <= recordedMovesMax))
+  const isFew = steps.length <= recordedMovesMax
+  const changes = steps.map((step) => changeOf(index, step, names, isFew))
   const undo = steps.map(({ note, request, before }) => ({
     id: note.id,
     since: before.since,
@@ -142,18 +144,27 @@ async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | nu
   return { note, request, before, after: { ...names, since }, settings }
 }
 
-function changeOf(step: Step, names: NameTable, isFew: boolean): PathChange {
+/** [ER1] Such a name is not remembered: it is part of the text, and must go with the older versions. */
+function leavesUnusedFirstLine(index: LinkIndex, { before, after }: Step): boolean {
+  const isRetyped = before.isDerived && after.isDerived && before.name !== after.name
+  return isRetyped && !index.mayBeLinked([before, after])
+}
+
+function changeOf(index: LinkIndex, step: Step, names: NameTable, isFew: boolean): PathChange {
   const { note, request, before, after, settings } = step
   const rivals = names.at(after, after.ending).flatMap(({ id }) => (id === note.id ? [] : id))
   const records: FormerName[] = []
-  if (!isSamePath(before, after) || after.since !== before.since) {
+  const dropped: FieldSetting[] = []
+  if (leavesUnusedFirstLine(index, step)) {
+    dropped.push(...droppingName(note.fields, before.name))
+    if (rivals.length > 0) records.push(after)
+  } else if (!isSamePath(before, after) || after.since !== before.since) {
     records.push(before)
     if (isFew || rivals.length > 0 || before.name !== after.name) records.push(after)
   }
   records.push(...numberedName(after, names))
-  const edits: PathChange['wishes'] = [...remembering(note.fields, records), ...settings].map(
-    settingEdit,
-  )
+  const added = remembering(dropped.reduce(withField, note.fields), records)
+  const edits: PathChange['wishes'] = [...dropped, ...added, ...settings].map(settingEdit)
   const { naming, titleBefore } = request
   const seen = titleBefore === undefined ? {} : { before: titleBefore }
   if (naming !== undefined) edits.push({ kind: 'title', title: naming.title, ...seen })

@@ -11,7 +11,7 @@ import { namesOf, remembering } from '../../../../src-shared/links/note-names.ts
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { startBehindTitle } from '../../../../src-shared/notes/title.ts'
 import type { NameRequest } from '../../../core/link-index/name-changes.ts'
-import { readDocument } from '../../../core/link-index/note-reader.ts'
+import { type ReadNote, readDocument } from '../../../core/link-index/note-reader.ts'
 import { settingEdit, withMetadataEdits } from '../../../core/notes/writes/metadata-edit.ts'
 import { withTextEdits } from '../../../core/notes/writes/replacements.ts'
 import type { ApiError } from '../../../core/requests/errors.ts'
@@ -59,13 +59,19 @@ export class TypedTitles {
     const head = headOf(before.text, was.title).replace(/[ \t]$/, '')
     this.#typing.set(id, deepCopy({ window, name: was.title, head }))
     this.#ports.index.hold(id, was.title)
+    this.#rememberIfLinked(was).catch(this.#ports.warn)
+  }
+
+  /** Other devices see each keystroke at once, and so does this one after a crash. */
+  async #rememberIfLinked(was: ReadNote): Promise<void> {
+    const { index } = this.#ports
     const names = namesOf(was)
-    if (!this.#ports.index.mayBeLinked([names])) return
-    // Other devices see each keystroke at once, and so does this one after a crash.
+    if (!index.mayBeLinked([names])) return
+    // Until the typed text is indexed, any link in it counts as one to this name.
+    if (index.sourcesOf([names]).size === 0) await index.read([was.id])
+    if (!index.mayBeLinked([names])) return
     const edits = remembering(was.fields, [names]).map(settingEdit)
-    this.#ports
-      .write(id, (document, at) => withMetadataEdits(document, edits, at))
-      .catch(this.#ports.warn)
+    await this.#ports.write(was.id, (document, at) => withMetadataEdits(document, edits, at))
   }
 
   /** The cursor has left the first line. */
