@@ -13,11 +13,21 @@ export interface Replacement {
   readonly baseHash: string
 }
 
-/** True if the name has this content, or had it through this replacement. */
-export function isCarriedOut(table: FileTable, { client, at, file }: Replacement): boolean {
-  const present = table.get(fileKey(file))
-  if (present?.hash === file.hash && present.state === 'active') return true
-  return hasRecordOf(table, { client, at, file })
+/**
+ * Whether the first of a name's pending replacements is done: the name has its content, or had it through this replacement or a later
+ * one. One that found its content in place leaves no record, so after a crash only a later one shows that its turn is over.
+ */
+export function isFirstCarriedOut(table: FileTable, queue: readonly Replacement[]): boolean {
+  const [first] = queue
+  if (first === undefined) return false
+  const present = table.get(fileKey(first.file))
+  if (present?.hash === first.file.hash && present.state === 'active') return true
+  const byTime = new Map(queue.map((each) => [each.at, each]))
+  for (const { at, client, hash } of table.values()) {
+    const queued = byTime.get(at)
+    if (queued?.client === client && queued.file.hash === hash) return true
+  }
+  return false
 }
 
 /** Whether the table has the content that this command brought, under any name: a displaced record keeps its `client` and `at`. */

@@ -160,6 +160,48 @@ test('[P5] [F6] whatever is delayed, repeated or restarted, the saves of a canva
   await fc.assert(property, cases(60, 66))
 })
 
+test.for([[[4]], [[4, 5]]])(
+  '[P5] saves of %j, which another device has made too, do not return after a crash to undo the next save',
+  async ([shared]) => {
+    const { world, devices } = newWorld()
+    const [one, two] = devices
+    for (const device of devices) await device.restart()
+    for (const content of shared) await two.save(content)
+    await two.save(6)
+    const withoutRemovals = two.disk.crash(() => false)
+    for (const content of shared) {
+      await one.save(content)
+      world.log.push(world.sent.at(-1))
+      for (const device of devices) device.catchUp()
+    }
+    two.disk = withoutRemovals
+    await two.restart()
+    for (let round = 0; round < 5; round++) {
+      world.log.push(...world.sent.splice(0))
+      for (const device of devices) device.catchUp()
+    }
+    expect(two.replacements.pending).toEqual([])
+    const hashes = [...two.state.files.values()].map(({ hash }) => hash)
+    expect(hashes).toEqual([6, 0, ...shared].map((content) => fileWith(content).hash))
+  },
+)
+
+test('[P5] another membership takes over no save whose successor is committed', async () => {
+  const { world, devices } = newWorld()
+  const [one, two] = devices
+  for (const device of devices) await device.restart()
+  for (const content of [4, 6, 7]) await two.save(content)
+  const { pending } = two.replacements
+  await one.save(4)
+  for (let count = 0; count < 2; count++) {
+    world.log.push(world.sent.at(-1))
+    for (const device of devices) device.catchUp()
+  }
+  expect(one.state.files.get(key).hash).toBe(fileWith(6).hash)
+  await one.replacements.adopt(pending)
+  expect(one.replacements.pending.map(({ file }) => file)).toEqual([fileWith(7)])
+})
+
 test('a replacement stops waiting when it is applied, although later entries are committed already', async () => {
   const { world, devices } = newWorld()
   const [device] = devices

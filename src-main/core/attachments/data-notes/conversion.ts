@@ -16,8 +16,8 @@ import {
 } from '../../../../src-shared/files/file.ts'
 import {
   copyKindOf,
-  isCarriedOut,
   isConflictCopy,
+  isFirstCarriedOut,
   isFormerContent,
   originalPathOf,
   type Replacement,
@@ -272,7 +272,7 @@ export class Conversion implements Job {
     for (const [key, queue] of queues) {
       const { files } = this.#ports.state()
       const file = dataFiles.at(key)
-      if (file === null || isCarriedOut(files, queue[0] as Replacement)) continue
+      if (file === null || isFirstCarriedOut(files, queue)) continue
       if (dataWriter.hasUnmergedSave(file, key)) continue
       const { fields } = dataWriter.metadataOf(file.note)
       const mergedCount = queue.findLastIndex((each) => isMarked(fields, saveOf(each))) + 1

@@ -7,6 +7,7 @@
  * If the group has changed a canvas meanwhile, the two changes are merged. The result overwrites the stored replacement before it is
  * proposed, so that a restart cannot merge twice.
  */
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import {
   addressOf,
   type FileRecord,
@@ -15,7 +16,7 @@ import {
 } from '../../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../../src-shared/files/media.ts'
 import {
-  isCarriedOut,
+  isFirstCarriedOut,
   pathBeside,
   type Replacement,
   replaceCommand,
@@ -142,10 +143,12 @@ export class Replacements implements Store {
   /** Takes over the pending replacements of this device's former membership. */
   async adopt(replacements: readonly Replacement[]): Promise<void> {
     // Only the first ones of a name can be committed already. A later one may merely go back to the content that the name has now.
-    for (const each of replacements) {
-      const isFirst = !this.#byName.has(fileKey(each.file))
-      if (isFirst && isCarriedOut(this.#ports.state().files, each)) continue
-      await this.add(each.file, each.baseHash)
+    const queues = new Map<string, Replacement[]>()
+    for (const each of replacements) pushTo(queues, fileKey(each.file), each)
+    for (const [key, queue] of queues) {
+      const { files } = this.#ports.state()
+      while (!this.#byName.has(key) && isFirstCarriedOut(files, queue)) queue.shift()
+      for (const { file, baseHash } of queue) await this.add(file, baseHash)
     }
   }
 
@@ -189,7 +192,8 @@ export class Replacements implements Store {
     for (let head = queue[0]; head !== undefined && head.seenIndex !== index; head = queue[0]) {
       head.seenIndex = index
       head.proposedAt = Number.NEGATIVE_INFINITY
-      if (!isCarriedOut(files, head.replacement)) break
+      const replacements = queue.map(({ replacement }) => replacement)
+      if (!isFirstCarriedOut(files, replacements)) break
       queue.shift()
       if (queue.length === 0) this.#byName.delete(key)
       this.#stored.retire(head.number, applied())
