@@ -7,8 +7,8 @@ import { applyLanguage } from './ui/language.ts'
 
 async function start(): Promise<boolean> {
   await applyLanguage()
-  const { startWindow } = await import('./start.tsx')
-  await startWindow()
+  const { startPage } = await import('./start.tsx')
+  await startPage()
   return true
 }
 

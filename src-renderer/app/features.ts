@@ -23,6 +23,7 @@ import { importFeature, phoneDropFeature } from '../features/import/feature.tsx'
 import { linksFeature } from '../features/links/feature.tsx'
 import { confirmAddress } from '../features/links/link-dialog.tsx'
 import { listFeature } from '../features/list/feature.ts'
+import { lockFeature } from '../features/lock/feature.ts'
 import { manualFeature } from '../features/manual/feature.tsx'
 import { noteFeature } from '../features/note/feature.ts'
 import { outlineFeature } from '../features/outline/feature.ts'
@@ -130,6 +131,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       assistantsFeature,
       pictureTextFeature,
       deletedDataFeature,
+      lockFeature(services),
       manualFeature(services),
     ]),
     ...(services.bridge.shell === 'phone' ? [phoneDropFeature(attach)] : []),

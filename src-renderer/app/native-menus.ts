@@ -59,6 +59,7 @@ function reportDisabled(menus: DesktopMenus, services: Services, commands: Comma
   // A feature's own state is in none of these stores. It changes by a command, a click or a shortcut, and matters once the pointer
   // or Alt heads for the menu bar.
   bridge.onCommand(reportSoon)
+  bridge.lock?.subscribe(reportSoon)
   for (const name of ['click', 'focusin', 'focusout']) addEventListener(name, reportSoon, true)
   addEventListener('keydown', (event) => hasModifier(event) && reportSoon(), true)
   document.documentElement.addEventListener('pointerleave', reportSoon)

@@ -16,6 +16,7 @@ import type { DesktopCollections } from '../../src-shared/ipc/collections.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type {
   DesktopBridge,
+  DesktopLockWindow,
   DesktopMenus,
   DesktopPreferences,
   DesktopReminders,
@@ -25,10 +26,11 @@ import type {
   Unconfirmed,
 } from '../../src-shared/ipc/desktop.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
-import { noteHash } from '../../src-shared/ipc/note-address.ts'
+import { lockPage, noteHash } from '../../src-shared/ipc/note-address.ts'
 import { createService } from '../ui/service.ts'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
+import { followLock, type LockableTransport } from './device-lock.ts'
 import { type PickedEntry, pickOnDesktop } from './picked-files.ts'
 import { startHeartbeat } from './process-check.ts'
 import { shareEvents } from './shared-events.ts'
@@ -58,6 +60,8 @@ export interface WindowBridge extends Bridge {
   readonly reminders?: DesktopReminders
   readonly collections?: DesktopCollections
   readonly connection: Readable<Connection>
+  /** A phone has no lock. */
+  readonly lock?: LockableTransport['lock']
   retryNow(): void
   /** Accepts a pasted address or token. Returns an error message, or null on success. */
   unlock(pasted: string): string | null
@@ -118,6 +122,11 @@ export function openBridge(): WindowBridge {
   return window.quire === undefined ? browserBridge() : desktopBridge(window.quire)
 }
 
+/** Null: this page is not the desktop app's lock window. */
+export function lockWindowShell(): DesktopLockWindow | null {
+  return location.hash === lockPage ? (window.quire?.lockWindow ?? null) : null
+}
+
 function desktopBridge(desktop: DesktopBridge): WindowBridge {
   setSystemRegion(desktop.region)
   const connection = createStore<Connection>({ kind: 'open', visit: 1 })
@@ -138,9 +147,11 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     menus: desktop.menus,
     reminders: desktop.reminders,
     collections: desktop.collections,
-    connection,
-    call: (name, request) => desktop.call(name, request),
-    subscribe: shareEvents(desktop),
+    ...followLock({
+      connection,
+      call: (name, request) => desktop.call(name, request),
+      subscribe: shareEvents(desktop),
+    }),
     retryNow: () => {},
     unlock: () => null,
     exportNotes: async (ids, title) => toExported(await desktop.export(ids, title)),
@@ -214,9 +225,7 @@ function browserBridge(): WindowBridge {
     shell: 'browser',
     desktop: null,
     menus: null,
-    connection: bridge.connection,
-    call: (name, request) => bridge.call(name, request),
-    subscribe: (name, listener) => bridge.subscribe(name, listener),
+    ...followLock(bridge),
     retryNow: () => bridge.retryNow(),
     unlock,
     exportNotes: (ids) => download(token, ids),

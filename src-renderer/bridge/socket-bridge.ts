@@ -4,7 +4,7 @@ import { type EventName, type Events, eventNames } from '../../src-shared/ipc/co
 import { createStore, type Readable, when } from '../ui/store.ts'
 import { startHeartbeat } from './process-check.ts'
 
-/** State of the connection to the main process. In the desktop app it is only `open` or `lost`. */
+/** State of the connection to the main process. In the desktop app it is only `open`, `lost` or `device-locked`. */
 export type Connection =
   | { readonly kind: 'connecting' }
   /** `visit` increases with each reconnect; events may have been missed in between. */
@@ -12,6 +12,8 @@ export type Connection =
   | { readonly kind: 'lost'; readonly attempt: number }
   /** The token is missing, or was rejected because it is from an earlier start. */
   | { readonly kind: 'locked' }
+  /** The device is encrypted, and waits for its passphrase; see device-lock.ts. */
+  | { readonly kind: 'device-locked' }
   /** A different device now answers at this address; it must not receive this page's edits. */
   | { readonly kind: 'elsewhere' }
 

@@ -28,6 +28,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'assistants.open',
   'pictures.open',
   'deleted-data.open',
+  'app.lock',
   'find.deleted',
   'go.past',
   'note.origin',

@@ -203,6 +203,8 @@ function reasonOf(
       reason: t('This page is no longer authorized. Open Quire’s link again.'),
     }
   }
+  if (connection === 'device-locked')
+    return { label: t('Not saved yet'), reason: t('Quire is locked. Unlock it to save.') }
   if (connection !== 'open') {
     return { label: t('Not saved yet: no connection'), reason: t('Quire isn’t responding.') }
   }

@@ -99,6 +99,7 @@ export const commands = [
   entry('file', 'mirror.open', msg('Mirror to a folder…')),
   entry('file', 'assistants.open', msg('Assistants…')),
   entry('file', 'files.list', msg('Show attachments')),
+  entry('file', 'app.lock', msg('Lock'), 'CmdOrCtrl+Shift+L'),
   entry('file', 'settings.open', msg('Settings…'), 'CmdOrCtrl+,'),
 
   ofNote('edit', 'edit.undo', msg('Undo'), 'CmdOrCtrl+Z', { keys: 'editor' }),

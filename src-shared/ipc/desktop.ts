@@ -6,6 +6,7 @@ import type { ManualSection } from '../i18n/manual-sections.ts'
 import type { Bridge } from './calls.ts'
 import type { DesktopCollections } from './collections.ts'
 import type { CommandId } from './commands.ts'
+import type { ConversionProgress } from './encryption.ts'
 
 /** An attached file to be saved or opened outside the app. */
 export interface OutsideFile {
@@ -93,6 +94,30 @@ export interface DesktopReminders {
   answer(id: number, button: number | null): Promise<void>
 }
 
+/** What the lock screen shows. */
+export type LockView =
+  | {
+      readonly kind: 'asking'
+      /** Null: there is only one. */
+      readonly collection: string | null
+      /** Of the notes. Null: not known. */
+      readonly folder: string | null
+      /** The device has its key, and syncs. */
+      readonly isRunning: boolean
+      readonly problem: string | null
+    }
+  | { readonly kind: 'opening' }
+  | { readonly kind: 'converting'; readonly progress: ConversionProgress }
+
+export interface DesktopLockWindow {
+  get(): Promise<LockView>
+  subscribe(listener: (view: LockView) => void): void
+  /** The page takes keys now, so its window may be shown. */
+  ready(): Promise<void>
+  /** Returns why the secret was refused; null if it was taken. */
+  unlock(secret: string): Promise<string | null>
+}
+
 export const pickPurposes = ['attach', 'picture', 'import-files', 'import-folder'] as const
 
 export interface PickRequest {
@@ -129,6 +154,7 @@ export interface DesktopBridge extends Bridge {
   readonly menus: DesktopMenus
   readonly reminders: DesktopReminders
   readonly collections: DesktopCollections
+  readonly lockWindow: DesktopLockWindow
   /**
    * Shows a save dialog and writes these notes (null: all) as a zip of Markdown, which it names by `title`. Returns the file name,
    * or null if canceled.

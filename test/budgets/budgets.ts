@@ -5,17 +5,17 @@
 export const budgets = {
   // The start of the main process
   /** Bytes of script that the desktop app's main process loads before it creates the window. */
-  mainScriptBytesBeforeWindow: 275_000,
+  mainScriptBytesBeforeWindow: 284_000,
   /** The same until it has answered with the first rows and the last note. */
-  mainScriptBytes: 2_590_000,
+  mainScriptBytes: 2_630_000,
   /** The files that those bytes are in. */
-  mainScriptFiles: 125,
+  mainScriptFiles: 132,
   /** Files and folders of the data directory that a device reads or looks for until then, with 300 notes. */
   startFilesRead: 52,
 
   // The start of the window and of the phone
   /** The scripts that the window requests until it has the list and an editor, in English. */
-  windowScriptBytes: 1_888_000,
+  windowScriptBytes: 1_893_000,
   /** The phone's worker with all that it imports before it runs. */
   phoneWorkerScriptBytes: 1_640_000,
 

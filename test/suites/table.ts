@@ -59,6 +59,7 @@ const quick = [
   'entry/shell/relaunch.test.ts',
   'entry/shell/reminder-notifications.test.ts',
   'entry/shell/reminder-schedule.test.ts',
+  'entry/shell/screen-lock.test.ts',
   'entry/shell/window-options.test.ts',
   // The built program, and the window.
   'processes/serve-start.test.ts',

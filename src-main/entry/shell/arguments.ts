@@ -56,6 +56,7 @@ const folderOptions = [
   'api-port',
   'peer-port',
   'public-address',
+  'key-file',
 ]
 
 /** The arguments for another collection's process, from this one's. A folder of null is the default collection. */
@@ -136,7 +137,7 @@ export function givenOptions(args: readonly string[], from: string): readonly st
     if (token.kind !== 'option' || !Object.hasOwn(flags, token.name)) return []
     const { name, value } = token
     if (value === undefined) return [`--${name}`]
-    const isPath = ['data-dir', 'restore', 'passphrase-file', 'mirror'].includes(name)
+    const isPath = ['data-dir', 'restore', 'passphrase-file', 'key-file', 'mirror'].includes(name)
     return [`--${name}=${isPath && value !== '' ? resolve(from, value) : value}`]
   })
 }

@@ -10,6 +10,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { noteLink } from '../../../src-shared/ipc/note-link.ts'
+import { hasKeys } from '../../app/encryption/has-keys.ts'
 import { invitationFile } from '../../core/data-dir/layout.ts'
 import { hasNotes, isMissing, missingFolder } from '../collections/list.ts'
 import { type ApiClient, findRunningDevice } from '../serve/api-client.ts'
@@ -62,12 +63,23 @@ export async function reachCollection(dataDir: string): Promise<Outcome<ApiClien
   const signal = AbortSignal.timeout(startMsMax)
   for (let isStarted = false; !signal.aborted; isStarted = true) {
     const api = await findRunningDevice(dataDir, signal)
-    if (api !== null) return ok(api)
+    if (api !== null) return (await isLocked(api)) ? fail(unlockFirst()) : ok(api)
+    // It would start locked, or wait for its passphrase.
+    if (hasKeys(dataDir)) return fail(unlockFirst())
     const started = isStarted ? ok(null) : await startCollection(dataDir, [backgroundFlag])
     if (!started.ok) return started
     await wait(retryMs)
   }
   return fail(t('The other collection isn’t responding. Open it, and try again.'))
+}
+
+/** A device of an earlier release has no such route. */
+async function isLocked(api: ApiClient): Promise<boolean> {
+  return (await api.call('GET /v1/lock').catch(() => null))?.isLocked === true
+}
+
+function unlockFirst(): string {
+  return t('The other collection is locked. Open and unlock it, and try again.')
 }
 
 /** Hands a link to the other collection that has its note. False: none has it. */

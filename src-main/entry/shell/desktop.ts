@@ -1,7 +1,8 @@
 import { join } from 'node:path'
 import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises'
 import { app, type BrowserWindow, globalShortcut, powerMonitor } from 'electron'
-import type { StartRequest } from './arguments.ts'
+import type { FolderKey } from '../../app/encryption/folder-key.ts'
+import { argumentsFor, parseStartRequest, type StartRequest } from './arguments.ts'
 import { closingOf, type GroupState, quitQuestion, shouldAskToKeepRunning } from './closing.ts'
 import { Collections } from './collections.ts'
 import type { SettingsFile } from './desktop-settings.ts'
@@ -9,12 +10,16 @@ import type { DeviceLink } from './device-link.ts'
 import { Flushing, lossQuestion } from './flushing.ts'
 import { serveIpc, servePreferences, windowName } from './ipc.ts'
 import { canMinimize, isTrayVisible } from './linux-session.ts'
+import { loadDeviceCode } from './load-device.ts'
+import type { Locking } from './locking.ts'
 import { isOpenedAtLogin } from './login-item.ts'
+import type { OpeningPorts } from './opening.ts'
 import { prepareSession } from './pages.ts'
 import { Preferences } from './preferences.ts'
 import { showQuestion } from './question.ts'
+import { startAgain } from './relaunch.ts'
 import { ReminderNotices } from './reminder-notices.ts'
-import type { ReminderSchedule } from './reminder-schedule.ts'
+import type { Reminders } from './reminders.ts'
 import { TrayIcon } from './tray.ts'
 import { Windows } from './windows.ts'
 
@@ -50,7 +55,9 @@ export class DesktopApp {
   readonly #collections: Collections
   readonly #pageServed: Promise<void>
   #tray: TrayIcon | null = null
-  #reminders: ReminderSchedule | null = null
+  #reminders: Reminders | null = null
+  /** Null: the notes are not encrypted. */
+  #locking: Locking | null = null
   readonly #notices = new ReminderNotices({
     windows: () => this.#windows.lasting,
     showBalloon: (title, content) => this.#tray?.showBalloon(title, content),
@@ -128,6 +135,61 @@ export class DesktopApp {
     for (const signal of quitSignals) process.once(signal, () => this.#quitOnSignal())
   }
 
+  /** For an encrypted folder, before `openFirst`. It may wait for the user. */
+  async findKey(keyFile: string | undefined): Promise<FolderKey | undefined> {
+    return (await this.#loadLocking()).findKey(keyFile)
+  }
+
+  /** Shows the lock window, if the start waits there. */
+  showLock(): void {
+    if (this.#link === null && this.#locking?.window) this.#locking.show()
+  }
+
+  get encryptionPorts(): Pick<OpeningPorts, 'onConverting' | 'onEncryptionTurned'> {
+    return {
+      onConverting: (progress) => this.#locking?.showProgress(progress),
+      onEncryptionTurned: (key) => void this.#convert(key),
+    }
+  }
+
+  async #loadLocking(): Promise<Locking> {
+    const { Locking } = await (await loadDeviceCode()).loadLocking()
+    const { built, notes, failed } = this.#ports
+    this.#locking ??= new Locking({
+      preload: join(built, 'preload.cjs'),
+      icon: join(built, 'icons/icon.png'),
+      notes,
+      failed,
+      windows: this.#windows,
+      menus: this.#preferences.menus,
+      flushing: this.#flushing,
+      mayClose: async (window) => {
+        if (this.#link !== null && this.#ending === null) return this.#mayCloseLast(window)
+        app.quit() // without a device there is nothing to keep running
+        return false
+      },
+      changed: (isLocked) => {
+        this.#tray?.setLocked(isLocked)
+        this.#reminders?.setLocked(isLocked)
+      },
+    })
+    return this.#locking
+  }
+
+  /** The keys say that the folder is to be converted. If the user stays for unsaved text, the next start does that. */
+  async #convert(key: FolderKey): Promise<void> {
+    const locking = await this.#loadLocking()
+    await nextTurn() // the page's call is answered first
+    if (!(await this.#flushEdits(this.#windows.all)) || this.#ending !== null) return
+    const isEncrypting = this.#link?.device.encryption.isEncrypted === false
+    this.#ending = this.#closeDevice(() => locking.showConversion(isEncrypting))
+    await this.#ending
+    // From here on Quire may quit at any moment.
+    if (await locking.convert(key))
+      startAgain(argumentsFor(parseStartRequest([]), process.argv.slice(1)))
+    app.quit()
+  }
+
   /** Opens the windows, which stay hidden until the device is attached. */
   async openFirst(request: StartRequest): Promise<void> {
     await this.#openWindows(request)
@@ -136,7 +198,8 @@ export class DesktopApp {
   }
 
   /** Shows the windows before their device is there, so that a question about it has one. */
-  windowForQuestion(): Promise<BrowserWindow | null> {
+  async windowForQuestion(): Promise<BrowserWindow | null> {
+    if (this.#locking?.isLocked) return this.#locking.window
     this.#preferences.apply()
     return this.#windows.showEarly()
   }
@@ -159,6 +222,7 @@ export class DesktopApp {
     }
     this.#linked(link)
     this.#windows.allowShowing()
+    this.#locking?.follow(device)
   }
 
   /** Starts what the first screen does not need. Call when the device is open. */
@@ -172,11 +236,14 @@ export class DesktopApp {
     await link.publish()
     await nextTurn()
     if (this.#ending !== null) return
+    const { lock } = link.device
     this.#tray = new TrayIcon(this.#ports.built, platform, {
       open: () => this.#windows.bringToFront(),
       quickNote: () => void this.#collections.openQuickNote(),
+      lock: lock.status().isEncrypted ? () => void lock.lock() : undefined,
       quit: () => app.quit(),
     })
+    this.#tray.setLocked(this.#locking?.isLocked === true)
     this.#tray.setStatus(await link.device.status())
     this.#collections.watch()
     await link.importInbox()
@@ -190,6 +257,7 @@ export class DesktopApp {
       profile: this.#ports.settings.folder,
       icon: join(this.#ports.built, 'icons/icon.png'),
     })
+    this.#reminders.setLocked(this.#locking?.isLocked === true)
   }
 
   async #openWindows(request: StartRequest): Promise<void> {
@@ -231,7 +299,8 @@ export class DesktopApp {
     const { signal } = this.#signaled
     const state = await this.#groupState()
     if (state.unsent === 0 || signal.aborted) return true
-    const choice = await showQuestion(quitQuestion(state), this.#windows.front, signal)
+    const parent = this.#locking?.window ?? this.#windows.front
+    const choice = await showQuestion(quitQuestion(state), parent, signal)
     if (choice === 'manual') this.#windows.openManual(state.unsentRemedy ?? null)
     return choice === 'quit' || signal.aborted
   }
@@ -239,6 +308,7 @@ export class DesktopApp {
   /** Edits that wait for other devices are on disk, so a signal asks only about text that would be lost. */
   #quitOnSignal(): void {
     this.#signaled.abort()
+    if (this.#hasLeft) app.quit()
     void this.#leave({ isConfirmed: true })
   }
 
@@ -266,19 +336,19 @@ export class DesktopApp {
   }
 
   #end(): Promise<void> {
-    this.#ending ??= this.#endOnce()
-    return this.#ending
+    this.#ending ??= this.#closeDevice(() => this.#locking?.window?.hide())
+    return this.#ending.then(() => app.quit())
   }
 
-  async #endOnce(): Promise<void> {
+  async #closeDevice(windowsClosed: () => void): Promise<void> {
     globalShortcut.unregisterAll()
     this.#reminders?.stop()
     this.#windows.closeAll()
+    windowsClosed()
     // A hung disk must not keep a windowless process alive. All edits shown as saved are already durable.
     await Promise.race([this.#link?.close(), wait(closeMsMax, null, { ref: false })])
     this.#tray?.remove()
     this.#hasLeft = true
-    app.quit()
   }
 
   async #groupState(): Promise<GroupState> {
@@ -309,7 +379,7 @@ export class DesktopApp {
     // To the user this closes the window, so its drafts are saved.
     if (choice === 'minimise') {
       window.minimize()
-      await this.#flushing.of([window])
+      if (window !== this.#locking?.window) await this.#flushing.of([window])
     }
     return choice === 'hide'
   }

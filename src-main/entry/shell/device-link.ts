@@ -26,12 +26,15 @@ export class DeviceLink {
   constructor(device: Device, settings: SettingsFile, notes: string) {
     this.device = device
     this.handlers = deviceHandlers(device, settings)
-    this.serveFile = fileServer(device.files)
+    const serveFile = fileServer(device.files)
+    this.serveFile = async (request) =>
+      device.lock.isLocked ? new Response(null, { status: 423 }) : serveFile(request)
     this.#notes = notes
   }
 
   sendEvent(contents: WebContents, event: DeviceEvent): void {
     if (contents.isDestroyed() || !isForWindow(event, windowName(contents.id))) return
+    if (this.device.lock.isLocked && event.name !== 'lock') return
     contents.send(eventChannel(event.name), event.event)
   }
 

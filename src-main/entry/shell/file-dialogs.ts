@@ -6,6 +6,7 @@ import { numberUntilFree, portableFileName } from '../../../src-shared/files/cho
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FolderUse, SettingsFile } from './desktop-settings.ts'
 import { type Question, showQuestion } from './question.ts'
+import { mayUseFiles } from './while-locked.ts'
 
 export interface DialogOwner {
   readonly contents: WebContents
@@ -34,7 +35,7 @@ export async function askWhereToSave(
       filters: format === undefined ? [] : [{ name: format.name, extensions: [format.ending] }],
       properties: ['createDirectory'],
     })
-    if (canceled || filePath === '') return null
+    if (canceled || filePath === '' || !mayUseFiles()) return null
     const path = withEnding(filePath, format?.ending)
     // On Linux a portal asks before it replaces a file, and GTK does not, even when told to. Electron does not say which it used.
     const wasAsked = process.platform !== 'linux' && path === filePath
@@ -80,6 +81,7 @@ export async function askWhatToOpen(
 ): Promise<readonly string[]> {
   const defaultPath = startFolder(owner, use)
   const { filePaths } = await dialog.showOpenDialog(shownWindow(owner), { ...options, defaultPath })
+  if (!mayUseFiles()) return []
   if (filePaths[0] !== undefined) remember(owner, use, filePaths[0])
   return filePaths
 }

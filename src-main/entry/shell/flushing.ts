@@ -61,10 +61,13 @@ export class Flushing {
     const isEmpty = contents.isDestroyed() || contents.isCrashed() || contents.isLoadingMainFrame()
     if (isEmpty) return Promise.resolve(null)
     return new Promise((resolve) => {
+      // Locking and quitting may both be asking.
+      const earlier = this.#waiting.get(contents.id)
       const timer = setTimeout(() => this.left(contents.id, describeStuckWindow()), responseMsMax)
       this.#waiting.set(contents.id, (unconfirmed) => {
         clearTimeout(timer)
         this.#waiting.delete(contents.id)
+        earlier?.(unconfirmed)
         resolve(unconfirmed)
       })
       contents.send(channels.leaving)

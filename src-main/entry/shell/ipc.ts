@@ -10,6 +10,7 @@ import { parseUnconfirmed } from './flushing.ts'
 import { isAppFrame } from './navigation.ts'
 import { openOutside } from './outside.ts'
 import type { Preferences } from './preferences.ts'
+import { isRefused } from './while-locked.ts'
 
 type IpcHandler = (event: IpcMainInvokeEvent, ...args: unknown[]) => Promise<unknown>
 
@@ -99,6 +100,7 @@ export function servePreferences(preferences: Preferences): void {
 export function handleFromApp(channel: string, handler: IpcHandler): void {
   ipcMain.handle(channel, (event, ...args: unknown[]) => {
     if (!isAppFrame(event.senderFrame)) throw new Error('this frame may not make calls')
+    if (isRefused(channel)) throw new Error('Quire is locked')
     return handler(event, ...args)
   })
 }

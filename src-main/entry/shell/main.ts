@@ -5,6 +5,8 @@ import { join } from 'node:path'
 import { app, dialog, Menu } from 'electron'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Device } from '../../app/device/open-device.ts'
+import type { FolderKey } from '../../app/encryption/folder-key.ts'
+import { hasKeys } from '../../app/encryption/has-keys.ts'
 import { findCollection, readCollections } from '../collections/list.ts'
 import { setCollectionsTranslator } from '../collections/translate.ts'
 import type { ServeOptions } from '../serve/options.ts'
@@ -138,7 +140,7 @@ function run(
   }
 
   /** False: the user has been told why the device did not open, and the app is ending. */
-  const connect = async (shell: DesktopApp): Promise<boolean> => {
+  const connect = async (shell: DesktopApp, key: FolderKey | undefined): Promise<boolean> => {
     const { openWithRetry, DeviceLink } = await loadDeviceCode()
     const attach = (given: Device): void => {
       if (device !== null || hasFailed) return
@@ -147,6 +149,8 @@ function run(
     }
     const opened = await openWithRetry(options, settings, {
       assets: join(built, 'renderer'),
+      key,
+      ...shell.encryptionPorts,
       early: attach,
       parent: () => shell.windowForQuestion(),
     })
@@ -180,8 +184,9 @@ function run(
       }
       if (settings.isNewer) await reportNewerSettings()
       desktop = new DesktopApp({ settings, notes, built, failed: onFailure })
+      const key = hasKeys(notes) ? await desktop.findKey(options.keyFile) : undefined
       await desktop.openFirst(parseStartRequest(request))
-      if (!(await connect(desktop))) return null
+      if (!(await connect(desktop, key))) return null
       await desktop.finishStart()
       isStarting = false
       setTimeout(() => storeCode().catch(reportUnstored), storeCodeMs).unref()
@@ -202,6 +207,7 @@ function run(
   /** A request during startup waits until the app has started. A request during shutdown relaunches the app. */
   const handleStart = async (argv: readonly string[]): Promise<void> => {
     const request = parseStartRequest(argv)
+    if (!request.isAdding && !request.isBackground) desktop?.showLock()
     const isDone = await (await started)?.handleStartRequest(request)
     if (isDone === false) startAgain(argumentsFor(request, process.argv.slice(1)))
   }

@@ -53,7 +53,7 @@ function appMenu(): Submenu {
     ['settings.open', optionsMenu()],
     ['services'],
     ['hide', 'hide-others', 'unhide'],
-    ['quit'],
+    ['app.lock', 'quit'],
   )
 }
 
@@ -270,7 +270,7 @@ function windowMenu(isMac: boolean): Submenu {
   return menu(
     'window',
     tIn('menu', 'Window'),
-    isMac ? ['minimize', 'zoom-window'] : ['minimize', 'close-window'],
+    isMac ? ['minimize', 'zoom-window'] : ['minimize', 'close-window', 'app.lock'],
     ['tab.next', 'tab.previous', 'tab.close-others', 'tab.reopen'],
     ['tab.split', 'tab.move', 'pane.next', 'pane.previous'],
     isMac ? ['front'] : [],

@@ -1,6 +1,11 @@
 import { type BrowserWindow, safeStorage } from 'electron'
 import { setSystemRegion } from '../../../src-shared/i18n/region.ts'
-import { type Device, isKeyLocked, openDevice } from '../../app/device/open-device.ts'
+import {
+  type Device,
+  type DeviceOptions,
+  isKeyLocked,
+  openDevice,
+} from '../../app/device/open-device.ts'
 import { deviceOptionsOf, type ServeOptions } from '../serve/options.ts'
 import { askChoice } from './ask-choice.ts'
 import type { SettingsFile } from './desktop-settings.ts'
@@ -8,11 +13,12 @@ import { keyRing } from './key-ring.ts'
 import { systemTimeLocale } from './language.ts'
 import { thisInstall } from './mcp-install.ts'
 import { mcpProgram } from './mcp-program.ts'
-import { type Choice, openErrorQuestion, openKeyQuestion } from './problem.ts'
+import { type Choice, conversionQuestion, openErrorQuestion, openKeyQuestion } from './problem.ts'
 import type { Question } from './question.ts'
 import { startUtilityProcess } from './utility-process.ts'
 
-export interface OpeningPorts {
+export interface OpeningPorts
+  extends Pick<DeviceOptions, 'key' | 'onConverting' | 'onEncryptionTurned'> {
   /** The built window's folder. */
   readonly assets: string
   /** The device has its folder and its key, and now reads the notes. */
@@ -21,14 +27,17 @@ export interface OpeningPorts {
   parent(): Promise<BrowserWindow | null>
 }
 
+/** Imported from here, it takes no modules out of the files that every start loads. */
+export const loadLocking = () => import('./locking.ts')
+
 /**
  * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). 'again': the retry needs a new
- * process, because Electron asks the key ring only once, or because a window is already bound to the failed device (`early`).
+ * process, because Electron asks the key ring only once, because the start asks for a passphrase, or because a window is already bound to the failed device (`early`).
  */
 export async function openWithRetry(
   options: ServeOptions,
   settings: SettingsFile,
-  { assets, early, parent }: OpeningPorts,
+  { assets, early, parent, onConverting, ...encryption }: OpeningPorts,
 ): Promise<Device | 'again' | null> {
   const { dataDir } = options
   setSystemRegion(systemTimeLocale())
@@ -43,7 +52,8 @@ export async function openWithRetry(
   let hasJustAgreed = false
   for (let isKeyLost = false; ; ) {
     const { vault, caution } = await keyRing(safeStorage, process.platform, report)
-    const isUnprotected = caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault)))
+    const isUnprotected =
+      caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault, encryption.key)))
     if (isUnprotected && !settings.get().isOpenKeyAgreed) {
       const choice = await ask(openKeyQuestion(process.platform), caution.text)
       if (choice === 'quit') return null
@@ -52,11 +62,17 @@ export async function openWithRetry(
       hasJustAgreed = true
     }
     let isVisible = false
+    let isConverting = false
     const opened = await openDevice({
       vault,
       caution,
       isKeyLost,
       ...deviceOptions,
+      ...encryption,
+      onConverting: (progress) => {
+        isConverting = progress.doneBytes < progress.totalBytes
+        onConverting?.(progress)
+      },
       startProcess: startUtilityProcess,
       mcpProgram: () => mcpProgram(thisInstall()),
       early: (device) => {
@@ -73,11 +89,14 @@ export async function openWithRetry(
     }
     const { kind, message } = opened.error
     const choice = await ask(
-      openErrorQuestion(opened.error, process.platform),
+      isConverting
+        ? conversionQuestion(opened.error)
+        : openErrorQuestion(opened.error, process.platform),
       `${kind}: ${message}`,
     )
     if (choice === 'quit') return null
-    if (isVisible || (kind === 'locked' && choice === 'again')) return 'again'
+    if (isVisible || kind === 'encrypted' || (kind === 'locked' && choice === 'again'))
+      return 'again'
     isKeyLost = choice === 'new-key'
   }
 }

@@ -7,6 +7,7 @@ import type {
   ContextOffer,
   DesktopBridge,
   DesktopOptions,
+  LockView,
   ReminderNotice,
   Unconfirmed,
 } from '../../../src-shared/ipc/desktop.ts'
@@ -101,6 +102,13 @@ const desktop: DesktopBridge = {
     open: (dataDir) => ipcRenderer.invoke(channels.openCollection, dataDir),
     openElsewhere: (note) => ipcRenderer.invoke(channels.openElsewhere, note),
     moveNotes: (dataDir, request) => ipcRenderer.invoke(channels.moveNotes, dataDir, request),
+  },
+  lockWindow: {
+    get: () => ipcRenderer.invoke(channels.lockView),
+    subscribe: (listener) =>
+      void listen(channels.lockViewChanged, (view) => listener(view as LockView)),
+    ready: () => ipcRenderer.invoke(channels.lockReady),
+    unlock: (secret) => ipcRenderer.invoke(channels.unlock, secret),
   },
   openFile: (file) => ipcRenderer.invoke(channels.openFile, file),
   export: (ids, title) => ipcRenderer.invoke(channels.export, ids, title),

@@ -77,6 +77,21 @@ export function openKeyQuestion(platform: string): Question<Choice> {
   }
 }
 
+/** Turning encryption on or off has stopped halfway. */
+export function conversionQuestion(error: DeviceOpenError): Question<Choice> {
+  // The text for a full disk says this already.
+  const isFull = error.messageI18n?.code === 'encryption.disk-full'
+  const advice = t('Nothing is lost. The next start goes on where this stopped.')
+  return {
+    type: 'error',
+    message: t('Quire couldn’t finish converting your notes'),
+    detail: isFull ? errorText(error) : `${errorText(error)}\n\n${advice}`,
+    choices: [[t('Try again'), 'again'], ...commonChoices()],
+    usual: 'again',
+    cancel: 'quit',
+  }
+}
+
 /** For an unexpected error, during startup or later. */
 export function failureQuestion(error: unknown, isStarting: boolean): Question<Choice> {
   return {

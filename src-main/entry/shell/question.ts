@@ -33,6 +33,13 @@ export function notice(message: string, detail: string): Question<'ok'> {
  */
 const wakeMs = 50
 
+const openQuestions = new Set<AbortController>()
+
+/** Closes every open question with its `cancel` choice, because it may name a note. */
+export function cancelQuestions(): void {
+  for (const question of openQuestions) question.abort()
+}
+
 export async function showQuestion<Choice extends string>(
   question: Question<Choice>,
   window?: BrowserWindow | null,
@@ -41,6 +48,8 @@ export async function showQuestion<Choice extends string>(
 ): Promise<Choice> {
   const { type = 'question', message, detail, choices, usual, cancel } = question
   const at = (choice: Choice) => choices.findIndex(([, meant]) => meant === choice)
+  const open = new AbortController()
+  openQuestions.add(open)
   const options: MessageBoxOptions = {
     type,
     title: appTitle(),
@@ -50,7 +59,7 @@ export async function showQuestion<Choice extends string>(
     defaultId: at(usual),
     cancelId: at(cancel),
     noLink: true,
-    ...(signal === undefined ? {} : { signal }),
+    signal: signal === undefined ? open.signal : AbortSignal.any([signal, open.signal]),
   }
   const awake = setInterval(() => undefined, wakeMs)
   try {
@@ -60,6 +69,7 @@ export async function showQuestion<Choice extends string>(
     return choices[response]?.[1] ?? cancel
   } finally {
     clearInterval(awake)
+    openQuestions.delete(open)
   }
 }
 

@@ -23,20 +23,91 @@ export interface NotificationPorts {
   readonly askInPage: Ask
 }
 
+interface Raised {
+  /** Returns what withdraws it. `seen` is called when the user has answered or dismissed it. */
+  show(seen: () => void): () => void
+  withdraw(): void
+  isSeen: boolean
+}
+
 /** How many tasks a summary names. */
 const namedTasksMax = 3
 
 export class ReminderNotifications {
   readonly #ports: NotificationPorts
-  /** It also keeps the notification alive: one that is collected as garbage reports no click. */
   #withdrawSummary: () => void = () => undefined
+  /** It also keeps the notifications alive: one that is collected as garbage reports no click. */
+  readonly #raised = new Set<Raised>()
+  /** What opens the lock window. Null: Quire is not locked. */
+  #askToUnlock: (() => void) | null = null
+  #withdrawHint: () => void = () => undefined
 
   constructor(ports: NotificationPorts) {
     this.#ports = ports
   }
 
-  /** Returns what withdraws the notification and its question, and keeps them alive until then. */
+  /** Returns what withdraws the notification and its question. */
   show(task: ListedTask, chosen: (choice: ReminderChoice) => void): () => void {
+    return this.#raise((seen) => this.#showTask(task, chosen, seen))
+  }
+
+  showSummary(tasks: readonly ListedTask[], open: () => void): void {
+    this.#withdrawSummary()
+    this.#withdrawSummary = this.#raise((seen) => this.#showSummary(tasks, open, seen))
+  }
+
+  /** While Quire is locked, one notification without any words stands for all reminders. They show after unlocking. */
+  setLocked(askToUnlock: (() => void) | null): void {
+    if ((askToUnlock === null) === (this.#askToUnlock === null)) return
+    this.#askToUnlock = askToUnlock
+    const unseen = [...this.#raised].filter(({ isSeen }) => !isSeen)
+    for (const raised of this.#raised) raised.withdraw()
+    this.#withdrawHint()
+    if (askToUnlock === null) for (const raised of unseen) this.#present(raised)
+    else if (unseen.length > 0) this.#showHint(askToUnlock)
+  }
+
+  #raise(show: Raised['show']): () => void {
+    const raised: Raised = { show, withdraw: () => undefined, isSeen: false }
+    this.#raised.add(raised)
+    if (this.#askToUnlock === null) this.#present(raised)
+    else this.#showHint(this.#askToUnlock)
+    return () => {
+      this.#raised.delete(raised)
+      raised.withdraw()
+      if ([...this.#raised].every(({ isSeen }) => isSeen)) this.#withdrawHint()
+    }
+  }
+
+  #present(raised: Raised): void {
+    let isWithdrawn = false
+    const withdraw = raised.show(() => {
+      raised.isSeen ||= !isWithdrawn
+    })
+    raised.withdraw = () => {
+      if (isWithdrawn) return
+      isWithdrawn = true
+      withdraw()
+    }
+  }
+
+  #showHint(askToUnlock: () => void): void {
+    const title = [ownName(), t('A reminder is due')].filter(Boolean).join(' · ')
+    const nothing = (): void => undefined
+    this.#withdrawHint()
+    const content = { title, body: t('Unlock Quire to see it.') }
+    const notification = this.#notify(content, askToUnlock, nothing, nothing)
+    this.#withdrawHint = () => {
+      this.#withdrawHint = nothing
+      notification?.close()
+    }
+  }
+
+  #showTask(
+    task: ListedTask,
+    chosen: (choice: ReminderChoice) => void,
+    seen: () => void,
+  ): () => void {
     const choices = [
       [t('Open'), 'open'],
       [tIn('task', 'Done'), 'done'],
@@ -58,6 +129,7 @@ export class ReminderNotifications {
       isAsking = true
       const choice = await ask({ ...question, detail }, withdrawn.signal)
       isAsking = false
+      seen()
       if (choice !== 'close') chosen(choice)
     }
     const actions = choices.map(([text]) => ({ type: 'button' as const, text }))
@@ -66,11 +138,12 @@ export class ReminderNotifications {
       { title: titleOf(task), body: body + hint, actions },
       () => askWith(this.#ports.ask, `${body}\n\n${t('“Later” reminds you again in an hour.')}`),
       () => askWith(this.#ports.askInPage, body),
+      seen,
     )
     // Older versions of Electron give the index only as the second argument.
     notification?.on('action', ({ actionIndex }, index) => {
       const choice = choices[actionIndex ?? index]?.[1]
-      if (choice !== undefined) chosen(choice)
+      if (choice !== undefined && !withdrawn.signal.aborted) chosen(choice)
     })
     return () => {
       withdrawn.abort()
@@ -78,7 +151,7 @@ export class ReminderNotifications {
     }
   }
 
-  showSummary(tasks: readonly ListedTask[], open: () => void): void {
+  #showSummary(tasks: readonly ListedTask[], open: () => void, seen: () => void): () => void {
     const count = t('{count, plural, one {# reminder} other {# reminders}}', {
       count: tasks.length,
     })
@@ -101,10 +174,10 @@ export class ReminderNotifications {
         cancel: 'close',
       }
       if ((await this.#ports.askInPage(question, withdrawn.signal)) === 'open') open()
+      seen()
     }
-    this.#withdrawSummary()
-    const notification = this.#notify({ title, body }, open, ask)
-    this.#withdrawSummary = () => {
+    const notification = this.#notify({ title, body }, open, ask, seen)
+    return () => {
       withdrawn.abort()
       notification?.close()
     }
@@ -115,6 +188,7 @@ export class ReminderNotifications {
     { body = '', ...content }: NotificationConstructorOptions,
     clicked: () => void,
     instead: () => void,
+    seen: () => void,
   ): Notification | null {
     const { platform, isPackaged, icon } = this.#ports
     // On Windows even `isSupported` writes a Start menu entry for the executable, which from source is bare Electron.
@@ -127,8 +201,10 @@ export class ReminderNotifications {
     notification.on('click', () => {
       // Some daemons leave it on the screen, and after this event Electron can no longer close it.
       notification.close()
+      seen()
       clicked()
     })
+    notification.on('close', () => seen())
     notification.on('failed', () => instead())
     notification.show()
     return notification

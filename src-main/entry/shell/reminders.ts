@@ -6,7 +6,7 @@ import { type ListedTask, tasksLimitMax } from '../../../src-shared/ipc/daily.ts
 import { minutesAfter } from '../../../src-shared/time/local-time.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
-import { handlers } from '../operations/window-handlers.ts'
+import { handlerIgnoringLock, handlers } from '../operations/window-handlers.ts'
 import { notice, showQuestion } from './question.ts'
 import { reminderFile } from './reminder-file.ts'
 import type { ReminderNotices } from './reminder-notices.ts'
@@ -24,6 +24,10 @@ export interface RemindersPorts {
   isOn(): boolean
 }
 
+export interface Reminders extends Pick<ReminderSchedule, 'stop' | 'hasUpcoming'> {
+  setLocked(isLocked: boolean): void
+}
+
 const laterMinutes = 60
 /** Some daemons show an icon as large as it is. */
 const iconPixels = 64
@@ -37,7 +41,7 @@ export function startReminders({
   profile,
   icon,
   isOn,
-}: RemindersPorts): ReminderSchedule {
+}: RemindersPorts): Reminders {
   const calls = handlers(device)
   const notifications = new ReminderNotifications({
     platform: process.platform,
@@ -69,7 +73,9 @@ export function startReminders({
     inProgress: true,
     dataNotes: true,
   }
-  const list = async () => (await calls['tasks/list'](request, caller)).tasks
+  // A locked device still knows when a reminder is due.
+  const listTasks = handlerIgnoringLock(device, 'tasks/list')
+  const list = async () => (await listTasks(request, caller)).tasks
   const schedule = new ReminderSchedule({
     clock: { after: systemClock.after, wall: wallInPresentZone },
     stored: reminderFile(profile),
@@ -92,7 +98,12 @@ export function startReminders({
     ['notes', 'device'],
   )
   powerMonitor.on('resume', () => schedule.woke())
-  return schedule
+  return {
+    stop: () => schedule.stop(),
+    hasUpcoming: () => schedule.hasUpcoming(),
+    setLocked: (isLocked) =>
+      notifications.setLocked(isLocked ? () => windows.bringToFront() : null),
+  }
 }
 
 /** Node keeps the zone in which it started, and asks the system again only when `TZ` is set or deleted. */

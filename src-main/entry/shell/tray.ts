@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { Menu, type MenuItemConstructorOptions, Tray } from 'electron'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { isTrayVisible } from './linux-session.ts'
 import { appTitle, openLabel, quickNoteLabel, quitLabel } from './own-collection.ts'
@@ -8,16 +9,20 @@ import { appTitle, openLabel, quickNoteLabel, quitLabel } from './own-collection
 export interface TrayActions {
   open(): void
   quickNote(): void
+  /** Absent: the notes are not encrypted. */
+  readonly lock?: (() => void) | undefined
   quit(): void
 }
 
-/** The tray menu. Its first line is the status sentence. */
-function trayTemplate(sentence: string, actions: TrayActions): MenuItemConstructorOptions[] {
+/** The tray menu. Its first line is the status sentence, which is null while Quire is locked. */
+function trayTemplate(sentence: string | null, actions: TrayActions): MenuItemConstructorOptions[] {
+  const { lock } = actions
   return [
-    { label: sentence, enabled: false },
+    { label: sentence ?? t('Quire is locked'), enabled: false },
     { type: 'separator' },
     { label: openLabel(), click: () => actions.open() },
     { label: quickNoteLabel(), click: () => actions.quickNote() },
+    ...(lock && sentence !== null ? [{ label: t('Lock'), click: () => lock() }] : []),
     { type: 'separator' },
     { label: quitLabel(), click: () => actions.quit() },
   ]
@@ -35,6 +40,7 @@ export class TrayIcon {
   #isHosted: boolean | null = null
   #isRemoved = false
   #status: Status | null = null
+  #isLocked = false
 
   constructor(built: string, platform: string, actions: TrayActions) {
     this.#image = join(built, 'icons', platform === 'darwin' ? 'trayTemplate.png' : 'tray.png')
@@ -83,11 +89,18 @@ export class TrayIcon {
     if (isChanged) this.redraw()
   }
 
+  setLocked(isLocked: boolean): void {
+    this.#isLocked = isLocked
+    if (isLocked && this.#platform === 'win32') this.#tray?.removeBalloon()
+    this.redraw()
+  }
+
   /** Linux shows a changed menu only when it is set again. */
   redraw(): void {
     if (this.#status === null || this.#tray === null) return
     this.#tray.setToolTip(appTitle())
-    const template = trayTemplate(fieldText(this.#status, 'sentence'), this.#actions)
+    const sentence = this.#isLocked ? null : fieldText(this.#status, 'sentence')
+    const template = trayTemplate(sentence, this.#actions)
     this.#tray.setContextMenu(Menu.buildFromTemplate(template))
   }
 

@@ -23,7 +23,7 @@ export interface WindowMenusPorts {
 const everyCommand: ReadonlySet<CommandId> = new Set(commands.map(({ id }) => id))
 /** While there is no page to ask. The others open a window, or wait for its page. */
 const needingPage: ReadonlySet<CommandId> = new Set(
-  commands.filter(({ needs }) => needs !== null).map(({ id }) => id),
+  commands.filter(({ id, needs }) => needs !== null || id === 'app.lock').map(({ id }) => id),
 )
 
 /** Shows the menu bar as it applies to the front window, and each window's context menu. */
@@ -35,6 +35,7 @@ export class WindowMenus {
   /** Right-clicks that wait for the page's offer. */
   readonly #clicks = new WeakMap<WebContents, ContextMenuParams>()
   #bar: Menu | null = null
+  #cover: Menu | null = null
 
   constructor(ports: WindowMenusPorts) {
     this.#ports = ports
@@ -43,7 +44,13 @@ export class WindowMenus {
   setBar(template: MenuItemConstructorOptions[]): void {
     this.#bar = Menu.buildFromTemplate(template)
     this.#enable()
-    Menu.setApplicationMenu(this.#bar)
+    Menu.setApplicationMenu(this.#cover ?? this.#bar)
+  }
+
+  /** Shows this menu in place of the bar. Null: the bar again. */
+  cover(template: MenuItemConstructorOptions[] | null): void {
+    this.#cover = template && Menu.buildFromTemplate(template)
+    Menu.setApplicationMenu(this.#cover ?? this.#bar)
   }
 
   follow(window: BrowserWindow): void {

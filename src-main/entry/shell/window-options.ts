@@ -7,6 +7,7 @@ const usual = { width: 1240, height: 820 } as const
 /** For a window with a single note: below 620 pixels the page shows one pane at a time. */
 export const noteSize = { width: 600, height: 760 } as const
 export const quickSize = { width: 480, height: smallest.height } as const
+export const lockSize = { width: 440, height: 560 } as const
 
 /** The saved state of a window. */
 const placementSchema = z.object({

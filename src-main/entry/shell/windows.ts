@@ -44,6 +44,17 @@ interface Opening {
   readonly isMinimized?: boolean
 }
 
+/** Takes a request for a window, to be run later. */
+type Diversion = (request: () => void, isMinimized?: boolean) => void
+
+/** A window that was put away. */
+interface Away {
+  readonly window: BrowserWindow
+  readonly placement: Placement
+  readonly isMinimized: boolean
+  readonly isQuick: boolean
+}
+
 /** The app's windows. Each window's URL names its note, so a reload or restart opens the same note. */
 export class Windows {
   readonly #ports: WindowsPorts
@@ -55,7 +66,9 @@ export class Windows {
   readonly #unshown = new Map<number, () => void>()
   /** The pages that were ready before the device. Null: windows may be shown. */
   #heldBack: Set<number> | null = new Set()
-  #onAllShown: () => void = () => undefined
+  readonly #onAllShown: (() => void)[] = []
+  #diversion: Diversion | null = null
+  #away: readonly Away[] = []
   #quick: BrowserWindow | null = null
   /** Quire had no window before the quick note opened, so closing the quick note must not quit. */
   #isQuickGuest = false
@@ -88,7 +101,7 @@ export class Windows {
 
   #remember(): void {
     // During closeAll, each closing window would overwrite the saved list with a shorter one.
-    if (this.#isOver) return
+    if (this.#isOver || this.#away.length > 0) return
     const placements = this.lasting.filter((window) => !window.isDestroyed()).map(placementOf)
     if (placements.length > 0) this.#ports.changed(placements)
   }
@@ -100,26 +113,74 @@ export class Windows {
   }
 
   /** Restores the saved windows. The front window opens `note`, if given. */
-  open({ note = null, offset, isMinimized = false }: Opening = {}): void {
+  open(opening: Opening = {}): void {
+    const { note = null, offset, isMinimized = false } = opening
+    if (this.#diversion) return this.#diversion(() => this.open(opening), isMinimized)
     const remembered = this.#ports.remembered()
-    const screens = screen.getAllDisplays().map((display) => display.workArea)
     for (const placement of remembered.length > 0 ? remembered : [null]) {
       const isFront = placement === (remembered.at(-1) ?? null)
       const address =
         isFront && note !== null ? addressOf(note, offset) : addressOf(placement?.note ?? null)
-      const window = this.#make(
-        placement && boundsOn(screens, placement.bounds),
-        address,
-        isMinimized,
-      )
-      if (isMinimized) continue // maximising would show the window
-      if (placement?.maximised) window.maximize()
-      if (placement?.fullScreen) window.setFullScreen(true)
+      this.#restore(placement, address, isMinimized)
     }
+  }
+
+  #restore(placement: Placement | null, address: string, isMinimized: boolean): void {
+    const screens = screen.getAllDisplays().map((display) => display.workArea)
+    const bounds = placement && boundsOn(screens, placement.bounds)
+    const window = this.#make(bounds, address, isMinimized)
+    if (isMinimized) return // maximising would show the window
+    if (placement?.maximised) window.maximize()
+    if (placement?.fullScreen) window.setFullScreen(true)
+  }
+
+  /** While there is a diversion, no window opens or shows. */
+  divert(diversion: Diversion | null): void {
+    this.#diversion = diversion
+  }
+
+  /** Hides all windows at once, and then destroys those that may go. */
+  async putAway(mayGo: (window: BrowserWindow) => Promise<boolean>): Promise<void> {
+    const { all, front } = this
+    this.#remember()
+    this.#away = all
+      .toSorted((one, other) => Number(one === front) - Number(other === front))
+      .map((window) => ({
+        window,
+        placement: placementOf(window),
+        isMinimized: window.isMinimized(),
+        isQuick: window === this.#quick,
+      }))
+    for (const window of all) {
+      this.#stopWaitingFor(window.webContents.id)
+      window.hide()
+      window.setTitle('Quire')
+    }
+    await Promise.all(
+      all.map(async (window) => {
+        if ((await mayGo(window)) && !window.isDestroyed()) window.destroy()
+      }),
+    )
+  }
+
+  /** Shows the windows that were put away, as they were. Those that were destroyed open again only if `opensAgain`. */
+  bringBack(opensAgain: boolean): void {
+    for (const { window, placement, isMinimized, isQuick } of this.#away) {
+      if (!window.isDestroyed()) {
+        window.setTitle(window.webContents.getTitle())
+        bringToFront(window)
+      } else if (opensAgain && !isQuick)
+        this.#restore(placement, addressOf(placement.note), isMinimized)
+    }
+    // Its text is a note by now. Without another window, Quire would seem to have quit.
+    const wasOnlyQuick = this.#away.length === 1 && this.#all.size === 0 && !this.#isQuickGuest
+    this.#away = []
+    if (opensAgain && wasOnlyQuick) this.open()
   }
 
   /** Focuses another window that already shows the note, or else opens a new window. */
   openNote(note: NoteId): void {
+    if (this.#diversion) return this.#diversion(() => this.openNote(note))
     const { front } = this
     const others = this.all.filter((window) => window !== front)
     const showing = others.find((window) => noteAt(window.webContents.getURL()) === note)
@@ -130,6 +191,7 @@ export class Windows {
 
   /** Opens the note in the front window. */
   showNote(note: NoteId, offset?: number): void {
+    if (this.#diversion) return this.#diversion(() => this.showNote(note, offset))
     const window = this.#main
     if (window === null) return this.open({ note, offset })
     // Only the fragment changes, which Electron may report as a failed load.
@@ -139,6 +201,7 @@ export class Windows {
 
   /** Opens a small window with a tentative note. Escape closes it; any typed text is kept as a note. */
   openQuick({ isStart = false } = {}): void {
+    if (this.#diversion) return this.#diversion(() => this.openQuick({ isStart }))
     if (this.#quick !== null) {
       if (!this.#unshown.has(this.#quick.webContents.id)) bringToFront(this.#quick)
       return
@@ -184,35 +247,40 @@ export class Windows {
     return this.front
   }
 
-  /** Resolves when no window waits for its page. For one caller. */
+  /** Resolves when no window waits for its page. */
   waitUntilShown(): Promise<void> {
     return new Promise((resolve) => {
-      this.#onAllShown = resolve
       if (this.#unshown.size === 0) resolve()
+      else this.#onAllShown.push(resolve)
     })
   }
 
   #stopWaitingFor(contentsId: number): void {
     this.#unshown.delete(contentsId)
-    if (this.#unshown.size === 0) this.#onAllShown()
+    if (this.#unshown.size === 0) for (const resolve of this.#onAllShown.splice(0)) resolve()
   }
 
   bringToFront(): void {
+    if (this.#diversion) return this.#diversion(() => this.bringToFront())
     const window = this.#main
     if (window === null) this.open()
-    else bringToFront(window)
+    else if (!this.#unshown.has(window.webContents.id)) bringToFront(window)
+    else this.#unshown.set(window.webContents.id, () => bringToFront(window))
   }
 
   /** Runs a menu command. On macOS the menu exists without a window, so one may have to open first. */
   run(id: CommandId): void {
-    const send = (): void => this.front?.webContents.send(channels.command, id)
-    if (this.#all.size > 0) return send()
-    this.open()
-    this.front?.webContents.once('did-finish-load', send)
+    if (this.#diversion) return this.#diversion(() => this.run(id))
+    if (this.#all.size === 0) this.open()
+    const contents = this.front?.webContents
+    const send = (): void => contents?.send(channels.command, id)
+    if (contents?.getURL() === '') contents.once('did-finish-load', send)
+    else send()
   }
 
   /** A page that has yet to load takes only commands, so there the manual opens at its start. */
   openManual(section: ManualSection | null): void {
+    if (this.#diversion) return this.#diversion(() => this.openManual(section))
     const window = this.#main
     if (window === null) return this.run('help.manual')
     window.webContents.send(channels.manual, section)

@@ -12,6 +12,7 @@ import {
   removeJsonFile,
   writeJsonFile,
 } from '../disk/json-file.ts'
+import { keyFileNames } from './key-file-names.ts'
 import {
   isStateProven,
   type KeyPorts,
@@ -35,7 +36,7 @@ const schema = z
   .refine(({ keys, checksum }) => checksum === checksumOf(keys), 'its checksum does not match')
   .transform(({ keys }) => keys)
 
-const keyFiles = ['keys.json', 'keys-copy.json'].map(
+const keyFiles = keyFileNames.map(
   (path): JsonFile<Keys> => ({
     path,
     version: 1,

@@ -36,12 +36,13 @@ let held: (HeldInput | (() => void))[] = []
 let progressAt = 0
 let waitingSince = 0
 let isDelivering = false
+let isSuspended = false
 let timer: ReturnType<typeof setTimeout> | undefined
 
 /** Holds keys back until `check` ends the wait. It is called at once and then repeatedly, and may move the focus. */
 export function keysWaitUntil(check: () => WaitState, options: WaitOptions = {}): void {
   const state = isComposing() ? 'waiting' : check()
-  if (state === 'over') return
+  if (state === 'over' || isSuspended) return
   if (waits.size === 0) waitingSince = performance.now()
   waits.add({ ...options, check: state === 'failed' ? () => state : check })
   clearTimeout(timer)
@@ -141,6 +142,12 @@ export function giveUp(): void {
   waits.clear()
   removeField()
   offer(text, true)
+}
+
+/** While the lock screen shows, keys are a passphrase, and must never wait for a note. */
+export function suspendHolding(isNowSuspended: boolean): void {
+  isSuspended = isNowSuspended
+  if (isSuspended) giveUp()
 }
 
 /** An earlier text that is still on offer stays before it. */

@@ -7,6 +7,7 @@ import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { askForFolder } from '../../../src-main/entry/shell/file-dialogs.ts'
 import { saveFile } from '../../../src-main/entry/shell/files-out.ts'
 import { print, saveHtml, savePdf, saveWord } from '../../../src-main/entry/shell/note-out.ts'
+import { refuseWhileLocked } from '../../../src-main/entry/shell/while-locked.ts'
 import { app, BrowserWindow, dialog, system } from './support/mock-electron.ts'
 
 vi.mock('electron', () => import('./support/mock-electron.ts'))
@@ -71,4 +72,16 @@ test.each([
   expect(await print(sender, 'Plan')).toEqual({ ok: true, value: 'dialog' })
   expect(sender.print.mock.calls[0][0]).toHaveProperty('pageSize')
   expect(sender.printToPDF).not.toHaveBeenCalled()
+})
+
+test('a dialog that is answered while Quire is locked writes and chooses nothing', async () => {
+  const before = readdirSync(documents)
+  vi.spyOn(dialog, 'showOpenDialog').mockResolvedValueOnce({ filePaths: [documents] })
+  const answers = Promise.all([saveHtml(owner, 'Diary', '<p>Diary</p>'), askForFolder(owner)])
+  refuseWhileLocked(true)
+  expect(await answers.finally(() => refuseWhileLocked(false))).toEqual([
+    { ok: true, value: null },
+    null,
+  ])
+  expect(readdirSync(documents)).toEqual(before)
 })

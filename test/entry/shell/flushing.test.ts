@@ -55,3 +55,11 @@ test('the reply to a stopped check does not count for the next request', async (
   expect(onSaved).not.toHaveBeenCalled()
   expect(send).toHaveBeenCalledTimes(2)
 })
+
+test('locking and quitting at once both get the page’s reply', async () => {
+  const { flushing, windows, stop } = watch()
+  stop()
+  const both = Promise.all([flushing.of(windows), flushing.of(windows)])
+  flushing.left(1, unsaved)
+  expect(await both).toEqual([unsaved, unsaved])
+})

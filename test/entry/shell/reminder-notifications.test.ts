@@ -126,3 +126,27 @@ test('one reminder more than the page shows returns when another is dismissed', 
   notices.answer(inPage()[0].id, null)
   expect(inPage()).toContain(oldest)
 })
+
+test('locking takes reminders back and says only that one is due, and unlocking shows those that were not dismissed', () => {
+  const { notifications, notification, chosen } = remind('darwin')
+  notifications.show({ ...task, words: 'Dismissed' }, vi.fn())
+  system.shown.pop().emit('close')
+  system.shown.length = 0
+  const askToUnlock = vi.fn()
+  const shown = () => system.shown.map(({ options }) => [options.title, options.body])
+  const hint = ['A reminder is due', 'Unlock Quire to see it.']
+  notifications.setLocked(askToUnlock)
+  expect(notification.close).toHaveBeenCalled()
+  notification.emit('close')
+  notification.emit('action', { actionIndex: 1 })
+  expect(chosen).toEqual([])
+  notifications.showSummary(Array(4).fill(task), vi.fn())
+  expect(shown()).toEqual([hint, hint])
+  expect(system.shown[0].close).toHaveBeenCalled()
+  system.shown[1].emit('click')
+  expect(askToUnlock).toHaveBeenCalledOnce()
+
+  system.shown.length = 0
+  notifications.setLocked(null)
+  expect(shown().map(([title]) => title)).toEqual(['Call Mira', '4 reminders'])
+})
