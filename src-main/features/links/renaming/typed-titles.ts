@@ -68,7 +68,7 @@ export class TypedTitles {
     const names = namesOf(was)
     if (!index.mayBeLinked([names])) return
     // Until the typed text is indexed, any link in it counts as one to this name.
-    if (index.sourcesOf([names]).size === 0) await index.read([was.id])
+    if (index.linkersOf([names]).size === 0) await index.read([was.id])
     if (!index.mayBeLinked([names])) return
     const edits = remembering(was.fields, [names]).map(settingEdit)
     await this.#ports.write(was.id, (document, at) => withMetadataEdits(document, edits, at))
