@@ -1,4 +1,4 @@
-/** A view spec is untrusted. These limits bound what reading and evaluating one may cost; docs/view-formulas.md lists them for users. */
+/** A view spec is untrusted. These limits bound what reading and evaluating one may cost; docs/api.md lists them. */
 
 /** How deeply the YAML may nest. */
 export const yamlDepthMax = 64
