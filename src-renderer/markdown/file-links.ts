@@ -3,7 +3,7 @@ import type { ChangeSpec } from '@codemirror/state'
 import { decodePercents } from '../../src-shared/markdown/destination.ts'
 import { decodeEntities } from '../../src-shared/markdown/entities.ts'
 import { escapeForQuote } from '../../src-shared/markdown/front-matter-links.ts'
-import { htmlLinksIn, htmlTagsIn } from '../../src-shared/markdown/html.ts'
+import { eachHtmlLink, firstHtmlTag } from '../../src-shared/markdown/html.ts'
 import { linksOf, type MarkdownLink } from '../../src-shared/markdown/links.ts'
 import { splitLabelSize } from '../../src-shared/markdown/picture-size.ts'
 
@@ -31,13 +31,13 @@ export function foundLink(link: MarkdownLink): FoundLink {
 }
 
 export function attributeOf(tag: string, name: string): string | null {
-  const value = htmlTagsIn(tag, 0)[0]?.attributes.get(name)
+  const value = firstHtmlTag(tag)?.attributes.get(name)
   return value === undefined ? null : decodeEntities(value.text)
 }
 
 /** The `<img>` tags of HTML that begins at `offset` in the note. */
 export function picturesIn(html: string, offset: number): readonly FoundLink[] {
-  return htmlLinksIn(html, offset).flatMap((link) => {
+  return [...eachHtmlLink(html, offset)].flatMap((link) => {
     const tag = html.slice(link.from - offset, link.to - offset)
     if (!link.isEmbed || !/^<img/i.test(tag)) return []
     const width = /^(\d{1,5})(?:px)?$/.exec(attributeOf(tag, 'width') ?? '')?.[1]

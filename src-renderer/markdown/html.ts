@@ -1,6 +1,6 @@
 /** HTML that stands in a note. It reaches the page only through the sanitizer, or as elements made here without its attributes. */
 import { decodeEntities } from '../../src-shared/markdown/entities.ts'
-import { htmlTagsIn } from '../../src-shared/markdown/html.ts'
+import { firstHtmlTag } from '../../src-shared/markdown/html.ts'
 import { htmlElement } from '../../src-shared/markdown/html-elements.ts'
 import { element } from './element.ts'
 import { renderAddress, renderEmbed } from './links.ts'
@@ -21,7 +21,7 @@ function picture(rendering: Rendering, read: (name: string) => string | null): N
 
 /** A tag within a paragraph. Null if it is a word in angle brackets. */
 export function inlineTag(rendering: Rendering, tag: string): InlineTag | null {
-  const [{ name = '', attributes = undefined } = {}] = htmlTagsIn(tag, 0)
+  const { name = '', attributes = undefined } = firstHtmlTag(tag) ?? {}
   const read = (attribute: string) => decodeEntities(attributes?.get(attribute)?.text ?? '')
   const known = htmlElement(name)
   if (known === undefined) return null

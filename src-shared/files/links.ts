@@ -3,6 +3,7 @@
  * notebook, so moving a note never changes which files it shows.
  */
 
+import { collect, distinctOf } from '../basics/collections.ts'
 import { fileNameOf } from '../basics/paths.ts'
 import {
   decodePercents,
@@ -14,7 +15,7 @@ import type { Edit } from '../markdown/edits.ts'
 import { decodeEntities } from '../markdown/entities.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { isFileValue } from '../markdown/link.ts'
-import { linksOf, type MarkdownLink } from '../markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../markdown/links.ts'
 import { type LinkHome, PathIndex, type VaultPath } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
 import { type FileRecord, fileKey, sourceOf } from './file.ts'
@@ -39,8 +40,11 @@ export function fileLinkOf(link: MarkdownLink): string {
 }
 
 /** The distinct links of a text, as `fileLinkOf` writes them. */
-export function linksIn(text: string, all = linksOf(text)): readonly string[] {
-  return [...new Set(all.map(fileLinkOf))]
+export function linksIn(
+  text: string,
+  all: Iterable<MarkdownLink> = eachLink(text),
+): readonly string[] {
+  return distinctOf(all, fileLinkOf)
 }
 
 /** What `relinkingEdits` replaces: the destination, or the name of a wiki link. */
@@ -50,10 +54,19 @@ export function targetOf(link: MarkdownLink): Span & { readonly text: string } {
     : { ...link.destinationSpan, text: link.destination }
 }
 
-/** One link for each target that is written in the text, in their order. Reference links share the target in their definition. */
-export function linksByTarget(text: string, all = linksOf(text)): MarkdownLink[] {
-  const links = new Map(all.map((link) => [targetOf(link).from, link]))
-  return [...links].sort(([a], [b]) => a - b).map(([, link]) => link)
+/** One link for each target that is written in the text. Reference links share the target in their definition, and come last. */
+export function* eachTarget(links: Iterable<MarkdownLink>): Generator<MarkdownLink> {
+  const byDefinition = new Map<number, MarkdownLink>()
+  for (const link of links) {
+    if (link.kind === 'reference' && !link.isLoose)
+      byDefinition.set(link.destinationSpan.from, link)
+    else yield link
+  }
+  yield* byDefinition.values()
+}
+
+export function byTarget(a: MarkdownLink, b: MarkdownLink): number {
+  return targetOf(a).from - targetOf(b).from
 }
 
 export function targetEdit(link: MarkdownLink, target: string): Edit {
@@ -66,10 +79,10 @@ export function relinkingEdits(
   text: string,
   change: (target: string, link: MarkdownLink) => string | null,
 ): readonly Edit[] {
-  return linksByTarget(text).flatMap((link) => {
+  return collect(eachTarget(eachLink(text)), (link) => {
     const target = change(targetOf(link).text, link)
     return target === null ? [] : targetEdit(link, target)
-  })
+  }).sort((a, b) => a.from - b.from)
 }
 
 /** The Markdown link target for a path. Escapes only characters that would end the link or be misread. */

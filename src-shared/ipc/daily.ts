@@ -89,4 +89,9 @@ export const tasksRequest = z.strictObject({
 
 /** `total` includes the tasks beyond the limit. */
 export type TaskPage = Public<typeof taskPage>
-export const taskPage = object(() => ({ tasks: z.array(task), total: int }))
+export const taskPage = object(() => ({
+  tasks: z.array(task),
+  total: int,
+  /** The notes that have more tasks than are read. Absent if there are none. */
+  cutNotes: z.array(string).optional(),
+}))

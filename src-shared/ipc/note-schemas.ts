@@ -1,5 +1,7 @@
 /** The schemas from which the types of notes in `contract.ts` follow. */
+
 import { z } from 'zod'
+import { cutLists } from '../basics/cut-list.ts'
 import { bodyBytesMax } from '../notes/replicated/limits.ts'
 import { boolean, int, string, strings } from './public-schema.ts'
 import { noteIdSchema, someFields, tagsSchema, timeSchema, titleSchema } from './schemas.ts'
@@ -18,6 +20,8 @@ export const summaryFields = () => ({
   /** The note is in Trash, with edits that the device which moved it there had not seen. Absent otherwise. */
   editedInTrash: z.literal(true).optional(),
   dataKind: dataKindSchema,
+  /** What the note has more of than is listed. Absent otherwise. */
+  cut: z.array(z.enum(cutLists)).optional(),
   ...z.object(someFields).required().shape,
   createdAt: string,
   updatedAt: string,

@@ -187,6 +187,8 @@ export interface ViewResult {
   readonly summaries: readonly Summary[]
   /** The position of the note that the request's `locate` names; -1 if it is not among the rows. */
   readonly located?: number
+  /** The notes that have more tasks, tags or fields than the view has seen. */
+  readonly cutNotes?: readonly string[]
   /** Of the view spec's own summaries. */
   readonly summaryNames: readonly string[]
   /** Why the view has no rows: bad YAML, a bad filter, an unknown view, or a limit. */

@@ -3,14 +3,16 @@
  * by position, so it still fits a text that was edited since, and can be applied again after a crash.
  */
 
+import { collect } from '../basics/collections.ts'
 import type { NoteId } from '../basics/ids.ts'
 import { fileNameOf } from '../basics/paths.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
-import { linksOf, type MarkdownLink } from '../markdown/links.ts'
+import { noteLinksMax } from '../markdown/limits.ts'
+import { allLinksOf, areHeld, type MarkdownLink } from '../markdown/links.ts'
 import { exactPath, resolveInFolder } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
-import { tagsOf } from '../markdown/tags.ts'
+import { eachTag } from '../markdown/tags.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { foldName } from '../notes/scope.ts'
 import {
@@ -73,12 +75,17 @@ interface LinkSite extends Site {
 /** On each side of a link, in UTF-16 units. */
 const aroundLength = 24
 
-/** `plan` is in the order of the text, and empty if no link has to change. `edits` carry it out on this very text. */
-export function planRepair(
-  text: string,
-  context: RepairContext,
-): { readonly plan: readonly LinkRewrite[]; readonly edits: readonly Edit[] } {
-  const sites = sitesOf(text)
+interface PlannedRepair {
+  /** In the order of the text, and empty if no link has to change. */
+  readonly plan: readonly LinkRewrite[]
+  /** They carry it out on this very text. */
+  readonly edits: readonly Edit[]
+}
+
+export function planRepair(text: string, context: RepairContext): PlannedRepair {
+  const links = allLinksOf(text)
+  if (!areHeld(links)) return planByKind(eachSite(text, links), context)
+  const sites = [...eachSite(text, links)]
   const preferred = preferredRewrites(text, sites, context)
   const all = sites.map((site): LinkRewrite => {
     const { written, around } = site
@@ -95,6 +102,22 @@ export function planRepair(
   return { plan, edits: editsOf(sites, plan) }
 }
 
+/**
+ * For more than `noteLinksMax` links. The edits are complete. The plan names links that are written alike once, and no more than that
+ * many: a link that it leaves out still finds its note by the former name.
+ */
+function planByKind(sites: Iterable<LinkSite>, context: RepairContext): PlannedRepair {
+  const kinds = new Map<string, LinkRewrite>()
+  const edits = collect(sites, (site) => {
+    const change = rewrite(site, context)
+    const siteEdits = editsAt(site, change?.after)
+    if (change !== null && siteEdits.length > 0 && kinds.size < noteLinksMax)
+      kinds.set(keyOf(site.written), { ...change, before: site.written, around: site.around })
+    return siteEdits
+  })
+  return { plan: [...kinds.values()], edits }
+}
+
 /** Names may have changed since the earlier repair, so that a link's former spelling now opens another note. */
 function preferredRewrites(
   text: string,
@@ -103,7 +126,8 @@ function preferredRewrites(
 ): ReadonlyMap<Site, LinkRewrite> {
   const pairs = matchRewrites(sites, preferred)
   if (pairs.size === 0) return pairs
-  const restored = sitesOf(applyEdits(text, editsOf(sites, preferred)))
+  const undone = applyEdits(text, editsOf(sites, preferred))
+  const restored = [...eachSite(undone, allLinksOf(undone))]
   for (const [at, site] of sites.entries()) {
     const found = isFile(site.link) ? null : before.names.resolve(before.from, site.name)
     const name = restored[at]?.name
@@ -115,7 +139,20 @@ function preferredRewrites(
 
 /** The edits that carry out a plan; none if the text shows that it was carried out already. */
 export function repairEdits(text: string, plan: readonly LinkRewrite[]): readonly Edit[] {
-  const sites = plan[0]?.before[0] === 'tag' ? tagSitesOf(text) : sitesOf(text)
+  if (plan[0]?.before[0] === 'tag') return plannedEdits([...eachTagSite(text)], plan)
+  const links = allLinksOf(text)
+  const sites = eachSite(text, links)
+  return areHeld(links) ? plannedEdits([...sites], plan) : editsByKind(sites, plan)
+}
+
+/** A link that may be the result of the plan stays. */
+function editsByKind(sites: Iterable<Site>, plan: readonly LinkRewrite[]): readonly Edit[] {
+  const kinds = new Map(plan.map(({ before, after }) => [keyOf(before), after]))
+  for (const { after } of plan) kinds.delete(keyOf(after))
+  return collect(sites, (site) => editsAt(site, kinds.get(keyOf(site.written))))
+}
+
+function plannedEdits(sites: readonly Site[], plan: readonly LinkRewrite[]): readonly Edit[] {
   const present = new Set(sites.map(({ written }) => keyOf(written)))
   const results = new Set(plan.map(({ after }) => keyOf(after)))
   const sources = plan.map(({ before }) => keyOf(before))
@@ -133,16 +170,18 @@ function editsOf(sites: readonly Site[], plan: readonly LinkRewrite[]): readonly
   // A link that was copied meanwhile follows the last of its kind. A further tag is the user's own.
   const links = plan.filter(({ before }) => before[0] !== 'tag')
   const last = new Map(links.map((each) => [keyOf(each.before), each]))
-  return sites.flatMap((site) => {
-    const { link, written } = site
-    const [, path, label] = (rewrites.get(site) ?? last.get(keyOf(written)))?.after ?? written
-    const edits: Edit[] = []
-    if (path !== written[1]) edits.push({ ...link.pathSpan, insert: path })
-    if (label !== written[2] && label !== null && link.labelSpan !== null) {
-      edits.push({ ...link.labelSpan, insert: label })
-    }
-    return edits
-  })
+  return sites.flatMap((site) =>
+    editsAt(site, (rewrites.get(site) ?? last.get(keyOf(site.written)))?.after),
+  )
+}
+
+function editsAt({ link, written }: Site, [, path, label]: Written = written): readonly Edit[] {
+  const { pathSpan, labelSpan } = link
+  const edits: Edit[] = []
+  if (path !== written[1]) edits.push({ from: pathSpan.from, to: pathSpan.to, insert: path })
+  if (label !== written[2] && label !== null && labelSpan !== null)
+    edits.push({ from: labelSpan.from, to: labelSpan.to, insert: label })
+  return edits
 }
 
 export function invertRewrites(plan: readonly LinkRewrite[]): readonly LinkRewrite[] {
@@ -218,11 +257,11 @@ function respell(
   return source(pathLink(view.names, view.from, note, { like: name, ending }))
 }
 
-function sitesOf(text: string): readonly LinkSite[] {
+function* eachSite(text: string, links: Iterable<MarkdownLink>): Generator<LinkSite> {
   const head = /^(\s*(?:#{1,6}[ \t]+)?)(.*)/.exec(text) ?? []
-  return linksOf(text).flatMap((link) => {
+  for (const link of links) {
     const name = linkNameOf(link)
-    if (name === null || name.name === '' || link.isExternal) return []
+    if (name === null || name.name === '' || link.isExternal) continue
     const { pathSpan, labelSpan } = link
     // In `[Plan]` and `[Plan][]` the label is what finds the definition.
     const isKey = link.kind === 'reference' && link.to - (labelSpan?.to ?? 0) <= '][]'.length
@@ -231,16 +270,17 @@ function sitesOf(text: string): readonly LinkSite[] {
     const isFirstLine =
       link.from === head[1]?.length && link.to - link.from === head[2]?.trimEnd().length
     const around = wordsAround(text, link)
-    return { link, name, written: [name.form, path, label], around, isFirstLine }
-  })
+    yield { link, name, written: [name.form, path, label], around, isFirstLine }
+  }
 }
 
-export function tagSitesOf(text: string): readonly Site[] {
-  return tagsOf(text).map((tag) => ({
-    link: { pathSpan: { from: tag.from + 1, to: tag.to }, labelSpan: null },
-    written: ['tag', tag.name, null],
-    around: wordsAround(text, tag),
-  }))
+export function* eachTagSite(text: string): Generator<Site> {
+  for (const tag of eachTag(text))
+    yield {
+      link: { pathSpan: { from: tag.from + 1, to: tag.to }, labelSpan: null },
+      written: ['tag', tag.name, null],
+      around: wordsAround(text, tag),
+    }
 }
 
 function wordsAround(text: string, { from, to }: Span): string {

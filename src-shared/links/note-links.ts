@@ -1,12 +1,15 @@
 /** The links of a text that may lead to notes, and what the link index keeps of a text. */
 
+import { distinctOf } from '../basics/collections.ts'
+import type { CutList } from '../basics/cut-list.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { decodePercents } from '../markdown/destination.ts'
 import { frontMatterOf, namesIn } from '../markdown/front-matter.ts'
-import { linksOf, type MarkdownLink } from '../markdown/links.ts'
+import { noteTagsMax, noteTasksMax } from '../markdown/limits.ts'
+import { allLinksOf, areHeld, type MarkdownLink } from '../markdown/links.ts'
 import { type Parse, parseOnce } from '../markdown/parse.ts'
-import { tasksOf } from '../markdown/structure.ts'
-import { distinctTags, tagsOf } from '../markdown/tags.ts'
+import { eachTask } from '../markdown/structure.ts'
+import { distinctTags, eachTag } from '../markdown/tags.ts'
 import { viewSpecFencesIn } from '../markdown/view-fences.ts'
 import { propertyTagsOf } from '../notes/tags-property.ts'
 import { isOpen, statusOf } from '../tasks/line.ts'
@@ -57,27 +60,45 @@ export interface TextInfo {
   readonly hasOpenTasks: boolean
   /** It has a view spec in a fence. The cache of derived texts stores this name. */
   readonly hasBase: boolean
+  readonly cut: readonly CutList[]
 }
 
 export function textInfoOf(
   text: string,
   parse: Parse = parseOnce(),
-  links = linksOf(text, parse),
+  links = allLinksOf(text, parse),
 ): TextInfo {
   const matter = frontMatterOf(text)
+  const tags = distinctTags(eachTag(text, parse), noteTagsMax + 1)
+  let taskCount = 0
+  let hasOpenTasks = false
+  for (const { state } of eachTask(text, parse)) {
+    taskCount++
+    hasOpenTasks ||= isOpen(statusOf(state))
+  }
+  const cut: CutList[] = []
+  if (taskCount > noteTasksMax) cut.push('tasks')
+  if (tags.length > noteTagsMax) cut.push('tags')
+  if (!areHeld(links)) cut.push('links')
   return deepCopy({
     links: packLinks(links),
-    tags: distinctTags(tagsOf(text, parse)),
+    tags: tags.slice(0, noteTagsMax),
     propertyTags: propertyTagsOf(text),
     propertyNames: matter === null ? [] : namesIn(matter),
-    hasOpenTasks: tasksOf(text, parse).some(({ state }) => isOpen(statusOf(state))),
+    hasOpenTasks,
     hasBase: viewSpecFencesIn(text).length > 0,
+    cut,
   })
 }
 
-export function packLinks(links: readonly MarkdownLink[]): readonly string[] {
-  const names = links.flatMap((link) => linkNameOf(link) ?? []).filter(({ name }) => name !== '')
-  return [...new Set(names.map(packLink))]
+export function packLinks(
+  links: Iterable<MarkdownLink>,
+  isWanted: (link: MarkdownLink) => boolean = () => true,
+): readonly string[] {
+  return distinctOf(links, (link) => {
+    const name = isWanted(link) ? linkNameOf(link) : null
+    return name === null || name.name === '' ? null : packLink(name)
+  })
 }
 
 /** A copy with newly allocated strings, because a slice would keep its whole source text in memory. */

@@ -15,12 +15,11 @@ const attribute = /[\s/]*([^\s"'<>/=]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'<
 const tagEnd = /[\s/]*>/y
 
 /** `offset` is where `html` begins in the note. */
-export function htmlTagsIn(html: string, offset: number): HtmlTag[] {
-  const tags: HtmlTag[] = []
+export function* eachHtmlTag(html: string, offset: number): Generator<HtmlTag> {
   for (let at = 0; ; ) {
     tagStart.lastIndex = at
     const start = tagStart.exec(html)
-    if (start === null) return tags
+    if (start === null) return
     at = tagStart.lastIndex
     const name = start[1]?.toLowerCase() ?? ''
     const attributes = new Map<string, Slice>()
@@ -40,21 +39,25 @@ export function htmlTagsIn(html: string, offset: number): HtmlTag[] {
       if (!tagEnd.test(html)) continue
       at = tagEnd.lastIndex
     }
-    tags.push({ from: offset + start.index, to: offset + at, name, attributes })
+    yield { from: offset + start.index, to: offset + at, name, attributes }
   }
+}
+
+export function firstHtmlTag(html: string): HtmlTag | undefined {
+  const [first] = eachHtmlTag(html, 0)
+  return first
 }
 
 const linkAttributes = ['src', 'href', 'poster', 'data']
 
 /** The attributes that name a file or an address. Each link spans its whole tag, and its label is the `alt` text. */
-export function htmlLinksIn(html: string, offset: number): MarkdownLink[] {
-  return htmlTagsIn(html, offset).flatMap(({ from, to, attributes }) =>
-    linkAttributes.flatMap((name) => {
+export function* eachHtmlLink(html: string, offset: number): Generator<MarkdownLink> {
+  for (const { from, to, attributes } of eachHtmlTag(html, offset))
+    yield* linkAttributes.flatMap((name) => {
       const destination = attributes.get(name)
       if (destination === undefined || destination.text.trim() === '') return []
       const label = attributes.get('alt') ?? null
       const isEmbed = name !== 'href'
       return createLink({ from, to, kind: 'html', isEmbed, isLoose: true, destination, label })
-    }),
-  )
+    })
 }

@@ -5,13 +5,17 @@
 
 import type { Tree } from '@lezer/common'
 import {
+  type BlockContext,
   parser as commonMark,
+  type Element,
   type InlineContext,
   type MarkdownConfig,
   type MarkdownParser,
 } from '@lezer/markdown'
 import { withInertDrawingData } from '../drawings/words.ts'
 import { dialect } from './dialect.ts'
+import { blockStarts, hideFarMarks } from './long-blocks.ts'
+import { packBlocks, packElements } from './packing.ts'
 import type { Read } from './span.ts'
 import { matchAt } from './syntax/matching.ts'
 import { isGrowingTable } from './syntax/tables.ts'
@@ -25,34 +29,53 @@ export const leafLengthMax = 8_192
 export const inlineMarksMax = 512
 /** A chunk ends at the first space outside all brackets and code after this many marks. */
 const chunkMarks = 64
+/** In UTF-16 units. The nodes of a longer text or paragraph are packed, which costs time and saves memory. */
+export const unpackedLengthMax = 128 * 1024
 
 /** `parseMarkdown`, or a function that remembers its result. */
 export type Parse = (text: string) => Tree
 
 let parser: MarkdownParser | undefined
 
+/** One request asks a long text many questions. Its tree is reused for as long as the garbage collector leaves it. */
+let lastLongTree: WeakRef<Tree> | undefined
+const longTexts = new WeakMap<Tree, string>()
+
 export function parseMarkdown(text: string): Tree {
-  parser ??= commonMark.configure([dialect, bounded])
-  return parseWith(parser, text)
+  if (text.length <= unpackedLengthMax) return parseAnew(text, false)
+  const last = lastLongTree?.deref()
+  if (last !== undefined && longTexts.get(last) === text) return last
+  const tree = parseAnew(text, true)
+  lastLongTree = new WeakRef(tree)
+  longTexts.set(tree, text)
+  return tree
+}
+
+export function parseAnew(text: string, isPacked: boolean): Tree {
+  parser ??= commonMark.configure([dialect, bounded, blockStarts])
+  return parseWith(parser, text, isPacked)
 }
 
 let blockParser: MarkdownParser | undefined
 
 /** The tree without inline nodes, which takes a fraction of the time. */
 export function parseBlocks(text: string): Tree {
-  blockParser ??= commonMark.configure([dialect, bounded, withoutInline])
-  return parseWith(blockParser, text)
+  blockParser ??= commonMark.configure([dialect, bounded, blockStarts, withoutInline])
+  return parseWith(blockParser, text, text.length > unpackedLengthMax)
 }
 
 const withoutInline: MarkdownConfig = {
   parseInline: [{ name: 'Skipped', before: 'Bounded', parse: (context) => context.end }],
 }
 
-function parseWith(parser: MarkdownParser, text: string): Tree {
+function parseWith(parser: MarkdownParser, text: string, isPacked: boolean): Tree {
   const started = parser.startParse(normalize(withInertDrawingData(text)))
   const read: Read = (from, to) => text.slice(from, to)
   const parse = parseWhole(read, text.length, [], () => started)
+  if (isPacked) packBlocks(started as BlockContext)
+  const beforeStep = isPacked ? hideFarMarks(started as BlockContext) : null
   for (;;) {
+    beforeStep?.()
     const tree = parse.advance()
     if (tree !== null) return tree
   }
@@ -118,12 +141,18 @@ function hasTooManyMarks(text: string): boolean {
 
 function parseInChunks(context: InlineContext): number {
   const { text, offset } = context
+  let waiting: Element[] = []
   for (let from = 0; from < text.length; ) {
     const to = chunkEnd(text, from)
     const elements = context.parser.parseInline(text.slice(from, to), offset + from)
-    for (const element of elements) context.addElement(element)
+    for (const element of elements) waiting.push(element)
+    if (text.length > unpackedLengthMax && waiting.length > inlineMarksMax) {
+      context.addElement(packElements(context, waiting))
+      waiting = []
+    }
     from = to
   }
+  for (const element of waiting) context.addElement(element)
   return context.end
 }
 

@@ -1,8 +1,10 @@
 /** What a reader sees of a text: its words without marks, addresses, comments and front matter. Lines are kept. */
+
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
+import { firstWhere } from '../basics/collections.ts'
 import { applyEdits, type Edit } from './edits.ts'
 import { decodeEntities, entityPattern } from './entities.ts'
-import { htmlTagsIn } from './html.ts'
+import { eachHtmlTag } from './html.ts'
 import { htmlElement } from './html-elements.ts'
 import { type Definitions, lazyDefinitions, linkAt } from './link-nodes.ts'
 import { type Parse, parseMarkdown } from './parse.ts'
@@ -17,10 +19,19 @@ export function plainTextOf(text: string, parse: Parse = parseMarkdown): string 
 
 /** The edits that turn a text into its plain text, in order. */
 export function markupOf(text: string, parse: Parse = parseMarkdown): Edit[] {
-  if (!markSign.test(text)) return []
+  const edits: Edit[] = []
+  readMarkup(text, parse, (batch) => {
+    for (const edit of batch) edits.push(edit)
+  })
+  return edits
+}
+
+/** The same edits in batches, because a note can have millions. */
+export function readMarkup(text: string, parse: Parse, take: (batch: Edit[]) => void): void {
+  if (!markSign.test(text)) return
   const tree = parse(text)
   const read: Read = (from, to) => text.slice(from, to)
-  return markupIn(tree.topNode, read, lazyDefinitions(tree, read))
+  take(markupIn(tree.topNode, read, lazyDefinitions(tree, read), take))
 }
 
 /** The plain text of one node, such as a heading in the editor's tree. `read` must accept a `to` beyond the end of the text. */
@@ -40,17 +51,36 @@ interface Context {
 /** Returns true if the node's children are to be visited. */
 type Rule = (node: SyntaxNodeRef, context: Context) => boolean | undefined
 
-function markupIn(top: SyntaxNode, read: Read, definitions: Definitions | undefined): Edit[] {
+export const markupBatchSize = 8_192
+
+/** Returns the edits that `take` has not got. No rule changes the text before its node, so the edits up to there are final. */
+function markupIn(
+  top: SyntaxNode,
+  read: Read,
+  definitions: Definitions | undefined,
+  take?: (batch: Edit[]) => void,
+): Edit[] {
   const edits: Edit[] = []
+  const sorted = (): Edit[] => edits.sort((a, b) => a.from - b.from)
+  let batchEnd = markupBatchSize
   const replace = (from: number, to: number, insert = ''): void => {
     if (from < to) edits.push({ from, to, insert })
   }
   const context = { read, definitions, replace }
   top.cursor().iterate((node) => {
+    if (take !== undefined && edits.length >= batchEnd) {
+      take(
+        edits.splice(
+          0,
+          firstWhere(sorted(), ({ from }) => from >= node.from),
+        ),
+      )
+      batchEnd = edits.length + markupBatchSize
+    }
     const rule = rules.get(node.name) ?? (isMark(node) ? hide : undefined)
     return rule === undefined || rule(node, context) === true
   })
-  return edits.sort((a, b) => a.from - b.from)
+  return sorted()
 }
 
 /** The marks of a callout's header go with it. */
@@ -91,7 +121,7 @@ const entities = new RegExp(entityPattern, 'g')
 
 const html: Rule = ({ from, to }, { read, replace }) => {
   const source = read(from, to)
-  for (const tag of htmlTagsIn(source, from)) {
+  for (const tag of eachHtmlTag(source, from)) {
     const element = htmlElement(tag.name)
     if (tag.name === '' || element) replace(tag.from, tag.to, element?.separates ? ' ' : '')
   }

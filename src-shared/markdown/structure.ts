@@ -1,9 +1,13 @@
 /** A text's headings, block ids and tasks. */
+
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
+import { firstOf } from '../basics/collections.ts'
+import { noteTasksMax } from './limits.ts'
 import { lazyDefinitions } from './link-nodes.ts'
 import { type Parse, parseMarkdown } from './parse.ts'
 import { plainTextOfNode } from './plain-text.ts'
 import type { Read, Span } from './span.ts'
+import { eachNode } from './syntax-nodes.ts'
 
 export interface Heading extends Span {
   readonly level: number
@@ -92,23 +96,24 @@ function previousBlock(node: SyntaxNode): SyntaxNode | null {
 
 const lineEnd = /[\r\n]|$/g
 
+/** The first `noteTasksMax`. */
 export function tasksOf(text: string, parse: Parse = parseMarkdown): Task[] {
-  const tasks: Task[] = []
-  if (!/\s\[[^[\]\r\n]{1,2}\](?:\s|$)/.test(text)) return tasks
-  parse(text).iterate({
-    enter: (node) => {
-      const box = node.name === 'Task' ? node.node.firstChild : null
-      if (box === null) return holdsBlocks(node)
-      lineEnd.lastIndex = box.to
-      const to = lineEnd.exec(text)?.index ?? text.length
-      const stateSpan = { from: box.from + 1, to: box.to - 1 }
-      const state = text.slice(stateSpan.from, stateSpan.to)
-      const words = text.slice(box.to, to).trim()
-      tasks.push({ state, stateSpan, isDone: state.trim() !== '', text: words, from: box.from, to })
-      return false
-    },
-  })
-  return tasks
+  return firstOf(eachTask(text, parse), noteTasksMax)
+}
+
+/** All of them, one at a time. */
+export function* eachTask(text: string, parse: Parse = parseMarkdown): Generator<Task> {
+  if (!/\s\[[^[\]\r\n]{1,2}\](?:\s|$)/.test(text)) return
+  for (const { node } of eachNode(parse(text), ({ name }) => name === 'Task', holdsBlocks)) {
+    const box = node.firstChild
+    if (box === null) continue
+    lineEnd.lastIndex = box.to
+    const to = lineEnd.exec(text)?.index ?? text.length
+    const stateSpan = { from: box.from + 1, to: box.to - 1 }
+    const state = text.slice(stateSpan.from, stateSpan.to)
+    const words = text.slice(box.to, to).trim()
+    yield { state, stateSpan, isDone: state.trim() !== '', text: words, from: box.from, to }
+  }
 }
 
 function withoutReturn(text: string, to: number): number {

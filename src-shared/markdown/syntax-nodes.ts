@@ -1,4 +1,4 @@
-import type { SyntaxNode } from '@lezer/common'
+import type { SyntaxNode, SyntaxNodeRef, Tree } from '@lezer/common'
 
 /** The node itself or its nearest ancestor with one of these names. */
 export function closestNode(start: SyntaxNode, ...names: readonly string[]): SyntaxNode | null {
@@ -18,4 +18,15 @@ export function isInside(start: SyntaxNode, names: RegExp): boolean {
 export function isUnclosedFence(node: SyntaxNode): boolean {
   if (node.name === 'CalloutFence') return node.getChild('CodeMark') === null
   return node.name === 'FencedCode' && node.getChildren('CodeMark').length < 2
+}
+
+/** The nodes that `isWanted`, in the order of the text, without those inside a node that `isEntered` refuses. Each is valid until the next. */
+export function* eachNode(
+  tree: Tree,
+  isWanted: (node: SyntaxNodeRef) => boolean,
+  isEntered: (node: SyntaxNodeRef) => boolean = () => true,
+): Generator<SyntaxNodeRef> {
+  const cursor = tree.cursor()
+  do if (isWanted(cursor)) yield cursor
+  while (cursor.next(isEntered(cursor)))
 }

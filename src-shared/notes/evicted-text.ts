@@ -4,11 +4,12 @@
  */
 
 import { assert } from '../basics/assert.ts'
+import { distinctOf } from '../basics/collections.ts'
 import { dataKindOf } from '../basics/data-kind.ts'
 import { fromUtf8, toUtf8 } from '../basics/utf8.ts'
 import { asMarkdown } from '../canvas/projection.ts'
 import { fileLinkOf, pathIn } from '../files/links.ts'
-import { linksOf } from '../markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../markdown/links.ts'
 import { isEditedInTrash } from './edited-in-trash.ts'
 import type { FieldMap } from './replicated/field-map.ts'
 import type { Note } from './replicated/note.ts'
@@ -109,8 +110,13 @@ export function rememberFileLinks(note: Note, fileLinks: readonly string[]): voi
 }
 
 /** The links of a text that are neither addresses nor anchors. */
-export function fileLinksIn(text: string, links = linksOf(text)): readonly string[] {
-  return [...new Set(links.map(fileLinkOf))].filter((link) => pathIn(link) !== null).map(copyString)
+export function fileLinksIn(
+  text: string,
+  links: Iterable<MarkdownLink> = eachLink(text),
+): readonly string[] {
+  return distinctOf(links, fileLinkOf)
+    .filter((link) => pathIn(link) !== null)
+    .map(copyString)
 }
 
 const none: readonly never[] = []

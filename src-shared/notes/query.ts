@@ -1,7 +1,8 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
+import { collect } from '../basics/collections.ts'
 import { dataKindOfPath } from '../basics/data-kind.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
-import { tasksOf } from '../markdown/structure.ts'
+import { eachTask } from '../markdown/structure.ts'
 import { patternOf } from './letter-patterns.ts'
 import { hasEmptyProperty, hasProperty, readingsOf } from './property-search.ts'
 import { SearchTerm, TextMemo } from './text-memo.ts'
@@ -61,7 +62,7 @@ const states = {
 }
 
 const taskTexts = (text: string, isDone?: boolean): readonly string[] =>
-  tasksOf(text).flatMap((task) => (task.isDone === (isDone ?? task.isDone) ? task.text : []))
+  collect(eachTask(text), (task) => (task.isDone === (isDone ?? task.isDone) ? task.text : []))
 
 export const parts = {
   content: (text: string) => [text],

@@ -1,9 +1,10 @@
 /** Searches a text both as it is written and as it is read, and parses it as seldom as possible. */
+import { someOf } from '../basics/collections.ts'
 import { disjointEdits, type Edit } from '../markdown/edits.ts'
 import { decodeEntities } from '../markdown/entities.ts'
 import { type Parse, parseMarkdown } from '../markdown/parse.ts'
-import { markupOf } from '../markdown/plain-text.ts'
-import { tasksOf } from '../markdown/structure.ts'
+import { markupBatchSize, readMarkup } from '../markdown/plain-text.ts'
+import { eachTask } from '../markdown/structure.ts'
 import { patternOf } from './letter-patterns.ts'
 
 const letters = /[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu
@@ -109,13 +110,14 @@ export class TextMemo {
   /** How the plain text differs from the source, packed. */
   markup(text: string, parse: Parse = parseMarkdown): string {
     this.#use(text)
-    this.#markup ??= this.#storedMarkup() ?? packEdits(disjointEdits(markupOf(text, parse)))
+    this.#markup ??= this.#storedMarkup() ?? packedMarkupOf(text, parse)
     return this.#markup
   }
 
   hasOpenTask(text: string, parse: Parse = parseMarkdown): boolean {
     this.#use(text)
-    this.#hasOpenTask ??= /\[\s\]/.test(text) && tasksOf(text, parse).some(({ isDone }) => !isDone)
+    this.#hasOpenTask ??=
+      /\[\s\]/.test(text) && someOf(eachTask(text, parse), ({ isDone }) => !isDone)
     return this.#hasOpenTask
   }
 
@@ -148,10 +150,21 @@ export class TextMemo {
 
 const unitMax = 0xffff
 
+function packedMarkupOf(text: string, parse: Parse): string {
+  let packed = ''
+  let last: Edit[] = []
+  readMarkup(text, parse, (batch) => {
+    const edits = disjointEdits([...last, ...batch])
+    packed += packEdits(edits.slice(last.length), last[0]?.to ?? 0)
+    last = edits.slice(-1)
+  })
+  return packed
+}
+
 /** A few bytes for each edit: three units for the lengths that are kept, dropped and inserted, then the insertion. */
-function packEdits(edits: readonly Edit[]): string {
+function packEdits(edits: readonly Edit[], start: number): string {
   const parts: string[] = []
-  let at = 0
+  let at = start
   for (const { from, to, insert } of edits) {
     let retained = from - at
     let dropped = to - from
@@ -166,13 +179,16 @@ function packEdits(edits: readonly Edit[]): string {
 
 function withoutMarkup(text: string, markup: string): string {
   let plain = ''
+  // Strings that are added one by one each keep an object.
+  const parts: string[] = []
   let at = 0
   for (let next = 0; next < markup.length; ) {
     const end = at + markup.charCodeAt(next)
     const insertEnd = next + 3 + markup.charCodeAt(next + 2)
-    plain += text.slice(at, end) + markup.slice(next + 3, insertEnd)
+    parts.push(text.slice(at, end) + markup.slice(next + 3, insertEnd))
+    if (parts.length === markupBatchSize) plain += parts.splice(0).join('')
     at = end + markup.charCodeAt(next + 1)
     next = insertEnd
   }
-  return plain + text.slice(at)
+  return plain + parts.join('') + text.slice(at)
 }

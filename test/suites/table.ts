@@ -351,6 +351,7 @@ const gate = [
   'processes/links.test.ts',
   'processes/local-api.test.ts',
   'processes/many-requests.test.ts',
+  'processes/many-tasks.test.ts',
   'processes/mixed-group.test.ts',
   'processes/one-merge.test.ts',
   'processes/phones.test.ts',
@@ -383,6 +384,7 @@ const gate = [
   'shared/html/meaning.test.ts',
   'shared/html/to-markdown.test.ts',
   'shared/markdown/links.test.ts',
+  'shared/markdown/long-texts.test.ts',
   'shared/markdown/typed-forms.test.ts',
   'shared/markdown/yaml-fields.test.ts',
   'shared/merging/data.test.ts',
@@ -483,6 +485,7 @@ const sweep = [
   'sim/',
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
+  'core/derived/limits.test.ts',
   'core/erasing/file-texts.test.ts',
   'core/erasing/first-lines.test.ts',
   'core/erasing/marker-stories.test.ts',

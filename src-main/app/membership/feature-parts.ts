@@ -122,6 +122,7 @@ export function createFeatureParts(parts: NoteParts) {
         ids,
       ),
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
+    cut: (id) => links.index.get(id)?.text?.cut ?? [],
   })
   const links: Links = createLinks({
     ...parts,

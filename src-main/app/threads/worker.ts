@@ -2,7 +2,7 @@
 
 import { isMainThread, parentPort, workerData } from 'node:worker_threads'
 import { writeJson } from '../../../src-shared/basics/json.ts'
-import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { firstLinksOf } from '../../../src-shared/markdown/links.ts'
 import { quotesIn } from '../../../src-shared/markdown/pdf-quotes.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
@@ -42,7 +42,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   encodeFrames,
   encodeNote,
   encodeRecord,
-  linksOf,
+  firstLinksOf,
   mentionsIn,
   quotesIn,
   mergeVersion,

@@ -2,8 +2,9 @@
  * Removes the bytes of purged (permanently deleted) files. If a pending edit on this device adds a link to such a file, or a pending change
  * restores it, the file is rescued instead: its name is added again.
  */
+
 import type { Clock } from '../../../src-shared/basics/clock.ts'
-import { countsOf } from '../../../src-shared/basics/collections.ts'
+import { collect, countsOf } from '../../../src-shared/basics/collections.ts'
 import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import {
@@ -13,13 +14,14 @@ import {
   toNamedFile,
 } from '../../../src-shared/files/file.ts'
 import {
+  eachTarget,
   FileNames,
   fileLinkOf,
   homeOf,
   type LinkHome,
-  linksByTarget,
 } from '../../../src-shared/files/links.ts'
 import { isCanvas } from '../../../src-shared/files/media.ts'
+import { eachLink } from '../../../src-shared/markdown/links.ts'
 import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
@@ -294,5 +296,5 @@ function textAfterCommittedParcels(
 }
 
 function countLinks(kind: DataKind | null, text: string): ReadonlyMap<string, number> {
-  return countsOf(linksByTarget(asMarkdown(kind, text)).map(fileLinkOf))
+  return countsOf(collect(eachTarget(eachLink(asMarkdown(kind, text))), fileLinkOf))
 }

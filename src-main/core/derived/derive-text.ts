@@ -10,7 +10,8 @@ import {
 } from '../../../src-shared/links/note-links.ts'
 import { type TextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
-import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { noteFieldsMax } from '../../../src-shared/markdown/limits.ts'
+import { allLinksOf } from '../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { fileLinksIn } from '../../../src-shared/notes/evicted-text.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
@@ -25,7 +26,7 @@ import { openTasksOf, type TextTask } from './note-tasks.ts'
  * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 14
+export const rulesVersion = 15
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
@@ -69,22 +70,24 @@ export interface ParsedText extends DerivedText {
 /** The result keeps no part of the text in memory. */
 export function deriveText(text: string): ParsedText {
   const parse = parseOnce()
-  const links = linksOf(text, parse)
+  const links = allLinksOf(text, parse)
   const info = textInfoOf(text, parse, links)
   const fileLinks = fileLinksIn(text, links)
   const searched = withoutDrawingData(text)
   const parseSearched = searched === text ? parse : parseOnce()
   const isSigned = searched.length <= signedLengthMax
-  const facts = {
+  const fields = inlineFieldsOf(searched, parseSearched, noteFieldsMax + 1)
+  const facts: TextFacts = {
     ...info,
+    cut: fields.length > noteFieldsMax ? [...info.cut, 'fields'] : info.cut,
     ...deepCopy({
       ...textNamesOf(text),
       frontMatter: text.slice(0, frontMatterOf(text)?.end ?? 0),
-      embeds: packLinks(links.filter(({ isEmbed }) => isEmbed)),
+      embeds: packLinks(links, ({ isEmbed }) => isEmbed),
       extraBytes: utf8Length(text) - text.length,
       tasks: !info.hasOpenTasks ? [] : isSigned ? openTasksOf(text, parse) : null,
       allTasks: isSigned ? allTasksOf(text, parse) : null,
-      fields: inlineFieldsOf(searched, parseSearched),
+      fields: fields.slice(0, noteFieldsMax),
     }),
   }
   if (!isSigned) return { facts, signed: null, fileLinks }

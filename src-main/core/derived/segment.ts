@@ -58,6 +58,7 @@ const noFacts: TextFacts = {
   embeds: none,
   extraBytes: 0,
   hasBase: false,
+  cut: none,
 }
 
 export class Segment {

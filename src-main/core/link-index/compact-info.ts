@@ -8,15 +8,20 @@ const noInfo: TextInfo = {
   propertyNames: none,
   hasOpenTasks: false,
   hasBase: false,
+  cut: none,
 }
 
 /** The part of a `TextInfo` that the index keeps for every note. Empty values are shared, to save memory. */
 export function infoIn(facts: TextInfo | null): TextInfo {
   if (facts === null) return noInfo
-  const { links, tags, propertyTags, propertyNames, hasOpenTasks, hasBase } = facts
-  if (links.length + tags.length + propertyNames.length === 0 && !hasOpenTasks && !hasBase)
+  const { links, tags, propertyTags, propertyNames, hasOpenTasks, hasBase, cut } = facts
+  if (
+    links.length + tags.length + propertyNames.length + cut.length === 0 &&
+    !hasOpenTasks &&
+    !hasBase
+  )
     return noInfo
-  const orNone = (list: readonly string[]) => (list.length === 0 ? none : list)
+  const orNone = <T>(list: readonly T[]) => (list.length === 0 ? none : list)
   return {
     links: orNone(links),
     tags: orNone(tags),
@@ -24,5 +29,6 @@ export function infoIn(facts: TextInfo | null): TextInfo {
     propertyNames: orNone(propertyNames),
     hasOpenTasks,
     hasBase,
+    cut: orNone(cut),
   }
 }

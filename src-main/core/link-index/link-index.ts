@@ -31,7 +31,7 @@ export interface LinkIndexPorts extends DataLinksPorts {
   readonly notes: NoteReader
   readonly clock: Clock
   readonly offload: Offload
-  /** The tags in the note's text have become known, or have changed. */
+  /** The tags in the note's text, or its `cut`, have become known, or have changed. */
   retagged(id: NoteId): void
   failed(error: unknown): void
 }
@@ -325,7 +325,7 @@ export class LinkIndex implements NoteObserver {
       else linkers.push(id)
     }
     const tagsIn = (text: TextInfo | null) =>
-      JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none])
+      JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none, text?.cut ?? none])
     const isRetagged = tagsIn(note.text) !== tagsIn(info)
     note.text = info
     note.textStamp = stamp

@@ -2,13 +2,15 @@
  * Recognizes a link in a later version of its text, also among others that are spelled alike. An anchor holds only short hashes, so it
  * may be stored and sent. Pure.
  */
+
 import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { byTarget } from '../../../src-shared/files/links.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
-import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { allLinksOf, areHeld, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
 import { markOf } from '../../logic/edits/rewrites/records.ts'
-import { namingLinksIn } from './meanings.ts'
+import { eachNamingLink } from './meanings.ts'
 
 export interface Anchor {
   /** Of the link's path as it is written, as in a note's records of rewrites. */
@@ -42,8 +44,11 @@ const evidence = [
   [3],
 ]
 
+/** None in a note with more than `noteLinksMax` links. */
 export function sitesIn(markdown: string): readonly Site[] {
-  const links = namingLinksIn(markdown).filter(({ path }) => path !== '')
+  const all = allLinksOf(markdown)
+  if (!areHeld(all)) return []
+  const links = [...eachNamingLink(all)].filter(({ path }) => path !== '').sort(byTarget)
   // Paths and labels are left out of the words, so that a rewritten link does not change the anchors beside it.
   const spans = links
     .flatMap(({ pathSpan, labelSpan }) => (labelSpan === null ? [pathSpan] : [pathSpan, labelSpan]))

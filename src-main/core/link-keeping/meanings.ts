@@ -1,13 +1,14 @@
 /** What a link means, and how to spell it so that it means something again. */
 
+import { collect } from '../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import {
+  eachTarget,
   type FileNames,
   fileLinkOf,
   type LinkHome,
-  linksByTarget,
 } from '../../../src-shared/files/links.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import { fileLinkSource, pathLink, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
@@ -20,7 +21,7 @@ import { linkNameOf } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../src-shared/markdown/front-matter-links.ts'
-import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { resolveInFolder } from '../../../src-shared/markdown/paths.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 
@@ -39,10 +40,9 @@ export type Meaning = NoteId | FileRecord
 export type Destination = NoteNames | FileRecord
 
 /** The links that find their target by a name or a path, one for each target that is written. */
-export function namingLinksIn(markdown: string): readonly MarkdownLink[] {
-  return linksByTarget(markdown).filter(
-    ({ isExternal, path }) => !isExternal && noteInLink(path) === null,
-  )
+export function* eachNamingLink(links: Iterable<MarkdownLink>): Generator<MarkdownLink> {
+  for (const link of eachTarget(links))
+    if (!link.isExternal && noteInLink(link.path) === null) yield link
 }
 
 /** A file goes before a note, unless the link has a note's ending. */
@@ -69,7 +69,7 @@ export function respellingEdits(
   place: LinkPlace,
   destinationOf: (link: MarkdownLink) => Destination | undefined,
 ): readonly Edit[] {
-  return namingLinksIn(markdown).flatMap((link) => {
+  return collect(eachNamingLink(eachLink(markdown)), (link) => {
     const to = destinationOf(link)
     if (to === undefined || leadsTo(meaningOf(link, place), to)) return []
     return pathEdit(link, pathTo(to, link, place), to)

@@ -160,12 +160,14 @@ export class OwnLinks {
     const writes = this.#writes.get(id) ?? []
     this.#writes.delete(id)
     const dataKind = this.#ports.index.get(id)?.names.dataKind ?? null
-    const versions = [...writes.map(({ before }) => sitesIn(asMarkdown(dataKind, before))), present]
-    const [first = []] = versions
+    // One at a time, because each may have very many.
+    const sitesBefore = (write: (typeof writes)[number] | undefined) =>
+      write === undefined ? present : sitesIn(asMarkdown(dataKind, write.before))
+    const first = sitesBefore(writes[0])
     let sites: readonly KeptSite[] =
       writes[0]?.kind === 'resumed' ? first : links.recognize(id, first)
     for (const [at, { step, kind }] of writes.entries()) {
-      const next = versions[at + 1] ?? []
+      const next = sitesBefore(writes[at + 1])
       const pairs = pairLinks(sites, next, links.rewritesOf(id))
       const recorded = kind === 'resumed' ? links.recognize(id, next) : next
       sites = recorded.map((site: KeptSite) => {

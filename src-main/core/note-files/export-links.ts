@@ -1,12 +1,14 @@
+import { collect, distinctOf } from '../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { runSteps, type Steps } from '../../../src-shared/basics/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import {
+  byTarget,
+  eachTarget,
   FileNames,
   fileLinkOf,
   homeOf,
-  linksByTarget,
   linkTo,
   targetEdit,
   targetOf,
@@ -16,7 +18,7 @@ import { destinationSource, fileLinkSource } from '../../../src-shared/links/lin
 import { encodeDestination, fragmentStart } from '../../../src-shared/markdown/destination.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { isFileValue } from '../../../src-shared/markdown/link.ts'
-import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { allLinksOf, eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import {
   exactPath,
@@ -87,35 +89,35 @@ export class ExportLinks {
       (body.includes('[') && this.#names.isAnyDiffering) ||
       this.#inQuire.mayBeLinkedFrom(body)
     if (!mayChange) return { text: body, links: [] }
-    const edits: Edit[] = []
-    const all: { readonly from: number; readonly pair: ChangedLink }[] = []
-    for (const link of linksByTarget(body, exported.note.parsedLinks)) {
-      const { from, text } = targetOf(link)
-      const written = link.isExternal
+    const links = exported.note.parsedLinks ?? allLinksOf(body)
+    const autolinks = hasAddress ? this.#autolinkEdits(exported) : []
+    const edits = [...autolinks]
+    const written = new Map<number, string>()
+    const changed = new Set<string>()
+    for (const link of eachTarget(links)) {
+      const target = link.isExternal
         ? this.#toNote(link, exported.path)
         : (this.#toFile(link, exported) ?? this.#toName(link, exported))
-      const edit = written === null ? [] : [targetEdit(link, written)]
-      edits.push(...edit)
-      all.push({ from, pair: changeOf(body, link, written ?? text) })
-      // An autolink may come out the same as this whole link.
-      if (!hasAddress || link.kind !== 'markdown' || link.isInFrontMatter) continue
-      const moved = edit.map((each) => ({
-        ...each,
-        from: each.from - link.from,
-        to: each.to - link.from,
-      }))
-      const whole = applyEdits(body.slice(link.from, link.to), moved)
-      all.push({ from, pair: [whole, whole] })
+      if (target === null) continue
+      edits.push(targetEdit(link, target))
+      written.set(targetOf(link).from, target)
+      const [after, before] = changeOf(body, link, target)
+      if (after !== before) changed.add(after)
     }
-    for (const edit of hasAddress ? this.#autolinkEdits(exported) : []) {
-      edits.push(edit)
-      all.push({ from: edit.from, pair: [edit.insert, body.slice(edit.from, edit.to)] })
-    }
-    const pairs = all.sort((a, b) => a.from - b.from).map(({ pair }) => pair)
-    const changed = new Set(pairs.filter(([a, b]) => a !== b).map(([written]) => written))
+    if (edits.length === 0) return { text: body, links: [] }
+    for (const { insert } of autolinks) changed.add(insert)
+    // Links that were written like a changed one are listed too, to tell them apart.
+    const all = collect(eachTarget(links), (link) => {
+      const { from } = targetOf(link)
+      return pairsOf(body, link, written.get(from), hasAddress)
+        .filter(([after]) => changed.has(after))
+        .map((pair) => ({ from, pair }))
+    })
+    for (const { from, to, insert } of autolinks)
+      all.push({ from, pair: [insert, body.slice(from, to)] })
     return {
       text: applyEdits(body, edits),
-      links: pairs.filter(([written]) => changed.has(written)),
+      links: all.sort((a, b) => a.from - b.from).map(({ pair }) => pair),
     }
   }
 
@@ -130,10 +132,10 @@ export class ExportLinks {
   ): { text: string; links: ChangedLink[] } {
     const links = [...seen.links]
     if (text.includes('[') && this.#names.isAnyDiffering) {
-      const known = new Set(linksByTarget(seen.text).map(recordedTarget))
+      const known = new Set(distinctOf(eachLink(seen.text), recordedTarget))
       for (const [, original] of links) known.delete(original)
       for (const [written] of links) known.add(written)
-      for (const link of linksByTarget(text)) {
+      for (const link of eachTarget(eachLink(text))) {
         const written = targetOf(link).text
         const original = known.has(written) ? null : this.#fromName(link, saved)
         if (original !== null) links.push([written, original])
@@ -225,6 +227,25 @@ function recordedTarget(link: MarkdownLink): string {
   return (isFileValue(link) ? valueMark : '') + targetOf(link).text
 }
 
+/** `written`: the link's new target, if any. An autolink may come out the same as a whole link, so `withWhole` lists that too. */
+function pairsOf(
+  body: string,
+  link: MarkdownLink,
+  written: string | undefined,
+  withWhole: boolean,
+): readonly ChangedLink[] {
+  const pair = changeOf(body, link, written ?? targetOf(link).text)
+  if (!withWhole || link.kind !== 'markdown' || link.isInFrontMatter) return [pair]
+  const edits = written === undefined ? [] : [targetEdit(link, written)]
+  const moved = edits.map((each) => ({
+    ...each,
+    from: each.from - link.from,
+    to: each.to - link.from,
+  }))
+  const whole = applyEdits(body.slice(link.from, link.to), moved)
+  return [pair, [whole, whole]]
+}
+
 /** A file value that gets quotes for the export is recorded whole, so that it loses them again. */
 function changeOf(body: string, link: MarkdownLink, written: string): ChangedLink {
   if (!isFileValue(link)) return [written, recordedTarget(link)]
@@ -261,7 +282,12 @@ export function withOriginalLinks(text: string, links: readonly ChangedLink[]): 
     const left = originals.get(written) ?? []
     return (left.length > 1 ? left.pop() : left[0]) ?? written
   }
-  const edits = linksByTarget(text).flatMap((link) => {
+  const mayBeChanged = (link: MarkdownLink): boolean => {
+    const { from, to } = wholeSpanOf(link)
+    return originals.has(recordedTarget(link)) || originals.has(text.slice(from, to))
+  }
+  const found = collect(eachTarget(eachLink(text)), (link) => (mayBeChanged(link) ? link : []))
+  const edits = found.sort(byTarget).flatMap((link) => {
     const { from, to } = wholeSpanOf(link)
     const source = text.slice(from, to)
     const isUnquotedValue = isFileValue(link) && !source.startsWith('"')

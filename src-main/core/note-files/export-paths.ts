@@ -47,7 +47,7 @@ export type ExportedNote = Pick<
     /** In an outline, whose `body` is empty: the links that may name a file. See note-outlines.ts. */
     readonly fileLinks?: readonly string[]
     /** The links of a long `body`, which another thread has parsed. */
-    readonly parsedLinks?: MarkdownLink[] | undefined
+    readonly parsedLinks?: Iterable<MarkdownLink> | undefined
   }
 
 /** The note with its pending edits; null if it is trashed or purged. */

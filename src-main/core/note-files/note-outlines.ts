@@ -6,7 +6,6 @@ import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames, linksIn } from '../../../src-shared/files/links.ts'
 import { renamedField } from '../../../src-shared/links/note-names.ts'
-import { linksOf } from '../../../src-shared/markdown/links.ts'
 import {
   asLoaded,
   copyString,
@@ -19,6 +18,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
+import { offloadedLinksOf } from '../derived/offloaded-links.ts'
 import { chosenNote, type ExportedNote, exportedNote, originPath } from './export-paths.ts'
 
 export interface NoteAccess {
@@ -74,7 +74,7 @@ export async function outlinesOf(
   const parseLongNote = async (note: ExportedNote): Promise<ExportedNote> =>
     note.body.length <= parsedHereLengthMax
       ? note
-      : { ...note, parsedLinks: await offload.run(linksOf, note.body) }
+      : { ...note, parsedLinks: await offloadedLinksOf(offload, note.body) }
   for (const read of captured.values()) {
     const note = await read()
     if (note !== null && note.dataKind === undefined) {

@@ -86,7 +86,10 @@ async function checkNotebook(device: DeviceAccess, notebook: string): Promise<vo
 }
 
 export function describeNote(
-  note: BriefNote & { readonly inlineTags?: readonly string[] },
+  note: BriefNote & {
+    readonly inlineTags?: readonly string[]
+    readonly cut?: readonly string[] | undefined
+  },
 ): object {
   const { id, title, notebook, dataKind, trashed, updatedAt } = note
   return {
@@ -95,6 +98,7 @@ export function describeNote(
     notebook,
     kind: dataKind,
     tags: tagsOf(note),
+    partlyListed: note.cut,
     trashed: trashed || undefined,
     updatedAt,
   }

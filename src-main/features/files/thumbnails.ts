@@ -3,7 +3,7 @@ import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { LinkHome } from '../../../src-shared/files/links.ts'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import type { Thumbnail } from '../../../src-shared/ipc/files.ts'
-import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { iconSizeMax, splitLabelSize } from '../../../src-shared/markdown/picture-size.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { eagerScanLengthMax } from '../../core/attachments/note-links.ts'
@@ -62,7 +62,7 @@ function iconsIn(
 ): ReadonlySet<string> {
   const icons = new Set<string>()
   const large = new Set<string>()
-  for (const link of smallSize.test(text) ? linksOf(text) : []) {
+  for (const link of smallSize.test(text) ? eachLink(text) : []) {
     const size =
       link.kind === 'html'
         ? sizeAttribute.exec(text.slice(link.from, link.to))?.[1]

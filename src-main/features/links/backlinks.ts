@@ -12,9 +12,10 @@ import { labelSource } from '../../../src-shared/links/link-spelling.ts'
 import { linkNameOf } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
-import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
+import { offloadedLinksOf } from '../../core/derived/offloaded-links.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'
 import {
@@ -39,7 +40,9 @@ export interface BacklinkPorts extends IndexedNotes {
 export interface Backlink {
   readonly linker: NoteNames
   readonly text: string
+  /** The first few. */
   readonly links: readonly MarkdownLink[]
+  readonly count: number
 }
 
 interface LinkingRequest extends DataNotesOption {
@@ -65,18 +68,21 @@ export async function findBacklinks<T>(
   const found: T[] = []
   for (const linker of linkers.slice(0, limit)) {
     const text = (await notes.markdown(linker.id)) ?? ''
-    const links = (await offloadFor(offload, text.length).run(linksOf, text)).filter((link) => {
+    const links: MarkdownLink[] = []
+    let count = 0
+    for (const link of await offloadedLinksOf(offloadFor(offload, text.length), text)) {
       const name = linkNameOf(link)
-      return name !== null && resolveTarget(index, linker, name, option) === id
-    })
-    if (links.length > 0) found.push(present({ linker, text, links }))
+      if (name === null || resolveTarget(index, linker, name, option) !== id) continue
+      if (++count <= contextsMax) links.push(link)
+    }
+    if (count > 0) found.push(present({ linker, text, links, count }))
     await slice()
   }
   return { notes: found, total: found.length + Math.max(0, linkers.length - limit) }
 }
 
-export function withSentences({ linker, text, links }: Backlink): LinkingNote {
-  const contexts = links.slice(0, contextsMax).map((link) => {
+export function withSentences({ linker, text, links, count }: Backlink): LinkingNote {
+  const contexts = links.map((link) => {
     const label = link.kind === 'wiki' ? link.label : plainLine(link.label ?? '')
     const context = contextOf(text, link, label || link.destination.replaceAll('#', ' › '))
     if (!link.isInFrontMatter) return context
@@ -84,7 +90,7 @@ export function withSentences({ linker, text, links }: Backlink): LinkingNote {
     const key = [...text.slice(0, link.from).matchAll(/^([^\s#-][^:\n]*):/gm)].at(-1)?.[1]
     return { ...context, before: key === undefined ? '' : `${key}: `, after: '' }
   })
-  return { ...linkedNote(linker), contexts, count: links.length }
+  return { ...linkedNote(linker), contexts, count }
 }
 
 export async function findMentions(

@@ -12,8 +12,9 @@ import {
   stringOrNull,
 } from '../../../src-shared/ipc/public-schema.ts'
 import { anchorOf, deepCopy, linkNameOf } from '../../../src-shared/links/note-links.ts'
+import { noteLinksMax } from '../../../src-shared/markdown/limits.ts'
 import { isFileValue } from '../../../src-shared/markdown/link.ts'
-import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { firstLinksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { linkedNote, linkLocationOf } from '../../core/link-index/link-queries.ts'
 import { allowsNote, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
@@ -39,6 +40,8 @@ export type NoteLinks = Public<typeof noteLinks>
 export const noteLinks = object(() => ({
   path: string,
   links: z.array(listedLink),
+  /** The note has more links than are listed. */
+  isCut: z.literal(true).optional(),
   backlinks: z.array(
     z.object({ id: string, title: string, dataKind: dataKindSchema, context: string }),
   ),
@@ -69,11 +72,11 @@ export async function listLinks(
   })
   const text = await notes.markdown(id)
   if (text === null) return null
-  const found = await offloadFor(offload, text.length).run(linksOf, text)
+  const found = await offloadFor(offload, text.length).run(firstLinksOf, text)
   const locations = currentLocations(text)
   const path = locations.note(id)
   if (path === null) return null
-  const links = found.flatMap((link): ListedLink | [] => {
+  const links = found.slice(0, noteLinksMax).flatMap((link): ListedLink | [] => {
     if (isFileValue(link)) return []
     const name = linkNameOf(link)
     const noteId = (name && index.names.resolve(linkLocationOf(index, id), name)?.note.id) ?? null
@@ -93,20 +96,21 @@ export async function listLinks(
     const target = noteId === null ? null : locations.note(noteId)
     return { ...source, target, noteId, ...anchorOf(link), embed }
   })
-  return { path, links, backlinks: backlinks.notes }
+  const isCut = found.length > noteLinksMax || undefined
+  return { path, links, isCut, backlinks: backlinks.notes }
 }
 
 /** A link to an attachment, or to a note outside the notebooks, becomes a link to nothing. */
 export function linksWithin(
   { notes }: Pick<BacklinkPorts, 'notes'>,
-  { path, links, backlinks }: NoteLinks,
+  { links, backlinks, ...rest }: NoteLinks,
   notebooks: NotebookLimit,
 ): NoteLinks {
   const isAllowed = (id: NoteId | null): boolean =>
     allowsNote(notebooks, id === null ? null : notes.note(id))
   const nowhere = { target: null, noteId: null, dataKind: undefined }
   return {
-    path,
+    ...rest,
     links: links.map((link) => (isAllowed(link.noteId) ? link : { ...link, ...nowhere })),
     backlinks: backlinks.filter(({ id }) => isAllowed(id)),
   }

@@ -1,14 +1,14 @@
 /** Which file belongs where in the mirror: the layout of an export, kept current without holding any text. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { distinctOf, pushTo } from '../../../src-shared/basics/collections.ts'
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isOfferedAsTemplate } from '../../../src-shared/daily/templates.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { noteScheme } from '../../../src-shared/ipc/note-link.ts'
 import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
-import { linksOf } from '../../../src-shared/markdown/links.ts'
+import { allLinksOf } from '../../../src-shared/markdown/links.ts'
 import { copyString } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
@@ -172,7 +172,7 @@ export class Layout {
     }
     const markdown = isMarkdown({ note }) ? note.body : ''
     if (note.title === null && note.origin === null) this.#untitled.add(id)
-    const parsedLinks = linksOf(markdown)
+    const parsedLinks = allLinksOf(markdown)
     const outline = {
       ...outlineOf({ ...note, parsedLinks }, true),
       rev: 0,
@@ -180,10 +180,8 @@ export class Layout {
       tags: [],
     }
     if (markdown.toLowerCase().includes(noteScheme)) this.#linking.add(id)
-    const targets = new Set(
-      parsedLinks.flatMap((link) => (link.isExternal ? [] : linkKey(link.path))),
-    )
-    if (targets.size > 0) this.#targets.set(id, copyString([...targets].join('\n')))
+    const targets = distinctOf(parsedLinks, (link) => (link.isExternal ? null : linkKey(link.path)))
+    if (targets.length > 0) this.#targets.set(id, copyString(targets.join('\n')))
     this.#outlines.set(id, outline)
     this.dirty.delete(id) // so that it becomes the latest
     this.dirty.add(id)

@@ -1,14 +1,16 @@
 /** Which kinds of words a text holds that the reading view does not show. In doubt a part counts as hidden. Pure. */
+
 import type { SyntaxNode } from '@lezer/common'
+import { collect, someOf } from '../../../src-shared/basics/collections.ts'
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { kindOf, markdownOf } from '../../../src-shared/canvas/cards.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import type { HiddenPart } from '../../../src-shared/ipc/moves.ts'
-import { htmlTagsIn } from '../../../src-shared/markdown/html.ts'
+import { eachHtmlTag } from '../../../src-shared/markdown/html.ts'
 import { htmlElement } from '../../../src-shared/markdown/html-elements.ts'
 import { inlineQueryOf } from '../../../src-shared/markdown/inline-query.ts'
-import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { splitLabelSize } from '../../../src-shared/markdown/picture-size.ts'
 import type { Read } from '../../../src-shared/markdown/span.ts'
@@ -44,7 +46,7 @@ function inMarkdown(text: string): readonly HiddenPart[] {
   const read: Read = (from, to) => text.slice(from, to)
   const found = new Set<HiddenPart>()
   if (isDrawing(text)) found.add('source')
-  if (linksOf(text, parse).some(hidesDetails)) found.add('link-details')
+  if (someOf(eachLink(text, parse), hidesDetails)) found.add('link-details')
   parse(text).iterate({
     enter: ({ node }) => {
       for (const part of inNode(node, read)) found.add(part)
@@ -100,7 +102,7 @@ function inNode(node: SyntaxNode, read: Read): readonly HiddenPart[] {
 
 /** Attributes are hidden, and in a block also what an element such as `script` holds. */
 function inHtml(html: string, isBlock: boolean): readonly HiddenPart[] {
-  return htmlTagsIn(html, 0).flatMap(({ name, attributes }) => {
+  return collect(eachHtmlTag(html, 0), ({ name, attributes }) => {
     if (name === '') return 'comments'
     const isDropped = isBlock && htmlElement(name)?.isAllowed !== true
     return attributes.size > 0 || isDropped ? 'source' : []

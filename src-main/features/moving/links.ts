@@ -5,13 +5,14 @@ import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.t
 import { fileLinkOf } from '../../../src-shared/files/links.ts'
 import { noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { disjointEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
+import { eachLink } from '../../../src-shared/markdown/links.ts'
 import {
   type Destination,
+  eachNamingLink,
   idOf,
   type LinkPlace,
   type Meaning,
   meaningOf,
-  namingLinksIn,
   respellingEdits,
 } from '../../core/link-keeping/meanings.ts'
 import type { ArrivingNote } from './arriving-note.ts'
@@ -26,7 +27,7 @@ export function meaningsIn(
   place: LinkPlace,
 ): ReadonlyMap<string, Meaning> {
   const meanings = new Map<string, Meaning>()
-  for (const link of namingLinksIn(asMarkdown(kind, text))) {
+  for (const link of eachNamingLink(eachLink(asMarkdown(kind, text)))) {
     const meaning = meaningOf(link, place)
     if (meaning !== undefined) meanings.set(fileLinkOf(link), meaning)
   }

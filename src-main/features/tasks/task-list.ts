@@ -76,7 +76,8 @@ export class TaskList {
         rules && rule ? rules.isRuleUnderstood(rule, due ?? scheduled ?? start) : null
       listed.push({ ...task, ruleUnderstood })
     }
-    return { tasks: listed, total: tasks.length }
+    const cutNotes = groups.flatMap(({ note }) => (note.cut?.includes('tasks') ? note.id : []))
+    return { tasks: listed, total: tasks.length, ...(cutNotes.length > 0 && { cutNotes }) }
   }
 }
 

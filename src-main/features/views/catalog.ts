@@ -1,6 +1,7 @@
 /** The notes and attachments outside the trash, as views see them. It is made at the first view, and then follows the changes. */
 
 import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
+import type { CutList } from '../../../src-shared/basics/cut-list.ts'
 import { foldCase } from '../../../src-shared/basics/fold.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
@@ -94,6 +95,13 @@ export class Catalog implements Vault {
       this.#changed = null
     })
     return updated
+  }
+
+  /** The notes that have more of one of these than a view sees. */
+  cutNotes(lists: readonly CutList[]): readonly NoteId[] {
+    const isCut = (id: NoteId) =>
+      this.#ports.index.get(id)?.text?.cut.some((list) => lists.includes(list))
+    return [...this.#notes.keys()].filter(isCut)
   }
 
   /** The cache of derived data lacks the tasks of very long texts. */

@@ -1,4 +1,6 @@
 /** Handles the queries about views for one membership. This module is loaded at the first query. */
+
+import type { CutList } from '../../../src-shared/basics/cut-list.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { englishOf, listOf, quoteName } from '../../../src-shared/i18n/fields.ts'
@@ -50,6 +52,10 @@ function isQuery({ language = 'base' }: ViewRequest): boolean {
   return language !== 'base'
 }
 
+function readsTasks({ language, source }: ViewRequest): boolean {
+  return language === 'tasks' || /\btasks?\b/i.test(source)
+}
+
 export class Views {
   readonly #ports: ViewsPorts
   readonly #catalog: Catalog
@@ -79,12 +85,12 @@ export class Views {
       const query = await this.#getOrEvaluate(this.#queries, request, async () =>
         showQuery(await this.#query(request), this.#catalog),
       )
-      const page = queryPage(query, this.#catalog, offset, limit)
+      const page = { ...queryPage(query, this.#catalog, offset, limit), ...this.#cutFor(request) }
       if (locate === undefined) return page
       return { ...page, located: query.rows.findIndex(({ key }) => key === locate) }
     }
     const view = await this.#openView(request)
-    const page = await this.#finish(pageOf(view, offset, limit))
+    const page = { ...(await this.#finish(pageOf(view, offset, limit))), ...this.#cutFor(request) }
     if (locate === undefined) return page
     const files = view.found?.selection.files ?? []
     const located = files.findIndex(({ target }) => target.kind === 'note' && target.id === locate)
@@ -125,11 +131,11 @@ export class Views {
         return failWith('invalid-view', noSuchView(request.view).message)
       const table = await this.#query(request)
       if (!table.ok) return failWith('invalid-view', describeProblem(table.error))
-      return ok(plainQuery(table.value))
+      return ok({ ...plainQuery(table.value), ...this.#cutFor(request) })
     }
     const view = await this.#evaluate(request, 'script')
     const result = await this.#finish(plainView(view))
-    if (result.ok) return ok(result.value)
+    if (result.ok) return ok({ ...result.value, ...this.#cutFor(request) })
     const { index, views } = view.head
     if (index >= 0 || views.length === 0)
       return failWith('invalid-view', describeProblem(result.error))
@@ -164,6 +170,15 @@ export class Views {
       type: commonType(values) ?? ('text' as const),
       count: values.length,
     })).sort((a, b) => countInRows(b.name) - countInRows(a.name) || b.count - a.count)
+  }
+
+  #cutFor(request: ViewRequest): Pick<ViewResult, 'cutNotes'> {
+    if (request.language === 'inline') return {}
+    const lists: CutList[] = /tag|#/i.test(request.source) ? ['tags'] : []
+    if (request.language === 'dataview') lists.push('fields')
+    if (isQuery(request) && readsTasks(request)) lists.push('tasks')
+    const cutNotes = lists.length === 0 ? [] : this.#catalog.cutNotes(lists)
+    return cutNotes.length === 0 ? {} : { cutNotes }
   }
 
   #update({ source }: ViewRequest): Promise<void> {
@@ -212,7 +227,7 @@ export class Views {
 
   async #query(request: ViewRequest): Promise<QueryOutcome> {
     const { language, source } = request
-    if (language === 'tasks' || /\btasks?\b/i.test(source)) await this.#catalog.readMissingTasks()
+    if (readsTasks(request)) await this.#catalog.readMissingTasks()
     let run = language === 'inline' ? runInline : runQuery
     if (language === 'tasks')
       run = (await import('../../logic/evaluator/tasks/run-tasks.ts')).runTasks

@@ -26,6 +26,7 @@ export interface PlainView {
   readonly groups: readonly { value: Json; count: number; summaries: Cells }[]
   readonly summaries: Cells
   readonly problems: readonly ViewProblem[]
+  readonly cutNotes?: readonly string[]
 }
 
 /** A script gets no rows from a view that is wrongly written. A cell that fails for its note's values is null. */

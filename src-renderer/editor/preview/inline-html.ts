@@ -2,7 +2,7 @@
 
 import { Decoration, WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
-import { htmlTagsIn } from '../../../src-shared/markdown/html.ts'
+import { firstHtmlTag } from '../../../src-shared/markdown/html.ts'
 import { htmlElement } from '../../../src-shared/markdown/html-elements.ts'
 import { attributeOf, picturesIn } from '../../markdown/file-links.ts'
 import { safeStyle } from '../../markdown/sanitize.ts'
@@ -38,7 +38,7 @@ export const inlineHtml: Construct = {
     } else {
       if (htmlElement(name)?.isAllowed) drawPair(node, name, tag, draw)
       // The reading view also leaves out tags that have no partner, as paper does.
-      const isMarkup = draw.mode === 'reading' && htmlElement(htmlTagsIn(tag, 0)[0]?.name ?? '')
+      const isMarkup = draw.mode === 'reading' && htmlElement(firstHtmlTag(tag)?.name ?? '')
       if (isMarkup) draw.hide(node.from, node.to)
     }
   },

@@ -20,6 +20,7 @@ import { type PageProps, Slot } from '../../workspace/feature.tsx'
 import { useRouter } from '../../workspace/router.ts'
 import { useTrash } from '../../workspace/trash.ts'
 import { usePane, useWorkspace } from '../../workspace/workspace.ts'
+import { CutStrip } from './cut-strip.tsx'
 import { DrawingHeading } from './drawing-heading.tsx'
 import { NoteActions } from './note-actions.tsx'
 import { NoteEditor } from './note-editor.tsx'
@@ -99,6 +100,7 @@ function OpenNote({ before, page, session }: PageProps & { readonly session: Not
           <Slot name="besideText" />
         </div>
       )}
+      {note?.cut === undefined ? null : <CutStrip cut={note.cut} />}
       {note === undefined ? null : <BelowText key={note.id} id={note.id} />}
       <div className="note-footer">
         <div className="note-footer-start">

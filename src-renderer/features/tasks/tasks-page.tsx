@@ -10,6 +10,7 @@ import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored.ts'
 import { useToday } from '../../ui/time.ts'
+import { CutNotes } from '../../workspace/cut-notes.tsx'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { TaskRow } from './task-row.tsx'
 import type { Row } from './task-rows.ts'
@@ -70,6 +71,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
           onChange={grouping.set}
         />
       </header>
+      <CutNotes ids={tasks.cutNotes} className="note-strip" />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys move between the checkboxes inside. */}
       <div
         ref={list}

@@ -22,6 +22,7 @@ export interface Tasks {
   readonly total: number
   /** Open tasks beyond the limit. */
   readonly more: number
+  readonly cutNotes: readonly string[] | undefined
   /** Changes when `rows` come to show a task that was moved or repeated here. A plain tick moves no row. */
   readonly ownChanges: number
   isDone(task: Row): boolean
@@ -140,6 +141,7 @@ function useRows(request: TasksRequest) {
     rows: data === null ? null : rows.current,
     total: data?.total ?? 0,
     more: data === null ? 0 : data.total - data.tasks.length,
+    cutNotes: data?.cutNotes,
     ownChanges: shown.current.ownChanges,
     isDone: ({ id }: Row) =>
       pending.findLast((change) => change.id === id)?.isDone ?? !open.has(id),

@@ -14,6 +14,8 @@ import {
 export const tableLengthMax = 60_000
 /** The same, below the header. */
 export const tableRowsMax = 1_000
+/** A single row or indented rows can pass those limits. With more UTF-16 units than this, the whole table is a paragraph. */
+export const wholeTableLengthMax = 512 * 1024
 
 const underline = /^(?:-+|=+)\s*$/
 
@@ -44,6 +46,8 @@ export const tables: MarkdownConfig = {
         if (parser === null) return null
         const nextLine = parser.nextLine.bind(parser)
         parser.nextLine = (each, line, block) => {
+          if (block.content.length + line.text.length > wholeTableLengthMax)
+            Object.assign(parser, { rows: false })
           const isSecond = rowsOf(parser) === null
           return nextLine(
             each,

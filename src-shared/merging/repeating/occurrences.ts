@@ -1,7 +1,8 @@
 /** Finds the lines of repeating tasks in a text. */
+import { collect } from '../../basics/collections.ts'
 import { parseBlocks } from '../../markdown/parse.ts'
 import type { Span } from '../../markdown/span.ts'
-import { type Heading, headingsOf, tasksOf } from '../../markdown/structure.ts'
+import { eachTask, type Heading, headingsOf } from '../../markdown/structure.ts'
 import { mayRepeat, referenceOf } from '../../tasks/fields.ts'
 import { isOpen, taskLineOf } from '../../tasks/line.ts'
 import { lineStart } from '../outline.ts'
@@ -30,35 +31,38 @@ export function occurrencesIn(text: string): readonly Occurrence[] {
   const tree = parseBlocks(text)
   const below = headingsOf(text, () => tree).reverse()
   let above: readonly Heading[] = []
-  return tasksOf(text, () => tree).flatMap(({ from, to, text: source }) => {
-    if (!mayRepeat(source)) return []
-    const start = lineStart(text, from)
-    const line = text.slice(start, to)
-    const task = line.includes('\r') ? null : taskLineOf(line)
-    if (!task?.fields.rule || task.status === 'cancelled') return []
-    while ((below.at(-1)?.from ?? to) < from) {
-      const heading = below.pop() as Heading
-      above = [...above.filter(({ level }) => level < heading.level), heading]
-    }
-    const { rule, due, alarm, done, snooze } = task.fields
-    const leads = leadsOf(text, tree.resolveInner(from, 1))
-    // Without a date, an alarm is no field.
-    const [bareAlarm = '', bareTime = ''] = / ?⏰\uFE0F? ?(\d\d:\d\d)/u.exec(task.words) ?? []
-    return {
-      from,
-      to,
-      text: text.slice(from, to),
-      prefix: text.slice(start, from),
-      isOpen: isOpen(task.status),
-      words: task.words.replace(bareAlarm, ''),
-      rule: rule.text,
-      day: referenceOf(task.fields) ?? '',
-      time: alarm?.time ?? due?.time ?? bareTime,
-      doneDay: done?.date ?? '',
-      snoozedUntil: snooze?.text ?? '',
-      place: [...above.map((heading) => heading.text), ...leads].join('\n'),
-    }
-  })
+  return collect(
+    eachTask(text, () => tree),
+    ({ from, to, text: source }) => {
+      if (!mayRepeat(source)) return []
+      const start = lineStart(text, from)
+      const line = text.slice(start, to)
+      const task = line.includes('\r') ? null : taskLineOf(line)
+      if (!task?.fields.rule || task.status === 'cancelled') return []
+      while ((below.at(-1)?.from ?? to) < from) {
+        const heading = below.pop() as Heading
+        above = [...above.filter(({ level }) => level < heading.level), heading]
+      }
+      const { rule, due, alarm, done, snooze } = task.fields
+      const leads = leadsOf(text, tree.resolveInner(from, 1))
+      // Without a date, an alarm is no field.
+      const [bareAlarm = '', bareTime = ''] = / ?⏰\uFE0F? ?(\d\d:\d\d)/u.exec(task.words) ?? []
+      return {
+        from,
+        to,
+        text: text.slice(from, to),
+        prefix: text.slice(start, from),
+        isOpen: isOpen(task.status),
+        words: task.words.replace(bareAlarm, ''),
+        rule: rule.text,
+        day: referenceOf(task.fields) ?? '',
+        time: alarm?.time ?? due?.time ?? bareTime,
+        doneDay: done?.date ?? '',
+        snoozedUntil: snooze?.text ?? '',
+        place: [...above.map((heading) => heading.text), ...leads].join('\n'),
+      }
+    },
+  )
 }
 
 /** The first lines of the blocks that lead into each list around the task. */

@@ -35,8 +35,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    14,
-    '221f645fdf75e7fa',
+    15,
+    '2ee6663bc8fa417d',
   ])
 })
 

@@ -1,10 +1,11 @@
 /** What a link means, and how it is respelled for a target. */
+
 import { expect, test } from 'vitest'
 import {
   type Destination,
+  eachNamingLink,
   type LinkPlace,
   meaningOf,
-  namingLinksIn,
   respellingEdits,
 } from '../../../src-main/core/link-keeping/meanings.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
@@ -12,6 +13,7 @@ import { FileNames } from '../../../src-shared/files/links.ts'
 import { NameTable } from '../../../src-shared/links/name-table.ts'
 import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { eachLink } from '../../../src-shared/markdown/links.ts'
 import { noteId, time } from '../../features/activity/support.ts'
 
 function note(number: number, title: string, folder = '') {
@@ -37,7 +39,8 @@ const place: LinkPlace = {
   home: { source: '', folder: '' },
 }
 
-const meaningsIn = (text: string) => namingLinksIn(text).map((link) => meaningOf(link, place))
+const meaningsIn = (text: string) =>
+  [...eachNamingLink(eachLink(text))].map((link) => meaningOf(link, place))
 
 test('a file goes before a note, unless the link has a note’s ending', () => {
   expect(meaningsIn('[[map.png]] [[map.png.md]] [[Plan]] [[Plan (2)]] [[Trip]]')).toEqual([

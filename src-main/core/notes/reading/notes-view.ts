@@ -3,6 +3,7 @@
  */
 
 import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { CutList } from '../../../../src-shared/basics/cut-list.ts'
 import {
   type DataKind,
   type DataNotesOption,
@@ -70,6 +71,8 @@ export interface NotesViewPorts {
   readonly withFilesOf: (shown: ShownNote, members: DeviceId[]) => DeviceId[]
   /** The `#tags` in the note's text, as far as the link index knows them. */
   readonly inlineTags: (note: NoteId) => readonly string[]
+  /** Known to the same extent. */
+  readonly cut: (note: NoteId) => readonly CutList[]
 }
 
 /** Other work gets a turn this often while many texts are looked at. */
@@ -139,7 +142,13 @@ export class NotesView {
         ? note && this.#noteSummary(note, group)
         : this.#pendingSummary(document, group)
     const inlineTags = this.#ports.inlineTags(id)
-    return summary === null || inlineTags.length === 0 ? summary : { ...summary, inlineTags }
+    const cut = this.#ports.cut(id)
+    if (summary === null || inlineTags.length + cut.length === 0) return summary
+    return {
+      ...summary,
+      ...(inlineTags.length > 0 && { inlineTags }),
+      ...(cut.length > 0 && { cut }),
+    }
   }
 
   /** What was set on a note, with pending edits. Unlike a summary, it does not parse the text. Null: there is no such note. */
@@ -184,7 +193,7 @@ export class NotesView {
   first(option: DataNotesOption | null): FirstRow[] {
     const group = this.#ports.group()
     return topOf(this.#listKeys(this.filterByKind(this.#ids(), option))).flatMap(({ id }) => {
-      const { durability: _, inlineTags: _tags, ...row } = this.summary(id, group) ?? {}
+      const { durability: _, inlineTags: _tags, cut: _cut, ...row } = this.summary(id, group) ?? {}
       return 'id' in row ? [row] : []
     })
   }

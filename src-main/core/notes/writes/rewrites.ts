@@ -2,8 +2,10 @@
  * Edits that Quire makes by itself after a rename. They keep the note's date, and are recorded in one of its fields, so that a merge
  * can let people's edits win over them.
  */
+
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
+import { noteLinksMax } from '../../../../src-shared/markdown/limits.ts'
 import { trashedAsField, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
@@ -30,14 +32,16 @@ export function withRewrites(
 ): Edited {
   if (edits.length === 0 || (step !== undefined && isStepMade(document, step))) return ok(document)
   const { text } = document
-  const inText = edits.map(({ from, to, insert }) => {
+  const inText = new Map<string, readonly [string, string]>()
+  for (const { from, to, insert } of edits) {
     const mark = renameTag !== undefined || text[from - 1] === '#' ? '#' : ''
-    return [mark + text.slice(from, to), mark + insert] as const
-  })
+    const pair = [mark + text.slice(from, to), mark + insert] as const
+    if (inText.set(JSON.stringify(pair), pair).size === noteLinksMax) break
+  }
   const inProperty = (renameTag ? propertyTagsOf(text) : []).map(
     (tag) => [`#${tag}`, `#${renameTag?.(tag)}`] as const,
   )
-  const replaced = [...inProperty, ...inText].filter(([before, after]) => before !== after)
+  const replaced = [...inProperty, ...inText.values()].filter(([before, after]) => before !== after)
   const records = step === undefined ? replaced : [stepRecord(step), ...replaced]
   return withRecordedEdits(document, edits, records, at)
 }

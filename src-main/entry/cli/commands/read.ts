@@ -1,5 +1,6 @@
 import { isCanvas } from '../../../../src-shared/files/media.ts'
 import { searchSorts } from '../../../../src-shared/ipc/contract.ts'
+import { noteTasksMax } from '../../../../src-shared/markdown/limits.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit, usageError } from '../command.ts'
 import { NoNotesYet, withDevice } from '../connection.ts'
@@ -192,6 +193,10 @@ export const tasks: Command<{
     )
     context.out.table(page.tasks, rows)
     if (rows.length === 0) emptyNotice(context, 'No open tasks.')
+    for (const id of page.cutNotes ?? [])
+      context.out.notice(
+        `Only the first ${formatCount(noteTasksMax, 'task')} of the note ${displayId(context, id)} were read.`,
+      )
     if (limitText === undefined && page.total > limit) {
       context.out.notice(`Showing the first ${formatCount(limit, 'task')}.`)
     }

@@ -51,6 +51,10 @@ export const view: Command<{ language?: string; view?: string; this?: string; cs
     if (options.csv) out.result(result, [titles, ...cells].map(csvLine))
     else if (isRead) out.result(result, terminalLines(context, result, cells))
     else out.table(result, [titles, ...cells.map((row) => row.map(String))])
+    for (const id of out.isJson ? [] : (result.cutNotes ?? []))
+      out.notice(
+        `The note ${id} has too many tasks, tags or fields, so only its first ones were read.`,
+      )
     for (const { message, line, column, path } of out.isJson ? [] : problems)
       out.notice(
         printableField(

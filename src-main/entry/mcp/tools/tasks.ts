@@ -34,7 +34,7 @@ export const listTasks = tool({
     const named = note === undefined ? null : await findNote(device, note)
     const notes = notebook || tag ? await fetchNotes(device, { notebook, tag }) : null
     const ids = notes && new Set(notes.map(({ id }) => id))
-    const { tasks } = await device.read('GET /v1/tasks', {
+    const { tasks, cutNotes } = await device.read('GET /v1/tasks', {
       by: 'due',
       limit: tasksLimitMax,
       inProgress: true,
@@ -60,7 +60,8 @@ export const listTasks = tool({
       }))
     const now = new Date()
     const weekday = now.toLocaleDateString('en', { weekday: 'long' })
-    return pageOf(rows, page, { today: localTimeOf(now).date, weekday, total: rows.length })
+    const today = localTimeOf(now).date
+    return pageOf(rows, page, { today, weekday, total: rows.length, partlyReadNotes: cutNotes })
   },
 })
 

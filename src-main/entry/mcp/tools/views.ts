@@ -105,7 +105,7 @@ function rowsOf({ rows, groups }: Result): readonly object[] {
   })
 }
 
-function summaryOf({ view, rows, columns, summaries, problems }: Result): object {
+function summaryOf({ view, rows, columns, summaries, problems, cutNotes }: Result): object {
   const hasSummaries = Object.keys(summaries).length > 0
   return {
     view: view || null,
@@ -113,5 +113,6 @@ function summaryOf({ view, rows, columns, summaries, problems }: Result): object
     columns,
     summaries: hasSummaries ? summaries : null,
     problems,
+    partlyReadNotes: cutNotes,
   }
 }

@@ -56,6 +56,7 @@ const plainView = object(() => {
     groups: z.array(z.object({ value, count: int, summaries: cells })),
     summaries: cells,
     problems: z.array(z.object({ message: string, line: int, column: int, path: stringOrNull })),
+    cutNotes: strings.optional(),
   }
 })
 

@@ -7,7 +7,7 @@ import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import { asMarkdown } from '../../../../src-shared/canvas/projection.ts'
 import { linksIn } from '../../../../src-shared/files/links.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'
-import { linksOf } from '../../../../src-shared/markdown/links.ts'
+import { eachLink } from '../../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
 import { distinctTags, tagsOf } from '../../../../src-shared/markdown/tags.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
@@ -74,7 +74,7 @@ export class VersionFacts {
     return {
       inlineTags: distinctTags(tagsOf(text, parse)),
       propertyTags: propertyTagsOf(text),
-      fileLinks: mayLinkFiles(text) ? linksIn(text, linksOf(text, parse)) : [],
+      fileLinks: mayLinkFiles(text) ? linksIn(text, eachLink(text, parse)) : [],
     }
   }
 }

@@ -1,13 +1,20 @@
 /** [I21] [I48] The paths of an export that are others in Quire, and the rewriting of its links to them. */
+
+import { collect } from '../../../../src-shared/basics/collections.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type Item, readCanvas, textOf, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../../src-shared/canvas/cards.ts'
-import { type FileNames, homeOf, targetEdit } from '../../../../src-shared/files/links.ts'
+import {
+  eachTarget,
+  type FileNames,
+  homeOf,
+  targetEdit,
+} from '../../../../src-shared/files/links.ts'
 import { fileLinkSource } from '../../../../src-shared/links/link-spelling.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { isFileValue } from '../../../../src-shared/markdown/link.ts'
-import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import {
   nameKey,
   pathFrom,
@@ -16,6 +23,7 @@ import {
 } from '../../../../src-shared/markdown/paths.ts'
 import { isNoteFile } from '../../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import { offloadedLinksOf } from '../../../core/derived/offloaded-links.ts'
 import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
 import { relativeLink } from '../text/note-paths.ts'
 import type { HeldNote } from './held-items.ts'
@@ -54,10 +62,8 @@ export class ChangedPaths {
 
   async linksIn(note: Linking, text: string): Promise<readonly FileLink[]> {
     if (this.#attachments?.mayBeLinkedFrom(text) === false) return []
-    const links = await offloadFor(this.#offload, text.length).run(linksOf, text)
-    // Reference links share their destination.
-    const distinct = new Map(links.map((link) => [link.pathSpan.from, link]))
-    return [...distinct.values()].flatMap((link) => {
+    const links = await offloadedLinksOf(offloadFor(this.#offload, text.length), text)
+    return collect(eachTarget(links), (link) => {
       const file =
         this.#attachments === undefined
           ? fileBeside(note, link)

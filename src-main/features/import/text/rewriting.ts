@@ -1,11 +1,12 @@
 /** Changes to the Markdown of other apps. */
 
 import { stringify } from 'yaml'
+import { collect } from '../../../../src-shared/basics/collections.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
-import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import { resolveInFolder } from '../../../../src-shared/markdown/paths.ts'
 import type { ImportedNote } from '../../../core/note-files/reading/imported-note.ts'
@@ -19,7 +20,7 @@ import type { ImportItem } from '../importer.ts'
 
 /** Replaces the destinations of links and pictures. `change` returns null to keep one. */
 export function relink(text: string, change: (link: MarkdownLink) => string | null): string {
-  const edits = linksOf(text).flatMap((link) => {
+  const edits = collect(eachLink(text), (link) => {
     const insert = change(link)
     return insert === null ? [] : [{ ...link.destinationSpan, insert }]
   })

@@ -1,4 +1,5 @@
 /** Keeps links leading to the same words when text moves from one note to another. Pure. */
+import { collect } from '../../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { noteLink } from '../../../../src-shared/ipc/note-link.ts'
 import { type Anchor, followChain, headingSpelling } from '../../../../src-shared/links/anchors.ts'
@@ -7,7 +8,7 @@ import type { LinkLocation, NameTable } from '../../../../src-shared/links/name-
 import { anchorOf, linkNameOf } from '../../../../src-shared/links/note-links.ts'
 import { disjointEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
-import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import type { Heading } from '../../../../src-shared/markdown/structure.ts'
 import { pathToNote } from '../../../core/link-keeping/meanings.ts'
 import { chainSource } from '../renaming/heading-plan.ts'
@@ -32,7 +33,7 @@ export interface Places {
 
 /** One edit for each link that has to change, in the order of the text. */
 export function redirectEdits(text: string, places: Places, move: TextMove): readonly Edit[] {
-  return disjointEdits(linksOf(text).flatMap((link) => redirect(text, link, places, move) ?? []))
+  return disjointEdits(collect(eachLink(text), (link) => redirect(text, link, places, move) ?? []))
 }
 
 function redirect(text: string, link: MarkdownLink, places: Places, move: TextMove): Edit | null {

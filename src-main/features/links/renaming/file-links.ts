@@ -1,18 +1,19 @@
 /** Works out how the links to files change when files get other paths. Pure. */
+import { collect } from '../../../../src-shared/basics/collections.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import {
+  eachTarget,
   FileNames,
   fileLinkOf,
   type LinkHome,
-  linksByTarget,
   linkTo,
   targetOf,
 } from '../../../../src-shared/files/links.ts'
 import { fileLinkSource, labelSource } from '../../../../src-shared/links/link-spelling.ts'
 import type { Edit } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
-import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import {
   exactPath,
   isDotted,
@@ -75,8 +76,11 @@ export class FileMoves {
 
   /** For `fileLinkEdits`. */
   replacementsIn(text: string, homes: Homes): readonly Replacement[] {
-    const links = this.#before.mayBeLinkedFrom(text) ? linksByTarget(text) : []
-    return [...new Map(links.flatMap((link) => this.#replacementsOf(link, homes)))]
+    const links = this.#before.mayBeLinkedFrom(text) ? eachTarget(eachLink(text)) : []
+    const replacements = new Map<string, string>()
+    for (const link of links)
+      for (const [key, insert] of this.#replacementsOf(link, homes)) replacements.set(key, insert)
+    return [...replacements]
   }
 
   /** For the name of a link in a view spec, which starts at the root of the moved files' import. */
@@ -147,7 +151,7 @@ export class FileMoves {
 /** The replacements hold no offsets, so they still fit a text that was edited since. */
 export function fileLinkEdits(text: string, replacements: readonly Replacement[]): readonly Edit[] {
   const inserts = new Map(replacements)
-  return linksByTarget(text).flatMap((link) => {
+  return collect(eachTarget(eachLink(text)), (link) => {
     const target = inserts.get(keyOf(link, null))
     if (target === undefined) return []
     const { from, to } = targetOf(link)

@@ -1,5 +1,5 @@
 /** Works out the edits that rename a heading, and those that keep the links to it working. Pure. */
-import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import { collect, pushTo } from '../../../../src-shared/basics/collections.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { followChain, headingSlug, headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import {
@@ -16,7 +16,7 @@ import { anchorOf } from '../../../../src-shared/links/note-links.ts'
 import { applyEdits, disjointEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-links.ts'
 import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
-import { linksOf, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
+import { eachLink, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 
 /** `gone`: the note has no such heading. `invalid`: the words make none. `ambiguous`: a link would lead to another heading. */
@@ -62,7 +62,7 @@ export function linkEdits(
   const oldText = before[index]?.text ?? ''
   const newText = after[index]?.text ?? ''
   const edits: Edit[] = []
-  for (const link of linksOf(text)) {
+  for (const link of eachLink(text)) {
     const chain = anchorOf(link).heading
     const parts = chain !== null && leadsThere(link) ? followChain(before, chain) : null
     const span = anchorSpanOf(text, link)
@@ -109,7 +109,7 @@ export function replacementEdits(
 
 /** By their offsets, because reference links share a definition. */
 function sitesOf(text: string): ReadonlyMap<number, Span & { readonly key: string }> {
-  const sites = linksOf(text).flatMap((link) =>
+  const sites = collect(eachLink(text), (link) =>
     [anchorSpanOf(text, link), changeableLabelOf(text, link)].flatMap((span, isLabel) => {
       const { kind, quote, isAngled, destination, label } = link
       const key = JSON.stringify([kind, quote, isAngled, destination, isLabel ? label : null])

@@ -133,7 +133,10 @@ export class AllRenames {
     const { from, to } = change
     const has = (tags: readonly string[] = []) => tags.some((tag) => isUnderTag(tag, from))
     const isInline = ({ trashed, text }: IndexedNote) => !trashed && has(text?.tags)
-    const tagged = [...index.all()].filter((note) => isInline(note) || has(note.text?.propertyTags))
+    const mayBeInline = ({ trashed, text }: IndexedNote) => !trashed && text?.cut.includes('tags')
+    const tagged = [...index.all()].filter(
+      (note) => isInline(note) || mayBeInline(note) || has(note.text?.propertyTags),
+    )
     if (!isInlineTag(to) && tagged.some(isInline)) return fail(notInline(change))
     const slice = slices()
     const undo: Repair[] = []

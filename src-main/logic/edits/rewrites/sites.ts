@@ -1,10 +1,11 @@
 /** Finds the sites of a text: the links and tags that a rename may have rewritten. Also pairs the sites of two versions of the text. */
+import { collect } from '../../../../src-shared/basics/collections.ts'
 import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
 import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
-import { linksOf } from '../../../../src-shared/markdown/links.ts'
+import { eachLink } from '../../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { tagsOf } from '../../../../src-shared/markdown/tags.ts'
+import { eachTag } from '../../../../src-shared/markdown/tags.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { insertedLength } from '../../../../src-shared/notes/replicated/splice.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
@@ -42,9 +43,12 @@ export function tagKey(tag: string): string {
 
 export function versionOf(text: string, graph: RewriteGraph): Version {
   const sites: Site[] = []
+  const occurrences = collect(eachOccurrence(text, graph), (each) =>
+    graph.familyOf(text.slice(each.from, each.to)) === undefined ? [] : each,
+  )
   let masked = ''
   let end = 0
-  for (const occurrence of occurrencesIn(text, graph).sort((a, b) => a.from - b.from)) {
+  for (const occurrence of occurrences.sort((a, b) => a.from - b.from)) {
     const source = text.slice(occurrence.from, occurrence.to)
     const related = graph.familyOf(source)
     // Reference links share the path of their definition, and a label may hold an image.
@@ -58,19 +62,16 @@ export function versionOf(text: string, graph: RewriteGraph): Version {
   return { text, sites, masked: masked + text.slice(end) }
 }
 
-function occurrencesIn(text: string, graph: RewriteGraph): Occurrence[] {
+function* eachOccurrence(text: string, graph: RewriteGraph): Generator<Occurrence> {
   const parse = parseOnce()
-  const occurrences: Occurrence[] = tagsOf(text, parse).map((tag) => ({
-    ...tag,
-    key: tagKey(tag.name),
-  }))
+  for (const tag of eachTag(text, parse)) yield { ...tag, key: tagKey(tag.name) }
   const sourceOf = ({ from, to }: Span): string => text.slice(from, to)
-  for (const link of linksOf(text, parse)) {
+  for (const link of eachLink(text, parse)) {
     const { kind, quote, isAngled, pathSpan, labelSpan, destination, to } = link
     // Each of these forms escapes a name in its own way.
     const keyOf = (name: string) => JSON.stringify([kind, quote, isAngled, foldName(name)])
     const path: Occurrence = { ...pathSpan, key: keyOf(sourceOf(pathSpan)) }
-    occurrences.push(path)
+    yield path
     let labeled = path
     const anchor = anchorSpanOf(text, link)
     if (anchor !== null) {
@@ -78,15 +79,14 @@ function occurrencesIn(text: string, graph: RewriteGraph): Occurrence[] {
       const name = text.slice(pathSpan.from, from).trim()
       const note = `:${graph.familyOf(name) ?? foldName(name)}`
       const heading = { from, to: anchor.to, note, key: keyOf(`${note}#${sourceOf(anchor)}`) }
-      occurrences.push(heading)
+      yield heading
       const chain = decodePercents(sourceOf(anchor)).split('#').map(lettersOf)
       if (chain.includes(lettersOf(link.label ?? ''))) labeled = heading
     }
     // In `[Plan]` and `[Plan][]` the label is what finds the definition.
     if (labelSpan === null || (kind === 'reference' && to - labelSpan.to <= '][]'.length)) continue
-    occurrences.push({ ...labelSpan, key: labeled.key + sourceOf(labelSpan), destination })
+    yield { ...labelSpan, key: labeled.key + sourceOf(labelSpan), destination }
   }
-  return occurrences
 }
 
 function lettersOf(words: string): string {

@@ -1,4 +1,7 @@
 /** Dataview's fields in a note's text: `key:: value` as a whole line, and `[key:: value]` or `(key:: value)` anywhere. */
+
+import { firstOf } from '../../../../src-shared/basics/collections.ts'
+import { noteFieldsMax } from '../../../../src-shared/markdown/limits.ts'
 import { type Parse, parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 
@@ -18,26 +21,35 @@ const withoutFields = new Set([
   'Task',
 ])
 
-/** The fields of the note, in the order of the text. */
-export function inlineFieldsOf(text: string, parse: Parse = parseMarkdown): InlineField[] {
+/** The first `count` fields of the note, in the order of the text. */
+export function inlineFieldsOf(
+  text: string,
+  parse: Parse = parseMarkdown,
+  count = noteFieldsMax,
+): InlineField[] {
   if (!text.includes('::')) return []
   const parts: string[] = []
   let end = 0
   parse(text).iterate({
     enter: ({ name, type, from, to }) => {
       if (!withoutFields.has(name)) return type.is('BlockContext')
-      parts.push(text.slice(end, from))
+      const part = text.slice(end, from)
+      if (part.includes('::')) parts.push(part)
       end = to
       return false
     },
   })
-  return [...parts, text.slice(end)]
-    .flatMap((part) => part.split(/[\r\n]/))
-    .filter((line) => line.includes('::'))
-    .flatMap((line) => {
+  return firstOf(eachField([...parts, text.slice(end)]), count)
+}
+
+function* eachField(parts: readonly string[]): Generator<InlineField> {
+  for (const part of parts) {
+    for (const [line] of part.matchAll(/[^\r\n]+/g)) {
+      if (!line.includes('::')) continue
       const fields = bracketedFieldsIn(line)
-      return fields.length > 0 ? fields : wholeLineField(line)
-    })
+      yield* fields.length > 0 ? fields : wholeLineField(line)
+    }
+  }
 }
 
 /** Of the same length, without inline code and escaped signs. */

@@ -2,6 +2,7 @@ import { Code } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { IconButton } from '../../../ui/button.tsx'
+import { CutNotes } from '../../../workspace/cut-notes.tsx'
 import { ViewBody } from '../layouts/view-body.tsx'
 import { countText, keepFocus } from '../toolbar/toolbar.tsx'
 import { useView } from '../use-view.ts'
@@ -69,6 +70,7 @@ export function QueryFrame({
           onShowSource={onShowSource}
         />
       ))}
+      <CutNotes ids={result?.cutNotes} className="base-notice" />
       <ViewBody view={view} isEmbedded actions={null} />
     </div>
   )

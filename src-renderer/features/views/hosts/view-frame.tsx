@@ -11,6 +11,7 @@ import { useNotices } from '../../../ui/announce.ts'
 import { classes } from '../../../ui/button.tsx'
 import { matches } from '../../../ui/keys.ts'
 import { createStoredList } from '../../../ui/stored.ts'
+import { CutNotes } from '../../../workspace/cut-notes.tsx'
 import { ViewBody } from '../layouts/view-body.tsx'
 import { Toolbar, type ToolbarPorts } from '../toolbar/toolbar.tsx'
 import { useView } from '../use-view.ts'
@@ -136,6 +137,7 @@ export function ViewFrame(props: ViewFrameProps) {
           onShowSource={onShowSource}
         />
       ))}
+      <CutNotes ids={result?.cutNotes} className="base-notice" />
       {isSubstitute ? (
         <p className="base-notice">
           {t('Quire has no “{type}” layout, so this view is shown as a table.', { type })}

@@ -108,6 +108,7 @@ function readerOn({ machine, documents, clock }: Desk) {
     hasFiles: () => null,
     withFilesOf: (_shown, members) => members,
     inlineTags: () => [],
+    cut: () => [],
   })
   const member = {
     view,

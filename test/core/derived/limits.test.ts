@@ -1,0 +1,124 @@
+/** The limits on what is listed of one note, at their edges, and renames beyond them. */
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { deriveText } from '../../../src-main/core/derived/derive-text.ts'
+import { sitesIn } from '../../../src-main/core/link-keeping/anchors.ts'
+import {
+  editsPerChangeMax,
+  withTextEdits,
+} from '../../../src-main/core/notes/writes/replacements.ts'
+import { openDocument } from '../../../src-main/logic/edits/opening.ts'
+import { planTagRename, retaggingEdits } from '../../../src-shared/links/inline-tags.ts'
+import { planRepair, repairEdits } from '../../../src-shared/links/link-repair.ts'
+import { NameTable } from '../../../src-shared/links/name-table.ts'
+import { namesOf } from '../../../src-shared/links/note-names.ts'
+import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import {
+  noteFieldsMax,
+  noteLinksMax,
+  noteTagsMax,
+  noteTasksMax,
+  uncutLengthMax,
+} from '../../../src-shared/markdown/limits.ts'
+import { tasksOf } from '../../../src-shared/markdown/structure.ts'
+import { parts } from '../../../src-shared/notes/query.ts'
+import { create, Log, noteId } from '../../logic/replicated/commands.ts'
+import { cases } from '../../support/volume.ts'
+import { exampleNote } from '../note-files/example-notes.ts'
+
+const lines = (count: number, line: (at: number) => string) =>
+  Array.from({ length: count }, (_, at) => `${line(at)}\n`).join('')
+const factsOf = (text: string) => deriveText(text).facts
+
+test('tasks beyond `noteTasksMax` are not listed, but search finds them', () => {
+  const full = lines(noteTasksMax, () => '- [x] done')
+  const over = `${full}- [ ] last`
+  expect(factsOf(full).cut).toEqual([])
+  expect(factsOf(over)).toMatchObject({ cut: ['tasks'], hasOpenTasks: true })
+  expect(tasksOf(over).length).toBe(noteTasksMax)
+  expect(parts['task-todo'](over)).toEqual(['last'])
+})
+
+test('different tags beyond `noteTagsMax` are not listed, but a rename finds them', () => {
+  const full = `${lines(noteTagsMax, (at) => `#t${at}`)}#T0\n`
+  const over = `${full}#last`
+  expect(factsOf(full).cut).toEqual([])
+  const { cut, tags } = factsOf(over)
+  expect([cut, tags.length]).toEqual([['tags'], noteTagsMax])
+  const edits = retaggingEdits(over, (tag) => tag.replace('last', 'end'), true)
+  expect(edits).toEqual([{ from: full.length + 1, to: over.length, insert: 'end' }])
+})
+
+test('fields beyond `noteFieldsMax` are left out, and no shorter text than that is cut', () => {
+  const full = lines(noteFieldsMax, () => 'a::')
+  expect(factsOf(full).cut).toEqual([])
+  expect(full.length).toBeGreaterThan(uncutLengthMax)
+  const { cut, fields } = factsOf(`${full}b::`)
+  expect([cut, fields.length]).toEqual([['fields'], noteFieldsMax])
+})
+
+test('links beyond `noteLinksMax` are indexed, but the note’s links are not kept in a clash', () => {
+  const full = `${lines(noteLinksMax - 1, () => '[a](https://example.org)\n')}[[First]]\n`
+  const over = `${full}![[last.png]]`
+  expect(factsOf(full).cut).toEqual([])
+  expect(sitesIn(full)).toHaveLength(1)
+  expect(deriveText(over)).toMatchObject({
+    facts: { cut: ['links'], links: ['wFirst', 'wlast.png'], embeds: ['wlast.png'] },
+    fileLinks: ['[[First]]', '[[last.png]]'],
+  })
+  expect(sitesIn(over)).toEqual([])
+})
+
+test('the undo of a tag’s rename lists `noteLinksMax` tags', () => {
+  expect(planTagRename('#a '.repeat(noteLinksMax + 1), 'a', 'b').length).toBe(noteLinksMax)
+})
+
+function viewWith(title: string) {
+  const names = new NameTable()
+  for (const [at, each] of ['Diary', 'Other', title].entries()) {
+    const note = exampleNote(at, { title: each, body: '' })
+    names.set(namesOf({ ...note, title: each, fields: {} }))
+  }
+  return { names, from: names.get(exampleNote(0, {}).id) }
+}
+
+test('a rename changes each of very many links as it does a few, also from its stored plan', () => {
+  const context = { before: viewWith('Plan'), after: viewWith('New plan'), isFile: () => false }
+  const links = [
+    '[[Plan]]',
+    '[[plan#A|Plan]]',
+    '[b](Plan.md)',
+    '[[Other]]',
+    '[[New plan]]',
+    '`[[Plan]]`',
+  ]
+  const unit = fc.array(fc.constantFrom(...links), { maxLength: 6 })
+  const property = fc.property(unit, (some) => {
+    const few = `See [[Plan]] ${some.join(' ')}\n\n`
+    const count = Math.ceil((noteLinksMax + 1) / few.split(/(?<!`)\[[[b]/).slice(1).length)
+    const many = few.repeat(count)
+    const expected = applyEdits(few, planRepair(few, context).edits).repeat(count)
+    const { plan, edits } = planRepair(many, context)
+    expect(plan.length).toBeLessThanOrEqual(links.length)
+    expect(expected).toContain('See [[New plan]]')
+    expect(applyEdits(many, edits) === expected).toBe(true)
+    expect(applyEdits(many, repairEdits(many, plan)) === expected).toBe(true)
+    expect(repairEdits(expected, plan)).toEqual([])
+  })
+  fc.assert(property, { ...cases(3), endOnFailure: true })
+})
+
+test('more edits than one change set holds are all made', () => {
+  const text = 'ab '.repeat(editsPerChangeMax + 1)
+  const log = new Log()
+  log.apply(create({ body: text }))
+  const document = openDocument({ noteId, client: '1', note: log.note, pending: null, version: 0 })
+  const edits = Array.from(text.matchAll(/b/g), ({ index }) => ({
+    from: index,
+    to: index + 1,
+    insert: 'cd',
+  }))
+  const edited = withTextEdits(document, edits, '2027-01-01T00:00:00.000Z')
+  expect(edited.value.text === text.replaceAll('b', 'cd')).toBe(true)
+})
