@@ -1,12 +1,12 @@
 /** The system's file dialogs. Each is modal to the window that asked for it, and opens where its kind was last used. */
 import { existsSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, extname, join } from 'node:path'
 import { app, BrowserWindow, dialog, type OpenDialogOptions, type WebContents } from 'electron'
 import { numberUntilFree, portableFileName } from '../../../src-shared/files/choosing.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FolderUse, SettingsFile } from './desktop-settings.ts'
 import { type Question, showQuestion } from './question.ts'
-import { mayUseFiles } from './while-locked.ts'
+import { mayProposeTitles, mayUseFiles } from './while-locked.ts'
 
 export interface DialogOwner {
   readonly contents: WebContents
@@ -26,7 +26,10 @@ export async function askWhereToSave(
   { use, name, format }: Proposal,
 ): Promise<string | null> {
   const folder = startFolder(owner, use)
-  const freeName = numberUntilFree(portableFileName(name), (each) => existsSync(join(folder, each)))
+  const proposed = mayProposeTitles(process.platform) ? name : `Quire${extname(name)}`
+  const freeName = numberUntilFree(portableFileName(proposed), (each) =>
+    existsSync(join(folder, each)),
+  )
   for (let defaultPath = join(folder, freeName); ; ) {
     const window = shownWindow(owner)
     const { canceled, filePath } = await dialog.showSaveDialog(window, {

@@ -123,13 +123,18 @@ export class Locking {
     const { lock } = device
     lock.beforeLocking = () => this.#putAway()
     const apply = (): void => {
-      if (lock.isLocked) this.#refuse()
+      refuseWhileLocked(lock.status().isEncrypted ? lock.isLocked : null)
+      if (lock.isLocked) this.#window.setView(this.#askingView())
       else this.#uncover()
     }
     device.subscribe(apply, ['lock'])
     apply()
     this.#attached(lock)
-    if (lock.status().isEncrypted) lockWithScreen(lock)
+    if (!lock.status().isEncrypted) return
+    watchScreenLock(process.platform, () => {
+      // During a conversion the device is closed, and the lock window shows the progress.
+      if (!this.#isLocked && lock.autoLock.isWithScreen) void lock.lock()
+    })
   }
 
   /** Converts the folder, whose device has closed. False: that failed, and the user does not want Quire to start again. */
@@ -174,15 +179,9 @@ export class Locking {
     changed(true)
   }
 
-  #refuse(): void {
-    refuseWhileLocked(true)
-    this.#window.setView(this.#askingView())
-  }
-
   #uncover(): void {
     const { windows, menus, changed } = this.#ports
     this.#isLocked = false
-    refuseWhileLocked(false)
     menus.cover(null)
     windows.divert(null)
     // With no lock window the user has closed Quire's last window, and an unlock by a command opens none.
@@ -215,12 +214,6 @@ async function storedKey(keys: Keys, keyFile?: string): Promise<FolderKey | stri
   } catch (error) {
     return `${unusable} ${errorText(error)}`
   }
-}
-
-function lockWithScreen(lock: DeviceLock): void {
-  watchScreenLock(process.platform, () => {
-    if (lock.autoLock.isWithScreen) void lock.lock()
-  })
 }
 
 /** On macOS a field gets Paste only through the menu. */

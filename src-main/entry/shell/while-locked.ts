@@ -19,17 +19,23 @@ const channelsWhileLocked: ReadonlySet<string> = new Set([
   channels.collections,
 ])
 
-let isLocked = false
+/** Null: the notes are not encrypted, so they never lock. */
+let isLocked: boolean | null = null
 
-export function refuseWhileLocked(isNowLocked: boolean): void {
+export function refuseWhileLocked(isNowLocked: boolean | null): void {
   isLocked = isNowLocked
 }
 
 export function isRefused(channel: string): boolean {
-  return isLocked && !channelsWhileLocked.has(channel)
+  return isLocked === true && !channelsWhileLocked.has(channel)
 }
 
 /** Electron cannot close a file dialog, so one may be answered while Quire is locked. */
 export function mayUseFiles(): boolean {
-  return !isLocked
+  return isLocked !== true
+}
+
+/** It would also go on showing the name that it proposes. Only on macOS is it a part of its window. */
+export function mayProposeTitles(platform: string): boolean {
+  return isLocked === null || platform === 'darwin'
 }

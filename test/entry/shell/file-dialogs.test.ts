@@ -7,7 +7,7 @@ import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { askForFolder } from '../../../src-main/entry/shell/file-dialogs.ts'
 import { saveFile } from '../../../src-main/entry/shell/files-out.ts'
 import { print, saveHtml, savePdf, saveWord } from '../../../src-main/entry/shell/note-out.ts'
-import { refuseWhileLocked } from '../../../src-main/entry/shell/while-locked.ts'
+import { mayProposeTitles, refuseWhileLocked } from '../../../src-main/entry/shell/while-locked.ts'
 import { app, BrowserWindow, dialog, system } from './support/mock-electron.ts'
 
 vi.mock('electron', () => import('./support/mock-electron.ts'))
@@ -79,9 +79,20 @@ test('a dialog that is answered while Quire is locked writes and chooses nothing
   vi.spyOn(dialog, 'showOpenDialog').mockResolvedValueOnce({ filePaths: [documents] })
   const answers = Promise.all([saveHtml(owner, 'Diary', '<p>Diary</p>'), askForFolder(owner)])
   refuseWhileLocked(true)
-  expect(await answers.finally(() => refuseWhileLocked(false))).toEqual([
+  expect(await answers.finally(() => refuseWhileLocked(null))).toEqual([
     { ok: true, value: null },
     null,
   ])
   expect(readdirSync(documents)).toEqual(before)
+})
+
+test('an encrypted collection proposes no title in a dialog that would outlast the lock', async () => {
+  refuseWhileLocked(false)
+  try {
+    expect(['linux', 'win32', 'darwin'].map(mayProposeTitles)).toEqual([false, false, true])
+    const { value } = await saveHtml(owner, 'Diary', '<p>Diary</p>')
+    expect(value).toBe(process.platform === 'darwin' ? 'Diary.html' : 'Quire.html')
+  } finally {
+    refuseWhileLocked(null)
+  }
 })

@@ -9,6 +9,7 @@ import { keyRing, type Storage } from '../../../src-main/entry/shell/key-ring.ts
 import { identityFile, openIdentity } from '../../../src-main/network/identity/identity.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { test } from './support/fixture.ts'
+import { lockPage, unlock, windowTitles, withEncryptedNotes } from './support/locked.ts'
 import type { Machine } from './support/machine.ts'
 import { inEditor, type } from './support/page.ts'
 import { isOnPath } from './support/runtime.ts'
@@ -165,4 +166,28 @@ test('a key whose keyring is gone can be replaced, and the notes stay', async ({
   expect(await without.answer('Store in a file')).toBe('Store this device’s key in a file?')
   await inEditor(await without.opened(), 'kept through it all')
   expect(storedIdentity(machine).key.vault).toBe('file')
+})
+
+test('the keyring starts an encrypted collection with locked windows, and is not the only way in', async ({
+  machine,
+}) => {
+  const { env } = await logIn(machine)
+  await withEncryptedNotes(machine, 'Diary')
+  const first = machine.start([], { env, showsPages: true })
+  await unlock(machine, first)
+  await expect.poll(() => windowTitles(machine)).toEqual(['Diary · Quire'])
+  const used = await (await first.page()).evaluate(() =>
+    globalThis.quire.call('encryption/use-keyring', { isUsed: true }),
+  )
+  expect(used.ok).toBe(true)
+  expect(await first.end()).toBe(0)
+
+  const second = machine.start([], { env })
+  expect(await (await second.api()).call('GET /v1/lock')).toMatchObject({ isLocked: true })
+  await unlock(machine, second)
+  await expect.poll(() => windowTitles(machine)).toEqual(['Diary · Quire'])
+  expect(await second.end()).toBe(0)
+
+  const without = machine.start([], { showsPages: true })
+  await expect((await lockPage(without)).getByText('when you unlock them')).toBeVisible()
 })
