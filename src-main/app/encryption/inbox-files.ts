@@ -30,7 +30,6 @@ export async function writeInboxText(stored: HostDisk, id: NoteId, text: string)
   if (recipient === null) return writePlain(stored, id, text)
   const file = `${inboxDir}/${id}.sealed`
   await replaceFile(stored, file, sealEnvelope(recipient, toUtf8(text), systemRandom))
-  await stored.close() // or the keys would be read from the file that was open
   if ((await recipientIn(stored)) === recipient) return file
   // Encryption was turned off meanwhile, and may have missed the envelope.
   const plain = await writePlain(stored, id, text)
@@ -71,8 +70,9 @@ async function writePlain(stored: Disk, id: NoteId, text: string): Promise<strin
 }
 
 /** Null: the folder is plain, or is becoming so. */
-async function recipientIn(stored: Disk): Promise<string | null> {
-  const keys = await readKeys(stored)
+async function recipientIn(stored: HostDisk): Promise<string | null> {
+  // An open file would be read again after it was replaced, and Windows would not replace it.
+  const keys = await readKeys(stored).finally(() => stored.close())
   if (!keys.ok) throw new Error('the keys of this encrypted folder can’t be read')
   return keys.value === null || keys.value.state === 'unsealing' ? null : keys.value.recipient
 }

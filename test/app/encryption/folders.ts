@@ -2,9 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { filesWithWord } from '../../support/marker-words.ts'
 
+/** Without the empty file that a running device holds on Windows. */
 export function filesOf(dir: string): Map<string, Buffer> {
   const entries = readdirSync(dir, { recursive: true, withFileTypes: true })
-  const paths = entries.filter((each) => each.isFile()).map((e) => join(e.parentPath, e.name))
+  const paths = entries
+    .filter((each) => each.isFile() && each.name !== 'lock.guard')
+    .map((e) => join(e.parentPath, e.name))
   return new Map(
     paths.map((path) => [relative(dir, path).replaceAll('\\', '/'), readFileSync(path)]),
   )
