@@ -11,7 +11,8 @@ const conversionChanges = 300
 
 export function encryptMachines(world: JoiningWorld) {
   const { dice } = world
-  const dataKeys = new Map<Machine, Uint8Array>()
+  /** By recipient, because a folder may be copied to another machine. */
+  const dataKeys = new Map<string, Uint8Array>()
   const counts = { conversions: 0, scans: 0 }
 
   /** [LK7] */
@@ -31,12 +32,12 @@ export function encryptMachines(world: JoiningWorld) {
     await scan(machine)
     const found = await readKeys(disk)
     if (!found.ok) throw new Error(found.error.kind)
-    let open = found.value && { keys: found.value, dataKey: dataKeys.get(machine) }
+    let open = found.value && { keys: found.value, dataKey: dataKeys.get(found.value.recipient) }
     const turns = open === null ? dice.chance(70) : open.keys.state === 'sealed' && dice.chance(20)
     if (turns) {
       const ports = { random, workFactor: 1, stretch: async () => Buffer.alloc(32) }
       open = open === null ? await createKeys(ports, 'passphrase') : withState(open, 'unsealing')
-      dataKeys.set(machine, open.dataKey)
+      dataKeys.set(open.keys.recipient, open.dataKey)
       world.log(`${machine.name} begins ${open.keys.state}`)
       counts.conversions++
       if (world.injectsFaults && dice.chance(30))

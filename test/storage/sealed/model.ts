@@ -5,6 +5,7 @@ import { rewrite, syncOrFail, writeAll } from '../../../src-main/storage/disk/du
 import {
   frameContentBytesMax,
   headerBytes,
+  lostRun,
   marker,
   readHeader,
 } from '../../../src-main/storage/sealed/frame.ts'
@@ -236,11 +237,13 @@ export class Story {
     this.counts.flips++
     const byte =
       random.below(2) === 0 ? random.below(size) : Math.max(0, size - 1 - random.below(130))
+    // No read has shown it if a later frame replaced its content.
+    const lacksSector = this.counts.zeros > 0 || copy.files().get(name).includes(lostRun)
     flipBit(copy, name, 8 * byte + random.below(8))
     const found = await this.read(new SealedDisk(copy, this.key, random))
     expect(found.length).toBeGreaterThanOrEqual(content.length)
     // Beside a sector that an earlier crash took, it may look torn instead.
-    const fillers = this.counts.zeros > 0 ? [0xff, 0] : [0xff]
+    const fillers = lacksSector ? [0xff, 0] : [0xff]
     const wrong = found.findIndex((each, at) => each !== content[at] && !fillers.includes(each))
     expect(wrong, '[LK3] a flipped bit gives other text').toBe(-1)
     const lost = found.subarray(0, content.length).filter((each) => fillers.includes(each)).length
