@@ -25,7 +25,7 @@ async function eraseEach(parts: FeatureParts & GroupParts): Promise<boolean> {
     files.store.flush(),
     saver.whenErased(),
     derived.eraseDeleted(),
-    attachments.eraseDeleted(),
+    attachments.purges.eraseDeleted(),
     pdfs.eraseDeleted(),
     overwritten.eraseDeleted(),
     parts.keptNotes.eraseDeleted(parts.machine.state),

@@ -16,10 +16,7 @@ import type { PendingPorts } from './pending/ports.ts'
 import type { PurgesPorts } from './purges.ts'
 
 export interface AttachmentsPorts
-  extends Omit<
-      PendingPorts,
-      'state' | 'contents' | 'fetchNow' | 'dataFileAt' | 'becomesNote' | 'formerlyAt' | 'changedAt'
-    >,
+  extends Omit<PendingPorts, 'state' | 'contents'>,
     Omit<PurgesPorts, 'state'>,
     Pick<FetcherPorts, 'prefetched'>,
     Pick<HoldersPorts, 'shortageOf'>,
@@ -52,6 +49,4 @@ export interface AttachmentsPorts
   memberIds(): readonly DeviceId[]
   /** Loads the texts of notes that were evicted from memory, one note at a time. */
   readEvicted(notes: readonly EvictedNote[]): AsyncIterable<Note>
-  /** Called when file names or their holders change. */
-  changed(): void
 }

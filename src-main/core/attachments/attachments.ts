@@ -1,16 +1,10 @@
 /** The entry point to the attachments of one membership. It connects the module's parts, and passes calls, ticks and applied commands to them. */
 
-import { foldCase } from '../../../src-shared/basics/fold.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import type { FileResult } from '../../../src-shared/files/command.ts'
-import {
-  addressOf,
-  type FileRecord,
-  fileKey,
-  type NamedFile,
-} from '../../../src-shared/files/file.ts'
-import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
+import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
+import type { FileNames, LinkHome } from '../../../src-shared/files/links.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Result } from '../requests/errors.ts'
@@ -25,15 +19,15 @@ import { DataWriter } from './data-notes/data-writer.ts'
 import type { ExportedFiles } from './exported-files.ts'
 import type { FileShortage } from './fetch-backlog.ts'
 import { Fetcher } from './fetcher.ts'
-import { FileLookup } from './file-lookup.ts'
 import { FileMarks } from './file-marks.ts'
 import { FileRenames } from './file-renames.ts'
 import { FileWriter } from './file-writer.ts'
-import { isRenameMarker } from './former-paths.ts'
 import { Holders } from './holders.ts'
 import { LinkScanner } from './link-scanner.ts'
 import { NoteLinks } from './note-links.ts'
+import type { FileLookup } from './pending/file-lookup.ts'
 import type { Naming } from './pending/naming.ts'
+import type { Overlay } from './pending/overlay.ts'
 import { PendingChanges } from './pending/pending-changes.ts'
 import { Purges } from './purges.ts'
 import { type Reimported, reimport } from './reimport.ts'
@@ -43,6 +37,8 @@ export class Attachments {
   readonly #ports: AttachmentsPorts
   readonly pending: PendingChanges
   readonly naming: Naming
+  /** The files without their pending renames, trashings and restorings. */
+  readonly unchanged: FileLookup
   readonly links: NoteLinks
   readonly canvases: Canvases
   readonly dataFiles: DataFiles
@@ -51,65 +47,46 @@ export class Attachments {
   readonly changes: FileChanges
   readonly whereabouts: Whereabouts
   readonly conversion: Conversion
-  readonly #lookup: FileLookup
-  readonly #marks: FileMarks
+  readonly marks: FileMarks
+  readonly purges: Purges
+  readonly #overlay: Overlay
   readonly #fetcher: Fetcher
   readonly #holders: Holders
-  readonly #purges: Purges
   readonly #exchange: Exchange
   readonly #scanner: LinkScanner
   readonly #writer: FileWriter
   /** The live set of the hashes whose bytes are on this device. It is null until `start`. */
   #here: ReadonlySet<string> | null = null
-  #names: FileNames | null = null
   #haveDataFilesChanged = false
   #ticks = 0
 
+  /** A part that is given `this` must not use the later parts in its constructor. */
   constructor(ports: AttachmentsPorts) {
     this.#ports = ports
     const { state } = ports
     const records = () => state().files.values()
     const here = () => this.#here
-    const lookup = new FileLookup(ports, this)
-    this.#lookup = lookup
-    this.pending = new PendingChanges({
-      ...ports,
-      formerlyAt: (key) => this.renames.formerlyAt(key),
-      changedAt: (key) => this.changes.changedAt(key),
-      fetchNow: (hash) => this.fetchNow(hash),
-      becomesNote: (file) => this.conversion.willConvert(file),
-      dataFileAt: (key) => this.dataFiles.at(key),
-      changed: () => this.#onNamesChanged(),
-    })
-    const { pending } = this
-    const { naming } = pending
-    this.naming = naming
-    this.renames = new FileRenames(ports, { pending, lookup })
-    this.changes = new FileChanges(ports, {
-      pending,
-      lookup,
-      renames: this.renames,
-      isRescuing: () => this.#purges.isRescuing,
-      noteOf: (file) => this.conversion.awaitNoteOf(file),
-      mark: (file, as) => this.#marks.markInGroup(file, as),
-    })
     this.dataFiles = new DataFiles({
       ...ports,
-      pathsBefore: (key) => this.renames.paths.pathsOf(key),
-      isAttachment: (key, note) => this.#lookup.isAttachment(key, note),
+      pathsBefore: (key) => this.unchanged.paths.pathsOf(key),
+      isAttachment: (key, note) => this.unchanged.isAttachment(key, note),
       onPurging: (id, addresses) => this.conversion.onPurging(id, addresses),
       changed: () => {
-        this.#invalidateNames()
+        this.#overlay.update({ kind: 'all' })
         this.#haveDataFilesChanged = true
       },
     })
+    const pending = new PendingChanges({ ...ports, changed: () => this.#onNamesChanged() }, this)
+    this.pending = pending
+    this.naming = pending.naming
+    this.#overlay = pending.overlay
+    this.unchanged = pending.overlay.unchanged
+    this.renames = new FileRenames(ports, pending)
+    this.changes = new FileChanges(ports, this)
+    this.marks = new FileMarks(ports, this)
     this.dataWriter = new DataWriter(ports, this)
     this.conversion = new Conversion(ports, this)
-    this.canvases = new Canvases({
-      contents: this,
-      records: () => this.records(),
-      names: () => this.names,
-    })
+    this.canvases = new Canvases(this)
     this.links = new NoteLinks(
       () => state().files.size + this.dataFiles.size > 0 || this.pending.hasAny,
       () => this.names,
@@ -117,12 +94,11 @@ export class Attachments {
     )
     this.#scanner = new LinkScanner(ports, this.links)
     this.#writer = new FileWriter(ports, this)
-    const toFetch = () => [...records(), ...this.pending.carried.records]
     const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
     serveContents(carrying)
     this.#fetcher = new Fetcher({
       ...carrying,
-      records: toFetch,
+      records: () => [...records(), ...pending.carried.records],
       onFetched: () => ports.changed(),
       onRoomChanged: () => ports.changed(),
     })
@@ -132,32 +108,19 @@ export class Attachments {
       onAccepted: () => this.#fetcher.scheduleScan(),
     })
     this.#holders = new Holders({ ...ports, records, here })
-    this.whereabouts = new Whereabouts(ports, this, {
+    this.whereabouts = new Whereabouts(ports, {
+      pending,
+      links: this.links,
       here,
       holders: this.#holders,
       exchange: this.#exchange,
       lacksRoom: (hash) => this.#fetcher.lacksRoom(hash),
-      attachmentRecords: () => this.#lookup.attachmentRecords(),
     })
-    this.#purges = new Purges(ports, {
+    this.purges = new Purges(ports, {
       pending,
+      dataFiles: this.dataFiles,
       here,
-      records: () => [...this.#lookup.namedRecords(), ...this.pending.replacements.records],
-      hasMoved: (file) =>
-        isRenameMarker(file) ||
-        (this.dataFiles.at(fileKey(file)) ?? this.renames.formerlyAt(fileKey(file))) !== null,
       onRemoved: () => this.#fetcher.scheduleScan(), // The content may have been named again meanwhile.
-    })
-    const { changes, renames, conversion, dataWriter } = this
-    const purges = this.#purges
-    this.#marks = new FileMarks(ports, {
-      naming,
-      lookup,
-      changes,
-      renames,
-      purges,
-      conversion,
-      dataWriter,
     })
   }
 
@@ -201,7 +164,7 @@ export class Attachments {
 
   /** The part of a tick that goes on while the device rests without a peer. */
   tickUpkeep(): void {
-    this.#purges.tick()
+    this.purges.tick()
     this.#ticks++
     if (this.#ticks % linkScanTicks === 0) this.#scanner.scan()
     if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
@@ -236,11 +199,9 @@ export class Attachments {
   /** Call after a file command has been applied. */
   onFilesApplied(result: FileResult): void {
     if (result.kind !== 'applied' || result.changed.length === 0) return
-    this.renames.onTableChanged()
-    this.changes.invalidate()
     this.pending.onApplied(result.changed)
-    for (const { state, hash } of result.changed) if (state === 'purged') this.#purges.add(hash)
-    this.#purges.rescue(result.changed)
+    for (const { state, hash } of result.changed) if (state === 'purged') this.purges.add(hash)
+    this.purges.rescue(result.changed)
     this.#onTableChanged(result.index)
   }
 
@@ -249,7 +210,7 @@ export class Attachments {
     let newest = 0
     for (const { changedAt } of this.#ports.state().files.values())
       newest = Math.max(newest, changedAt)
-    this.#purges.addEarlier().catch((error: unknown) => this.#ports.log.warn(`files: ${error}`))
+    this.purges.addEarlier().catch((error: unknown) => this.#ports.log.warn(`files: ${error}`))
     this.#onTableChanged(newest)
   }
 
@@ -258,26 +219,20 @@ export class Attachments {
    * documents catch up with it.
    */
   rescueAll(): void {
-    this.renames.onTableChanged()
-    this.changes.invalidate()
     this.pending.onStateReplaced()
-    this.#purges.rescue([...this.#ports.state().files.values()])
+    this.purges.rescue([...this.#ports.state().files.values()])
   }
 
   /** `index` is the log index of the latest change to the file table. */
   #onTableChanged(index: number): void {
     this.#holders.onTableChanged(index)
     this.#fetcher.scheduleScan()
+    this.pending.scheduler.schedule(this.renames)
+    this.#overlay.update({ kind: 'all' })
     this.#onNamesChanged()
   }
 
-  #invalidateNames(): void {
-    this.#names = null
-    this.changes.invalidate()
-  }
-
   #onNamesChanged(): void {
-    this.#invalidateNames()
     this.dataFiles.invalidateLayout()
     this.conversion.onFilesChanged()
     this.#ports.changed()
@@ -285,11 +240,10 @@ export class Attachments {
 
   /** The index that resolves links to files. */
   get names(): FileNames {
-    this.#names ??= new FileNames(this.records())
-    return this.#names
+    return this.#overlay.names
   }
 
-  /** Resolves a note's links, in order. Missing contents move to the front of the fetch queue. */
+  /** Resolves a note's links, in order. Missing contents go to the front of the fetch queue. */
   resolveLinks(home: LinkHome, links: readonly string[]): readonly (FileInfo | null)[] {
     const found = links.map((link) => this.names.find(link, home))
     const missing = found.flatMap((each) =>
@@ -324,21 +278,11 @@ export class Attachments {
     else yield toUtf8(text).subarray(from, to)
   }
 
-  /** Removes the content, unless it has a name. */
-  discard(hash: string): void {
-    this.#purges.add(hash)
-  }
-
-  readonly eraseDeleted: Purges['eraseDeleted'] = () => this.#purges.eraseDeleted()
-  readonly records: FileChanges['records'] = () => this.changes.records()
-  readonly at: FileChanges['at'] = (address) => this.changes.at(address)
-  /** The files without their pending renames, trashings and restorings. */
-  readonly unchanged: Pick<FileLookup, 'at' | 'records'> = {
-    at: (address) => this.#lookup.at(address),
-    records: () => this.#lookup.records(),
-  }
-  readonly committedAt: FileLookup['committedAt'] = (address) => this.#lookup.committedAt(address)
-  readonly mark: FileMarks['mark'] = (...args) => this.#marks.mark(...args)
+  readonly records: Overlay['records'] = () => this.#overlay.records()
+  readonly at: Overlay['at'] = (address) => this.#overlay.at(address)
+  readonly isCommitted: Overlay['isCommitted'] = (address) => this.#overlay.isCommitted(address)
+  readonly committedAt: FileLookup['committedAt'] = (address) => this.unchanged.committedAt(address)
+  readonly mark: FileMarks['mark'] = (...args) => this.marks.mark(...args)
   readonly info: Whereabouts['info'] = (record) => this.whereabouts.info(record)
   readonly isUnconfirmedBy: Whereabouts['isUnconfirmedBy'] = (...args) =>
     this.whereabouts.isUnconfirmedBy(...args)
@@ -351,24 +295,6 @@ export class Attachments {
   readonly store: FileWriter['store'] = (name, bytes) => this.#writer.store(name, bytes)
   readonly nameAll: FileWriter['nameAll'] = (...args) => this.#writer.nameAll(...args)
   readonly unpin: FileWriter['unpin'] = (hash) => this.#writer.unpin(hash)
-
-  /** The file that is shown under another path than this `fileKey`, which it had before a rename. */
-  formerlyAt(key: string): FileRecord | null {
-    const changed = this.changes.changedAt(key)
-    if (changed === null) return this.renames.formerlyAt(key)
-    return fileKey(changed) === key ? null : changed
-  }
-
-  /** The newest pending content of this file, and the reason that it is not committed yet. */
-  pendingReplacement(address: string): ReturnType<FileLookup['pendingReplacement']> {
-    const before = this.changes.changedAt(foldCase(address))?.beforeChanges
-    return this.#lookup.pendingReplacement(before === undefined ? address : addressOf(before))
-  }
-
-  /** Whether the group has the file as this device shows it. */
-  isCommitted(address: string): boolean {
-    return this.changes.changedAt(foldCase(address)) === null && this.#lookup.isCommitted(address)
-  }
 
   /** See `reimport`. */
   reimport(file: NamedFile, present: FileRecord): Result<Reimported> {

@@ -13,10 +13,9 @@ import { isFormerContent } from '../../../src-shared/files/replacing.ts'
 import type { LinkHome } from '../../../src-shared/markdown/paths.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 
-interface Ports {
-  readonly contents: Pick<Contents, 'read'>
+interface Files extends Pick<Contents, 'read'> {
   records(): Iterable<FileRecord>
-  names(): FileNames
+  readonly names: FileNames
 }
 
 interface CanvasContent {
@@ -36,7 +35,7 @@ const canvasBytesMax = 3 * canvasLengthMax
 
 /** Returns null if the content is not on this device, is too large, or is not UTF-8. */
 export async function readCanvasText(
-  contents: Ports['contents'],
+  contents: Pick<Contents, 'read'>,
   hash: string,
   size = canvasBytesMax + 1,
 ): Promise<string | null> {
@@ -46,24 +45,23 @@ export async function readCanvasText(
 }
 
 export class Canvases {
-  readonly #ports: Ports
+  readonly #files: Files
   /** The parsed contents from the last call of `all`, by hash. */
   #cache = new Map<string, CanvasContent>()
 
-  constructor(ports: Ports) {
-    this.#ports = ports
+  constructor(files: Files) {
+    this.#files = files
   }
 
   /** The canvases whose bytes are on this device. It includes trashed ones, but not the former contents that saving leaves in the trash. */
   async all(): Promise<readonly ParsedCanvas[]> {
-    const { contents, records } = this.#ports
     const cache = new Map<string, CanvasContent>()
     const canvases: ParsedCanvas[] = []
-    for (const record of [...records()].filter(isCanvas)) {
+    for (const record of [...this.#files.records()].filter(isCanvas)) {
       if (isFormerContent(record) || record.size > canvasBytesMax) continue
       const content =
         this.#cache.get(record.hash) ??
-        parseContent(await readCanvasText(contents, record.hash, record.size))
+        parseContent(await readCanvasText(this.#files, record.hash, record.size))
       if (content === null) continue
       cache.set(record.hash, content)
       canvases.push({ ...content, record })
@@ -82,7 +80,7 @@ export class Canvases {
       const { source, path: canvasPath, note } = record
       if (dataNotes && note !== undefined) continue
       const home = note === undefined ? homeOf(source, canvasPath) : noteHome(note)
-      const files = links().flatMap((link) => this.#ports.names().find(link, home) ?? [])
+      const files = links().flatMap((link) => this.#files.names.find(link, home) ?? [])
       for (const path of new Set(files.map(addressOf))) {
         if (path !== addressOf(record))
           uses.set(path, [...(uses.get(path) ?? []), addressOf(record)])

@@ -5,6 +5,7 @@ import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { AddFileError } from '../../storage/contents/contents.ts'
 import { type ApiError, notNow } from '../requests/errors.ts'
+import { type FilesByKey, otherFileAt } from './changes/change.ts'
 
 export const tooManyUploads: ApiError = notNow(
   message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
@@ -136,7 +137,10 @@ export function waitsForUpdate(path: string, devices: readonly string[]): Messag
   )
 }
 
-export function fileNameTaken(other: FileRecord): ApiError {
+/** Returns an error if another of the `files` has this path. */
+export function takenError(files: FilesByKey, file: FileRecord, to: string): ApiError | null {
+  const other = otherFileAt(files, file, to)
+  if (other === null) return null
   const path = addressOf(other)
   return userError(
     'name-taken',

@@ -32,7 +32,7 @@ export function pendingRecordOf(
 
 /** Trashes, restores or purges a file. False if the change did not commit, or the name now belongs to different content. */
 export async function markFile(
-  ports: PendingPorts,
+  ports: Omit<PendingPorts, 'changed'>,
   file: Pick<NamedFile, 'source' | 'path' | 'hash'>,
   as: FileRecord['state'],
 ): Promise<boolean> {

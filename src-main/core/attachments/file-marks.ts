@@ -9,16 +9,14 @@ import type { Conversion } from './data-notes/conversion.ts'
 import { isDataFile } from './data-notes/data-files.ts'
 import type { DataWriter } from './data-notes/data-writer.ts'
 import { notCommitted, purgeNeedsGroup } from './errors.ts'
-import type { FileLookup } from './file-lookup.ts'
 import type { FileRenames } from './file-renames.ts'
-import type { Naming } from './pending/naming.ts'
+import type { PendingChanges } from './pending/pending-changes.ts'
 import type { Purges } from './purges.ts'
 
 type Ports = Pick<AttachmentsPorts, 'proposalBlocker' | 'isCutOff' | 'mayPropose' | 'changing'>
 
 interface Parts {
-  readonly naming: Naming
-  readonly lookup: FileLookup
+  readonly pending: PendingChanges
   readonly changes: FileChanges
   readonly renames: FileRenames
   readonly purges: Purges
@@ -42,7 +40,7 @@ export class FileMarks {
     queue?: Wait,
   ): Result<Pick<Changed, 'state'>> {
     const { proposalBlocker, isCutOff, mayPropose } = this.#ports
-    const { changes, dataWriter } = this.#parts
+    const { pending, changes, dataWriter } = this.#parts
     const error = proposalBlocker?.()
     if (error) return fail(error)
     const address = addressOf(record)
@@ -53,7 +51,7 @@ export class FileMarks {
     if (queue !== undefined && isCutOff()) return fail(purgeNeedsGroup(address))
     const isClear = await changes.untilCommitted(address)
     // If the file's rename was dropped, its address may be another file's now.
-    const file = record.beforeChanges === undefined ? record : changes.at(address)
+    const file = record.beforeChanges === undefined ? record : pending.overlay.at(address)
     const marked =
       isClear && file?.hash === record.hash ? await this.markInGroup(file, as) : fail(notCommitted)
     if (marked.ok) return ok({})
@@ -62,13 +60,13 @@ export class FileMarks {
 
   /** Needs a majority, and a file without pending changes. */
   async markInGroup(record: FileRecord, as: FileRecord['state']): Result<null> {
-    const { naming, lookup, renames, purges, conversion, dataWriter } = this.#parts
+    const { pending, renames, purges, conversion, dataWriter } = this.#parts
     const note = isDataFile(record) ? record : await conversion.awaitNoteOf(record)
     if (note !== null) return dataWriter.mark(note, as)
-    const waiting = lookup.pendingReplacement(addressOf(record))
+    const waiting = pending.overlay.unchanged.pendingReplacement(addressOf(record))
     if (waiting !== null) return fail(notNow(waiting.reason))
     if (as === 'purged' && !(await renames.purgeLeftovers(record))) return fail(notCommitted)
-    const mark = () => naming.mark(record, as)
+    const mark = () => pending.naming.mark(record, as)
     const purge = () => this.#ports.changing([record], () => purges.runUserPurge(record, mark))
     const isDone = await (as === 'purged' ? purge() : mark())
     return isDone ? ok(null) : fail(notCommitted)

@@ -21,23 +21,14 @@ import {
 } from '../../../src-shared/files/file.ts'
 import { joinPath } from '../../../src-shared/notes/file-path.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
-import { type ApiError, notNow, type Result } from '../requests/errors.ts'
+import { notNow, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
-import { fileNameTaken, noSuchFile, notCommitted, unusablePath } from './errors.ts'
+import { noSuchFile, notCommitted, takenError, unusablePath } from './errors.ts'
 import { markCommand, proposeCommand } from './file-commands.ts'
-import { FormerPaths } from './former-paths.ts'
+import type { FileLookup } from './pending/file-lookup.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
 import { namesPerCommand } from './pending/ports.ts'
 import { type Job, proposeAgainMs } from './pending/scheduler.ts'
-
-interface Files {
-  readonly pending: PendingChanges
-  /** Without the pending renames, which are carried out here one by one. */
-  readonly lookup: {
-    at(address: string): FileRecord | null
-    isCommitted(address: string): boolean
-  }
-}
 
 /** How long a rename waits for a leader, in ms. */
 const leaderWaitMs = 5_000
@@ -47,36 +38,15 @@ const proposalsMax = 5
 export class FileRenames implements Job {
   readonly activity = 'after a rename'
   readonly #ports: AttachmentsPorts
-  readonly #files: Files
-  #paths: FormerPaths | null = null
+  readonly #replacements: PendingChanges['replacements']
+  /** Without the pending renames, which are carried out here one by one. */
+  readonly #files: FileLookup
 
-  constructor(ports: AttachmentsPorts, files: Files) {
+  constructor(ports: AttachmentsPorts, { replacements, overlay, scheduler }: PendingChanges) {
     this.#ports = ports
-    this.#files = files
-    files.pending.scheduler.schedule(this)
-  }
-
-  get paths(): FormerPaths {
-    this.#paths ??= new FormerPaths(this.#ports.state().files)
-    return this.#paths
-  }
-
-  /** Call after the table has changed. */
-  onTableChanged(): void {
-    this.#paths = null
-    this.#files.pending.scheduler.schedule(this)
-  }
-
-  /** Adds the former paths to a record. Returns null for a marker or a leftover. */
-  toVisible(record: FileRecord | null): FileRecord | null {
-    if (record === null || record.note !== undefined) return record
-    return this.paths.isHidden(record) ? null : this.paths.describe(record)
-  }
-
-  /** The file that had this `fileKey` before it was renamed. */
-  formerlyAt(key: string): FileRecord | null {
-    const target = this.paths.targetOf(key)
-    return target === null ? null : this.#files.lookup.at(target)
+    this.#replacements = replacements
+    this.#files = overlay.unchanged
+    scheduler.schedule(this)
   }
 
   /** Waits for a leader and catches up with the group. Returns false if there is no majority. */
@@ -85,29 +55,22 @@ export class FileRenames implements Job {
     return (await conditions.until(mayPropose, leaderWaitMs)) && catchUp()
   }
 
-  /** Returns an error if another file has this path. A former path of another file counts as free. */
-  takenError(file: FileRecord, path: string): ApiError | null {
-    const key = fileKey({ source: file.source, path })
-    const other = key === fileKey(file) ? null : this.#files.lookup.at(key)
-    return other !== null && fileKey(other) === key ? fileNameTaken(other) : null
-  }
-
   /** Resolves when the group has the file at `path`, within its source. A second call finishes an interrupted one. */
   async rename(address: string, path: string): Result<null> {
     if (!(await this.reachGroup())) return fail(notCommitted)
-    const file = this.#files.lookup.at(address)
+    const file = this.#files.at(address)
     if (file === null) return fail(noSuchFile)
     // The table ignores case, so a change of case alone goes through a temporary path.
     if (file.path !== path && fileKey(file) === fileKey({ ...file, path })) {
-      const moved = await this.#move(address, this.#temporaryPathOf(file))
-      if (!moved.ok) return moved
+      const renamed = await this.#commitRename(address, this.#temporaryPathOf(file))
+      if (!renamed.ok) return renamed
     }
-    return this.#move(address, path)
+    return this.#commitRename(address, path)
   }
 
   /** Call before a file is purged, because its leftovers would become visible again without it. */
   purgeLeftovers(file: FileRecord): Promise<boolean> {
-    const { paths } = this
+    const { paths } = this.#files
     return this.#purge(
       paths.leftovers.filter((each) => paths.targetOf(fileKey(each)) === fileKey(file)),
     )
@@ -124,56 +87,58 @@ export class FileRenames implements Job {
     await this.#purge(this.#obsoleteRecords().slice(0, namesPerCommand))
   }
 
-  async #move(address: string, path: string): Result<null> {
+  async #commitRename(address: string, path: string): Result<null> {
     const { clock, selfId, state } = this.#ports
-    const { replacements } = this.#files.pending
-    const file = this.#files.lookup.at(address)
+    const file = this.#files.at(address)
     if (file === null) return fail(noSuchFile)
     if (file.path === path) return ok(null)
     if (file.note !== undefined) return fail(notCommitted)
-    if (!this.#files.lookup.isCommitted(address)) return fail(notNow(replacements.reasonFor(file)))
-    const moved: NamedFile = { ...file, path }
-    const marker = this.paths.markerFor(file.path, moved)
+    if (!this.#files.isCommitted(address)) return fail(notNow(this.#replacements.reasonFor(file)))
+    const renamed: NamedFile = { ...file, path }
+    const marker = this.#files.paths.markerFor(file.path, renamed)
     const error =
-      validatePath(marker.path) === null ? this.takenError(file, path) : unusablePath(path)
+      validatePath(marker.path) === null ? takenError(this.#files, file, path) : unusablePath(path)
     if (error !== null) return fail(error)
     // A rename back to a former path must purge the leftover there first. Any other purge of it that is still in flight is rejected as
     // stale once the path has a new record.
-    const inTheWay = this.paths.leftovers.filter((each) => fileKey(each) === fileKey(moved))
+    const inTheWay = this.#files.paths.leftovers.filter(
+      (each) => fileKey(each) === fileKey(renamed),
+    )
     if (!(await this.#purge(inTheWay))) return fail(notCommitted)
     const header = { client: selfId, at: clock.wall() }
-    const command = { kind: 'files.add', ...header, files: [moved, marker] } as const
-    await this.#ports.changing([file, moved], () =>
+    const command = { kind: 'files.add', ...header, files: [renamed, marker] } as const
+    await this.#ports.changing([file, renamed], () =>
       this.#commit([command], () => state().files.has(fileKey(marker))),
     )
-    await this.#purge(this.paths.markers)
-    const now = this.#files.lookup.at(address)
-    return now?.path === path ? ok(null) : fail(this.takenError(now ?? file, path) ?? notCommitted)
+    await this.#purge(this.#files.paths.markers)
+    const now = this.#files.at(address)
+    return now?.path === path
+      ? ok(null)
+      : fail(takenError(this.#files, now ?? file, path) ?? notCommitted)
   }
 
   #temporaryPathOf({ source, path, hash }: FileRecord): string {
     const beside = (name: string): string => joinPath(folderOf(path), name)
     const isTaken = (name: string): boolean =>
-      this.#files.lookup.at(addressOf({ source, path: beside(name) })) !== null
+      this.#files.at(addressOf({ source, path: beside(name) })) !== null
     return beside(numberUntilFree(addHashSuffix(portableFileName(fileNameOf(path)), hash), isTaken))
   }
 
   /** Leftovers stay while a member is older than format 5. It knows no former paths, so its links need them. */
   #obsoleteRecords(): readonly FileRecord[] {
-    const { markers, leftovers } = this.paths
+    const { markers, leftovers } = this.#files.paths
     return leftovers.length > 0 && usesDataNotes(this.#ports.state())
       ? [...markers, ...leftovers]
       : markers
   }
 
-  /** Moves pending replacements to the file's new path, if they were saved before this device learned of the rename. */
+  /** Gives pending replacements the file's new path, if they were saved before this device learned of the rename. */
   async #redirectReplacements(): Promise<void> {
-    const { replacements } = this.#files.pending
-    for (const replacement of replacements.pending) {
-      const target = this.formerlyAt(fileKey(replacement.file))
+    for (const replacement of this.#replacements.pending) {
+      const target = this.#files.formerlyAt(fileKey(replacement.file))
       if (target === null) continue
-      await replacements.add({ ...replacement.file, path: target.path }, replacement.baseHash)
-      await replacements.drop([replacement])
+      await this.#replacements.add({ ...replacement.file, path: target.path }, replacement.baseHash)
+      await this.#replacements.drop([replacement])
     }
   }
 

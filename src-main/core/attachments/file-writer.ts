@@ -19,31 +19,30 @@ import { isReadableFile } from './data-notes/file-identity.ts'
 import { addError } from './errors.ts'
 import { type BasedFile, mayMerge, mergeAndStore } from './merged-contents.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
+import type { Purges } from './purges.ts'
 
 type Ports = Pick<
   AttachmentsPorts,
   'contents' | 'isClosed' | 'proposalBlocker' | 'room' | 'state' | 'writeBlocker'
 >
 
-/** The files as this device shows them. */
-interface VisibleFiles {
+interface Parts {
   readonly pending: PendingChanges
   readonly dataWriter: DataWriter
   readonly changes: Pick<FileChanges, 'beforeReplacing'>
-  /** Removes the content, unless it has a name. */
-  discard(hash: string): void
-  at(address: string): FileRecord | null
-  isCommitted(address: string): boolean
+  readonly purges: Pick<Purges, 'add'>
 }
 
 export class FileWriter {
   readonly #ports: Ports
-  readonly #files: VisibleFiles
+  readonly #parts: Parts
+  readonly #overlay: PendingChanges['overlay']
   readonly #replaceLock = new Lock()
 
-  constructor(ports: Ports, files: VisibleFiles) {
+  constructor(ports: Ports, parts: Parts) {
     this.#ports = ports
-    this.#files = files
+    this.#parts = parts
+    this.#overlay = parts.pending.overlay
   }
 
   /** Stores a file under the given path, or under a similar path if that one is taken. Resolves when bytes and name are durable here. */
@@ -53,7 +52,7 @@ export class FileWriter {
     isAvoided?: (name: string, hash: string) => boolean,
   ): Result<NamedFile> {
     return this.#storeAndName(named.path, bytes, (content) =>
-      this.#files.pending.naming.name(
+      this.#parts.pending.naming.name(
         { ...named, ...content },
         { isAvoided: (name) => isAvoided?.(name, content.hash) === true },
       ),
@@ -63,7 +62,7 @@ export class FileWriter {
   /** Like `put`, for a path that texts may link to already. Without a majority, a free path gets no hash suffix. */
   putLinked(named: Pick<NamedFile, 'source' | 'path'>, bytes: ByteChunks): Result<NamedFile> {
     return this.#storeAndName(named.path, bytes, (content) =>
-      this.#files.pending.naming.name({ ...named, ...content }, { isLinked: true }),
+      this.#parts.pending.naming.name({ ...named, ...content }, { isLinked: true }),
     )
   }
 
@@ -77,13 +76,13 @@ export class FileWriter {
   async replace(
     address: string,
     bytes: ByteChunks,
-    { baseHash = this.#files.at(address)?.hash }: { readonly baseHash?: string } = {},
+    { baseHash = this.#overlay.at(address)?.hash }: { readonly baseHash?: string } = {},
   ): Result<{
     readonly hash: string
     readonly state: 'committed' | 'saved'
     readonly isMerged: boolean
   }> {
-    const known = this.#files.at(address) ?? this.#ports.state().files.get(foldCase(address))
+    const known = this.#overlay.at(address) ?? this.#ports.state().files.get(foldCase(address))
     const error = known?.note === undefined ? this.#ports.proposalBlocker?.() : null
     if (error) return fail(error)
     const { source, path } = known ?? { source: '', path: address }
@@ -94,12 +93,12 @@ export class FileWriter {
       const file = { source, path, ...content }
       // One at a time, so that each sees the one before it.
       const saved = this.#replaceLock.run(async (): Result<boolean> => {
-        const visible = this.#files.at(address)
+        const visible = this.#overlay.at(address)
         if (isDataFile(visible)) return this.#writeNote(visible, file, baseHash ?? visible.hash)
         // After a crash the writer may know a name that this device has yet to apply again.
         const isWriterAhead = known === undefined && baseHash !== undefined
         if (visible === null && !isWriterAhead) {
-          await this.#files.pending.naming.assignAll([file])
+          await this.#parts.pending.naming.assignAll([file])
           return ok(false)
         }
         return ok(await this.#addReplacement({ file, baseHash: baseHash ?? hash }, visible))
@@ -108,9 +107,9 @@ export class FileWriter {
     })
     if (!stored.ok) return stored
     const { hash, merged } = stored.value
-    if (isDataFile(this.#files.at(address))) this.#files.discard(hash)
+    if (isDataFile(this.#overlay.at(address))) this.#parts.purges.add(hash)
     if (!merged.ok) return merged
-    const state = this.#files.isCommitted(address) ? 'committed' : 'saved'
+    const state = this.#overlay.isCommitted(address) ? 'committed' : 'saved'
     return ok({ hash, state, isMerged: merged.value })
   }
 
@@ -119,10 +118,10 @@ export class FileWriter {
    * overwrites such changes, and becomes a conflict copy instead.
    */
   async #writeNote(visible: DataFile, file: NamedFile, baseHash: string): Result<boolean> {
-    const { dataWriter } = this.#files
+    const { dataWriter } = this.#parts
     const isStale = baseHash !== visible.hash
     if (isStale && dataWriter.hasUnmergedSave(visible)) {
-      await this.#files.pending.replacements.add(file, baseHash)
+      await this.#parts.pending.replacements.add(file, baseHash)
       return ok(true)
     }
     const text = await dataWriter.readText(file)
@@ -145,10 +144,10 @@ export class FileWriter {
     const active = visible?.state === 'active' ? visible : null
     const add = async ({ file, baseHash }: BasedFile): Promise<void> => {
       if (file.hash === active?.hash) return
-      if (visible !== null) await this.#files.changes.beforeReplacing(visible, file.hash)
+      if (visible !== null) await this.#parts.changes.beforeReplacing(visible, file.hash)
       // It is committed before the file's pending renames, so under the path that the group knows.
       const { path } = visible?.beforeChanges ?? visible ?? file
-      await this.#files.pending.replacements.add({ ...file, path }, baseHash)
+      await this.#parts.pending.replacements.add({ ...file, path }, baseHash)
     }
     const { contents } = this.#ports
     const isMerged =
@@ -168,7 +167,7 @@ export class FileWriter {
     if (!content.ok) return content
     try {
       const file = await name(content.value)
-      // If this device began to move to another group meanwhile, the name may be left behind. Do not report it as saved.
+      // If this device began to join another group meanwhile, the name may be left behind. Do not report it as saved.
       const error = this.#ports.writeBlocker()
       return error === null ? ok(file) : fail(error)
     } catch (error) {
@@ -181,14 +180,14 @@ export class FileWriter {
   }
 
   /**
-   * Gives stored contents these free names. `times` dates some of them. Rejects if this device is moving to another group, where the names
+   * Gives stored contents these free names. `times` dates some of them. Rejects if this device is joining another group, where the names
    * may not follow.
    */
   async nameAll(
     files: readonly NamedFile[],
     times: ReadonlyMap<NamedFile, string> = new Map(),
   ): Promise<void> {
-    const { naming } = this.#files.pending
+    const { naming } = this.#parts.pending
     await naming.assignAll(files.filter((file) => !times.has(file)))
     for (const [file, at] of times) await naming.assignDated(file, at)
     const error = files.length === 0 ? null : this.#ports.writeBlocker()
@@ -202,8 +201,8 @@ export class FileWriter {
   /** Stores and pins bytes without a name. The caller must call `unpin` after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteChunks): Result<Content> {
     // Saving a canvas or a view spec is an edit, which the reserve is for.
-    const source = isEditedInQuire({ path: name }) ? bytes : this.#leavingReserve(name, bytes)
-    const added = await this.#ports.contents.add(name, source)
+    const chunks = isEditedInQuire({ path: name }) ? bytes : this.#leavingReserve(name, bytes)
+    const added = await this.#ports.contents.add(name, chunks)
     if (!added.ok) return fail(addError(name, added.error))
     const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
     if (error !== null) this.unpin(added.value.hash)

@@ -32,7 +32,9 @@ import type { NotesState } from '../../logic/replicated/state.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { readCanvasText } from './canvases.ts'
+import type { DataFiles } from './data-notes/data-files.ts'
 import { isFormerData } from './data-notes/file-versions.ts'
+import { isRenameMarker } from './former-paths.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
 import { proposeAgainMs } from './pending/scheduler.ts'
 
@@ -52,13 +54,10 @@ export interface PurgesPorts {
 }
 
 interface Files {
+  readonly dataFiles: DataFiles
   readonly pending: PendingChanges
   /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
-  /** The files that are not purged. */
-  records(): Iterable<FileRecord>
-  /** Whether the file has left the table because it was renamed or became a note. */
-  hasMoved(file: FileRecord): boolean
   /** Called after a content was removed. */
   onRemoved(): void
 }
@@ -108,12 +107,12 @@ export class Purges {
 
   /** Removes the purged contents without waiting for a tick. False: one has to wait. Rejects as the disk does. */
   async eraseDeleted(): Promise<boolean> {
-    const { pending, records } = this.#files
+    const { pending } = this.#files
     await this.addEarlier()
     await Promise.allSettled(this.#removals.values())
     for (const hash of this.#removals.keys()) this.add(hash)
     this.#removals.clear()
-    for (const { hash } of records()) this.#purged.delete(hash)
+    for (const { hash } of this.#named()) this.#purged.delete(hash)
     this.#removeUnnamed()
     const isDone = [...this.#purged].every((hash) => pending.needsContent(hash))
     await Promise.all(this.#removals.values())
@@ -147,12 +146,26 @@ export class Purges {
         file.state === 'purged' &&
         here?.has(file.hash) &&
         !this.#purging.has(fileKey(file)) &&
-        !this.#files.hasMoved(file),
+        !this.#livesOn(file),
     )
     const restored = purged.filter((file) => this.#files.pending.changes.isRestoring(file))
     if (purged.length === 0) return
     this.#keep([...restored, ...this.#findNewlyLinked(purged, this.#pendingTexts())])
     void this.#rescueForAttachments(purged)
+  }
+
+  /** The files that are not purged, with all their pending contents. */
+  #named(): readonly FileRecord[] {
+    const { overlay, replacements } = this.#files.pending
+    return [...overlay.unchanged.namedRecords(), ...replacements.records]
+  }
+
+  /** Whether the record has left the table only because its file was renamed or became a note. */
+  #livesOn(file: FileRecord): boolean {
+    const { pending, dataFiles } = this.#files
+    const key = fileKey(file)
+    if (isRenameMarker(file) || dataFiles.at(key) !== null) return true
+    return pending.overlay.unchanged.formerlyAt(key) !== null
   }
 
   #keep(files: Iterable<FileRecord>): void {
@@ -219,7 +232,7 @@ export class Purges {
         if (before.some((counts) => count <= (counts.get(link) ?? 0))) continue
         names ??= new FileNames([
           ...purged.map((record) => ({ ...record, state: 'active' as const })),
-          ...this.#files.records(),
+          ...this.#named(),
         ])
         const target = names.find(link, home)
         const record = target === null ? undefined : byKey.get(fileKey(target))
@@ -255,10 +268,10 @@ export class Purges {
    */
   #removeUnnamed(): void {
     const { contents, applied, logged, isProvisional, isClosed } = this.#ports
-    const { pending, here, records } = this.#files
+    const { pending, here } = this.#files
     if (this.#purged.size === 0 || isProvisional || here() === null || applied() < logged()) return
     if (this.isRescuing || isClosed()) return
-    for (const { hash } of records()) this.#purged.delete(hash)
+    for (const { hash } of this.#named()) this.#purged.delete(hash)
     for (const hash of this.#purged) {
       if (pending.needsContent(hash) || contents.isReceiving(hash)) continue
       this.#purged.delete(hash)

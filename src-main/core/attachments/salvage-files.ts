@@ -3,9 +3,9 @@ import { type FileRecord, type FileTable, fileKey } from '../../../src-shared/fi
 import { hasRecordOf, pathBeside } from '../../../src-shared/files/replacing.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { namesDir } from '../notes/stored-list.ts'
-import { applyChanges } from './changes/change.ts'
+import { ChangedFiles } from './changes/change.ts'
 import { pendingRecordOf } from './file-commands.ts'
-import { shownFiles } from './former-paths.ts'
+import { FormerPaths, shownFiles } from './former-paths.ts'
 import type { QueueFormat } from './pending/durable-queue.ts'
 import { batchFiles, changeFiles, commandFiles, replacementFiles } from './pending/formats.ts'
 
@@ -24,7 +24,10 @@ export async function salvageFiles(disk: Disk, table: FileTable): Promise<readon
     files.set(fileKey(salvaged), salvaged)
   }
   const changes = (await readQueue(disk, changeFiles)).filter(({ doneAt }) => doneAt === undefined)
-  const { shown } = applyChanges(files.values(), changes)
+  const paths = new FormerPaths(table)
+  const unchangedAt = (key: string) =>
+    files.get(key) ?? files.get(paths.targetOf(key) ?? '') ?? null
+  const { shown } = new ChangedFiles(unchangedAt, changes)
   return Array.from(files, ([key, file]) => shown.get(key) ?? file)
 }
 

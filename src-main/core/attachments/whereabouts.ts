@@ -6,45 +6,33 @@
 import { type DeviceId, isPhoneId, type NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
-import type { FileNames } from '../../../src-shared/files/links.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import type { LinkHome } from '../../../src-shared/markdown/paths.ts'
 import { aliasOf } from '../../logic/edits/parcels/slots.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { Exchange } from './carried/exchange.ts'
-import type { FileChanges } from './changes/file-changes.ts'
 import { isDataFile } from './data-notes/data-files.ts'
 import type { Holders } from './holders.ts'
 import type { NoteLinks } from './note-links.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
 
-interface VisibleFiles {
-  readonly pending: PendingChanges
-  readonly changes: Pick<FileChanges, 'keys'>
-  readonly links: NoteLinks
-  readonly names: FileNames
-  committedAt(address: string): FileRecord | null
-}
-
 interface Parts {
+  readonly pending: PendingChanges
+  readonly links: NoteLinks
   readonly holders: Holders
   readonly exchange: Exchange
   /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
   lacksRoom(hash: string): boolean
-  /** The files without the data notes. */
-  attachmentRecords(): Iterable<FileRecord>
 }
 
 export class Whereabouts {
   readonly #ports: AttachmentsPorts
-  readonly #files: VisibleFiles
   readonly #parts: Parts
 
-  constructor(ports: AttachmentsPorts, files: VisibleFiles, parts: Parts) {
+  constructor(ports: AttachmentsPorts, parts: Parts) {
     this.#ports = ports
-    this.#files = files
     this.#parts = parts
   }
 
@@ -53,33 +41,34 @@ export class Whereabouts {
    * new files are left out, because the edit of the note that links to them is counted already.
    */
   get unsentCount(): number {
-    const { hasAny, naming, carried, replacements } = this.#files.pending
+    const { hasAny, naming, carried, replacements, overlay } = this.#parts.pending
     if (!hasAny) return 0
     const { selfId, memberIds } = this.#ports
     const shared = carried.records.filter((file) => file.client === selfId && isEditedInQuire(file))
     const added = [
       ...naming.unshared.filter(
-        (file) => isEditedInQuire(file) && this.#files.committedAt(addressOf(file)) === null,
+        (file) => isEditedInQuire(file) && overlay.unchanged.committedAt(addressOf(file)) === null,
       ),
       ...shared.filter((file) => !memberIds().some((id) => this.#parts.exchange.has(id, file))),
     ]
     const keys = [...added, ...replacements.latest].map(fileKey)
-    return new Set([...keys, ...this.#files.changes.keys]).size
+    return new Set([...keys, ...overlay.changed.shown.keys()]).size
   }
 
   /** Returns a test for whether a member holds every file that the note links to; null if no member can lack one. */
   hasFiles(note: NoteId): ((member: DeviceId) => boolean) | null {
     // The usual case needs no parse of the note.
-    if (!this.#files.pending.hasAny && this.#parts.holders.isAllHeld) return null
+    if (!this.#parts.pending.hasAny && this.#parts.holders.isAllHeld) return null
     return (member) =>
-      this.#files.links
+      this.#parts.links
         .filesOf(note)
         .every((file) => isDataFile(file) || this.#parts.holders.has(member, file))
   }
 
   /** Filters `members` to those that are known to hold every file that the text links to, pending files included. */
   withFilesOf(text: string, home: LinkHome, members: readonly DeviceId[]): DeviceId[] {
-    const files = members.length === 0 ? [] : [...this.#files.names.filesUsedBy(text, home)]
+    const { overlay } = this.#parts.pending
+    const files = members.length === 0 ? [] : [...overlay.names.filesUsedBy(text, home)]
     return members.filter((id) => files.every((file) => isDataFile(file) || this.#holds(id, file)))
   }
 
@@ -148,7 +137,7 @@ export class Whereabouts {
   /** Names of the files that this member may hold and no other member is known to hold. */
   onlyOn(member: DeviceId): readonly string[] {
     const others = this.#ports.memberIds().filter((id) => id !== member)
-    return [...this.#parts.attachmentRecords()]
+    return [...this.#parts.pending.overlay.unchanged.attachmentRecords()]
       .filter((record) => this.#parts.holders.mayHave(member, record))
       .filter((record) => !others.some((id) => this.#parts.holders.has(id, record)))
       .map(({ path }) => fileNameOf(path))

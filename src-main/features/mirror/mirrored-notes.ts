@@ -339,7 +339,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     pendingReason: (file: FileRecord): Text | null =>
       isEditedInQuire(file)
         ? null
-        : (attachments.pendingReplacement(addressOf(file))?.reason ?? null),
+        : (attachments.pending.overlay.pendingReplacement(addressOf(file))?.reason ?? null),
     /** The attachment that a mirror has added under this path. */
     fileFoundAt: (path: string): FileRecord | null =>
       attachments.at(addressOf({ source: mirrorSource, path })),

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { DataFiles } from '../../../src-main/core/attachments/data-notes/data-files.ts'
 import { PendingChanges } from '../../../src-main/core/attachments/pending/pending-changes.ts'
 import { ConditionWaiter } from '../../../src-main/logic/scheduling/condition-waiter.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
@@ -22,7 +23,7 @@ function alone(
   saved = { commit: 0 },
 ): PendingChanges {
   const clock = new ManualClock()
-  return new PendingChanges({
+  const ports = {
     changing: (_files, work) => work(),
     disk,
     clock,
@@ -38,7 +39,8 @@ function alone(
     propose: () => {
       throw new Error('nobody leads')
     },
-  })
+  }
+  return new PendingChanges(ports, { dataFiles: DataFiles.from([]) })
 }
 
 test('an uncommitted file name is proposed again after a restart', async () => {
@@ -146,7 +148,7 @@ test('new content that was saved offline follows a rename', async () => {
   away.catchUp()
   await away.attachments.replace('a.png', [Buffer.from('New map')])
   const renamed = fileOf('b.png', 'Map')
-  for (const file of [renamed, away.attachments.renames.paths.markerFor('a.png', renamed)])
+  for (const file of [renamed, away.attachments.unchanged.paths.markerFor('a.png', renamed)])
     world.add(file)
   away.catchUp()
   await world.reachGroup([away])

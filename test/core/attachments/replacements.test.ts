@@ -1,6 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { DataFiles } from '../../../src-main/core/attachments/data-notes/data-files.ts'
 import { PendingChanges } from '../../../src-main/core/attachments/pending/pending-changes.ts'
 import { proposeAgainMs } from '../../../src-main/core/attachments/pending/scheduler.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
@@ -12,6 +13,11 @@ import { LyingDisk } from '../../support/lying-disk.ts'
 import { quiet } from '../../support/replica-world.ts'
 import { cases } from '../../support/volume.ts'
 
+const parts = {
+  dataFiles: DataFiles.from([]),
+  conversion: { willConvert: async () => false },
+  fetchNow: async () => undefined,
+}
 const key = 'board.png'
 const fileWith = (content: number) => ({
   source: '',
@@ -38,22 +44,25 @@ function newWorld(first = fileWith(0), ports = {}) {
       replacements: null,
       async restart() {
         device.disk = device.disk.crash(() => false)
-        const pending = new PendingChanges({
-          changing: (_files, work) => work(),
-          ...ports,
-          catchUp: async () => device.index === world.log.length + 1,
-          disk: device.disk,
-          clock,
-          selfId,
-          log: quiet,
-          state: () => state,
-          applied: () => device.index,
-          savedCommit: () => device.index + device.unapplied,
-          mayPropose: () => true,
-          isClosed: () => false,
-          changed: () => undefined,
-          propose: (entry) => world.sent.push(entry),
-        })
+        const pending = new PendingChanges(
+          {
+            changing: (_files, work) => work(),
+            ...ports,
+            catchUp: async () => device.index === world.log.length + 1,
+            disk: device.disk,
+            clock,
+            selfId,
+            log: quiet,
+            state: () => state,
+            applied: () => device.index,
+            savedCommit: () => device.index + device.unapplied,
+            mayPropose: () => true,
+            isClosed: () => false,
+            changed: () => undefined,
+            propose: (entry) => world.sent.push(entry),
+          },
+          parts,
+        )
         await pending.open()
         device.replacements = pending.replacements
       },
@@ -129,7 +138,7 @@ test('[P5] [F6] whatever is delayed, repeated or restarted, the saves of a canva
         unpin: () => undefined,
       }
       const first = contentOf(canvasText([]))
-      const { world, devices } = newWorld(first, { contents, fetchNow: async () => undefined })
+      const { world, devices } = newWorld(first, { contents })
       const cardsOn = ({ hash }) => readCanvas(texts[Number(hash)]).nodes
       const expected = new Set<string>()
       for (const device of devices) await device.restart()

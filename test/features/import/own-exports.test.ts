@@ -123,7 +123,7 @@ test('links and cards that were in Trash during a rename find their files in ano
   expect(await bring(here, files)).toMatchObject({ refused: [], warnings: [] })
   await noteAt(here, 'Holiday.canvas')
   const { attachments } = await here.member()
-  await until('the markers are gone', () => attachments.renames.paths.markers.length === 0)
+  await until('the markers are gone', () => attachments.unchanged.paths.markers.length === 0)
   const gas = await noteOn(here, 'Gas')
   expect(gas.text).toBe(body)
   expect((await hashesOn(here, gas.id)).sort()).toEqual(

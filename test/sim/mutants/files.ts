@@ -53,7 +53,7 @@ export const filesMutants: readonly Mutant[] = [
   {
     name: 'bytes go though another name has them',
     file: 'src-main/core/attachments/purges.ts',
-    from: '    for (const { hash } of records()) this.#purged.delete(hash)\n    for (const hash of this.#purged) {',
+    from: '    for (const { hash } of this.#named()) this.#purged.delete(hash)\n    for (const hash of this.#purged) {',
     to: '    for (const hash of this.#purged) {',
     tests: ['test/core/attachments/devices.test.ts'],
   },

@@ -12,12 +12,13 @@ import {
 } from '../../../../src-shared/files/file.ts'
 import type { ApiError, Result } from '../../requests/errors.ts'
 import type { AttachmentsPorts } from '../attachments-ports.ts'
-import { notCommitted } from '../errors.ts'
-import type { FileLookup } from '../file-lookup.ts'
+import type { Conversion } from '../data-notes/conversion.ts'
+import { notCommitted, takenError } from '../errors.ts'
 import type { FileRenames } from '../file-renames.ts'
 import type { PendingChanges } from '../pending/pending-changes.ts'
 import { commitWaitMs } from '../pending/ports.ts'
 import type { Job } from '../pending/scheduler.ts'
+import type { Purges } from '../purges.ts'
 import { type DroppedChange, type FileChange, keysOf, subjectOf } from './change.ts'
 
 /** The value has the notes whose links were rewritten. An error means that the change was dropped. */
@@ -32,14 +33,11 @@ export interface LinkedRenames {
 
 export interface CommitterParts {
   readonly pending: PendingChanges
-  readonly renames: FileRenames
-  /** The files without the pending changes. */
-  readonly lookup: Pick<FileLookup, 'at'>
-  /** Whether a purged file is about to get its name back. */
-  isRescuing(): boolean
-  /** Waits for the file's note, if it is about to become one. */
-  noteOf(file: FileRecord): Promise<FileRecord | null>
-  mark(file: FileRecord, as: FileRecord['state']): Result<null>
+  readonly renames: Pick<FileRenames, 'reachGroup'>
+  readonly purges: Pick<Purges, 'isRescuing'>
+  readonly conversion: Pick<Conversion, 'awaitNoteOf'>
+  /** Trashes or restores a file that has no pending changes. */
+  readonly marks: { markInGroup(file: FileRecord, as: FileRecord['state']): Result<null> }
 }
 
 /** The refusals of a rename that are about the new name, and would be repeated. */
@@ -119,9 +117,9 @@ export class ChangeCommitter implements Job {
   /** The oldest change that can be committed now. The name and the new contents of its file go first, and so do its earlier changes. */
   #next(): readonly [number, FileChange] | null {
     const { mayPropose, writeBlocker, isClosed } = this.#ports
-    const { pending, isRescuing } = this.#parts
+    const { pending, purges } = this.#parts
     if (pending.changes.size === 0 || !mayPropose()) return null
-    if (isClosed() || writeBlocker() !== null || isRescuing()) return null
+    if (isClosed() || writeBlocker() !== null || purges.isRescuing) return null
     const busy = pending.keysAhead
     for (const entry of pending.changes.waiting()) {
       const keys = keysOf(entry[1])
@@ -133,18 +131,19 @@ export class ChangeCommitter implements Job {
 
   /** Null: it has to be tried again. */
   async #commit(change: FileChange, renames: LinkedRenames): Promise<ChangeOutcome | null> {
-    const { lookup, noteOf, mark } = this.#parts
+    const { pending, conversion, marks } = this.#parts
+    const { unchanged } = pending.overlay
     const { action } = change
-    const found = subjectOf(change, (key) => lookup.at(key))
+    const found = subjectOf(change, unchanged)
     if (found === null) return this.#dropOutdated(change)
-    const file = (await noteOf(found)) ?? found
+    const file = (await conversion.awaitNoteOf(found)) ?? found
     if (action.kind !== 'rename') {
-      const marked = await mark(file, action.kind === 'trash' ? 'trashed' : 'active')
+      const marked = await marks.markInGroup(file, action.kind === 'trash' ? 'trashed' : 'active')
       return marked.ok ? ok([]) : null
     }
     if (file.state === 'trashed') return this.#drop(change, 'file-deleted', file)
     // Also if the file is there already: the links may not have been repaired yet.
-    const taken = this.#parts.renames.takenError(file, action.to)
+    const taken = takenError(unchanged, file, action.to)
     const renamed = taken === null ? await renames.rename(file, action.to) : fail(taken)
     if (renamed.ok) return renamed
     if (!nameErrors.includes(renamed.error.kind)) return null
@@ -155,7 +154,8 @@ export class ChangeCommitter implements Job {
   /** The content that the user saw is gone. That is no news if the file is as the user wanted it anyway. */
   async #dropOutdated(change: FileChange): Promise<ChangeOutcome> {
     const { source, paths, action } = change
-    const found = paths.map((path) => this.#parts.lookup.at(addressOf({ source, path })))
+    const { unchanged } = this.#parts.pending.overlay
+    const found = paths.map((path) => unchanged.at(addressOf({ source, path })))
     const file = found.findLast((each) => each !== null) ?? null
     const isActive = file?.state === 'active'
     const isAsWanted =
@@ -192,9 +192,9 @@ export class ChangeCommitter implements Job {
 
   /** Links that were written to the new name meanwhile keep finding the file, unless another one has that name. */
   async #keepAsFormerPath(file: FileRecord, path: string): Promise<void> {
-    const { lookup, pending, renames } = this.#parts
-    if (file.note !== undefined || lookup.at(addressOf({ ...file, path })) !== null) return
-    const marker = renames.paths.markerFor(path, file)
-    if (validatePath(marker.path) === null) await pending.naming.assignAll([marker])
+    const { naming, overlay } = this.#parts.pending
+    if (file.note !== undefined || overlay.unchanged.at(fileKey({ ...file, path }))) return
+    const marker = overlay.unchanged.paths.markerFor(path, file)
+    if (validatePath(marker.path) === null) await naming.assignAll([marker])
   }
 }

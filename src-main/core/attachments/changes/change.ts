@@ -28,27 +28,17 @@ export interface DroppedChange {
   readonly key: string
 }
 
-export interface ChangedFiles {
-  /** Each changed file as it is shown, by the `fileKey` that it has without the changes. */
-  readonly shown: ReadonlyMap<string, FileRecord>
-  /** The same records, by the keys of their new and their former paths. */
-  readonly byKey: ReadonlyMap<string, FileRecord>
-  /** For each change whose file was found: that file's key in `shown`. */
-  readonly subjects: ReadonlyMap<FileChange, string>
+export interface FilesByKey {
+  /** Finds a file by its key, or by that of a former path. */
+  at(key: string): FileRecord | null
 }
 
-export const noChangedFiles: ChangedFiles = {
-  shown: new Map(),
-  byKey: new Map(),
-  subjects: new Map(),
-}
-
-/** The file that the change means. `at` finds a file by its key, or by that of a former path. */
+/** The file that the change means. */
 export function subjectOf(
   { source, paths, hashes }: FileChange,
-  at: (key: string) => FileRecord | null,
+  files: FilesByKey,
 ): FileRecord | null {
-  const found = paths.flatMap((path) => at(fileKey({ source, path })) ?? [])
+  const found = paths.flatMap((path) => files.at(fileKey({ source, path })) ?? [])
   return found.find((file) => file.source === source && hashes.includes(file.hash)) ?? null
 }
 
@@ -58,44 +48,50 @@ export function keysOf({ source, paths, action }: FileChange): readonly string[]
   return all.map((path) => fileKey({ source, path }))
 }
 
-/** Applies the changes in order. It leaves out those that would be dropped, and those of a file that has become a note. */
-export function applyChanges(
-  records: Iterable<FileRecord>,
-  changes: readonly FileChange[],
-): ChangedFiles {
-  const present = new Map<string, FileRecord>()
-  /** For the key of a former path: the key that its file has without the changes. */
-  const former = new Map<string, string>()
-  const shown = new Map<string, FileRecord>()
-  const subjects = new Map<FileChange, string>()
-  for (const file of records) {
-    present.set(fileKey(file), file)
-    for (const path of file.formerPaths ?? []) former.set(fileKey({ ...file, path }), fileKey(file))
+/** Files with changes on top. Applying one takes the same time however many files and earlier changes there are. */
+export class ChangedFiles {
+  readonly #unchangedAt: FilesByKey['at']
+  /** Each changed file as it is shown, by its *first key*: the one that it has without the changes. */
+  readonly shown = new Map<string, FileRecord>()
+  /** For each change whose file was found: that file's first key. */
+  readonly subjects = new Map<FileChange, string>()
+  /** Every key that a change has looked up. What happens to other files leaves the result as it is. */
+  readonly keysRead = new Set<string>()
+  /** For each key that a change has given to a file: the first key of the file that got it last. */
+  readonly #firstKeys = new Map<string, string>()
+
+  constructor(unchangedAt: FilesByKey['at'], changes: readonly FileChange[]) {
+    this.#unchangedAt = unchangedAt
+    for (const change of changes) this.apply(change)
   }
-  const at = (key: string): FileRecord | null => {
-    const first = former.get(key) ?? ''
-    return present.get(key) ?? shown.get(first) ?? present.get(first) ?? null
+
+  /** The file that has or had this key, whether it is changed or not. */
+  at(key: string): FileRecord | null {
+    const first = this.#firstKeys.get(key)
+    if (first !== undefined) return this.shown.get(first) ?? null
+    const file = this.#unchangedAt(key)
+    return file && (this.shown.get(fileKey(file)) ?? file)
   }
-  for (const change of changes) {
-    const file = subjectOf(change, at)
-    if (file === null || file.note !== undefined) continue
+
+  /** It leaves out a change that would be dropped, and one of a file that has become a note. */
+  apply(change: FileChange): void {
+    for (const key of keysOf(change)) this.keysRead.add(key)
+    const file = subjectOf(change, this)
+    if (file === null || file.note !== undefined) return
     const first = fileKey(file.beforeChanges ?? file)
-    subjects.set(change, first)
+    this.subjects.set(change, first)
     const after = withAction(file, change.action)
-    if (after === null || (present.get(fileKey(after)) ?? file) !== file) continue
-    present.delete(fileKey(file))
-    present.set(fileKey(after), after)
-    former.set(fileKey(file), first)
-    shown.set(first, after)
+    if (after === null || otherFileAt(this, file, after.path) !== null) return
+    this.#firstKeys.set(fileKey(after), first)
+    this.shown.set(first, after)
   }
-  const byKey = new Map<string, FileRecord>()
-  for (const file of shown.values()) {
-    for (const path of [file.path, ...(file.formerPaths ?? [])]) {
-      const key = fileKey({ ...file, path })
-      if (at(key) === file) byKey.set(key, file)
-    }
-  }
-  return { shown, byKey, subjects }
+}
+
+/** The file that is in the way if `file` gets this path. A former path of another file counts as free. */
+export function otherFileAt(files: FilesByKey, file: FileRecord, path: string): FileRecord | null {
+  const key = fileKey({ source: file.source, path })
+  const other = key === fileKey(file) ? null : files.at(key)
+  return other !== null && fileKey(other) === key ? other : null
 }
 
 /** Null: a deleted file is not renamed, because that would restore it. */
@@ -104,10 +100,10 @@ function withAction(file: FileRecord, action: FileAction): FileRecord | null {
   if (action.kind !== 'rename')
     return { ...file, beforeChanges, state: action.kind === 'trash' ? 'trashed' : 'active' }
   if (file.state === 'trashed') return null
-  const moved = { ...file, beforeChanges, path: action.to }
+  const renamed = { ...file, beforeChanges, path: action.to }
   const formerPaths = [...(file.formerPaths ?? []), file.path].filter(
-    (path) => fileKey({ ...file, path }) !== fileKey(moved),
+    (path) => fileKey({ ...file, path }) !== fileKey(renamed),
   )
-  const hasOwnPlace = formerPaths.some((path) => folderOf(path) !== folderOf(moved.path))
-  return { ...moved, formerPaths, hasOwnPlace }
+  const hasOwnPlace = formerPaths.some((path) => folderOf(path) !== folderOf(renamed.path))
+  return { ...renamed, formerPaths, hasOwnPlace }
 }

@@ -19,23 +19,19 @@ import type { ApiError, Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { AttachmentsPorts } from '../attachments-ports.ts'
 import {
-  fileNameTaken,
   noSuchFile,
   reusedNameNeedsGroup,
+  takenError,
   tooManyChanges,
   unusablePath,
 } from '../errors.ts'
-import type { FileLookup } from '../file-lookup.ts'
-import { applyChanges, type ChangedFiles, type FileAction, noChangedFiles } from './change.ts'
+import type { Overlay } from '../pending/overlay.ts'
+import type { FileAction } from './change.ts'
 import { ChangeCommitter, type CommitterParts } from './change-committer.ts'
 
 export const pendingChangesMax = 10_000
 /** How long a request that needs the group waits for the pending changes of its files, in ms. */
 const earlierChangesWaitMs = 15_000
-
-interface Parts extends CommitterParts {
-  readonly lookup: Pick<FileLookup, 'at' | 'records' | 'pendingReplacement'>
-}
 
 export interface Changed {
   /** The notes whose links were rewritten. */
@@ -46,33 +42,17 @@ export interface Changed {
 
 export class FileChanges {
   readonly #ports: AttachmentsPorts
-  readonly #parts: Parts
+  readonly #parts: CommitterParts
+  readonly #overlay: Overlay
   readonly committer: ChangeCommitter
   /** One request at a time, so that each sees the one before it. */
   readonly #lock = new Lock()
-  #cached: ChangedFiles | null = null
 
-  constructor(ports: AttachmentsPorts, parts: Parts) {
+  constructor(ports: AttachmentsPorts, parts: CommitterParts) {
     this.#ports = ports
     this.#parts = parts
+    this.#overlay = parts.pending.overlay
     this.committer = new ChangeCommitter(ports, parts)
-  }
-
-  /** Call after the files or the queue have changed. */
-  invalidate(): void {
-    this.#cached = null
-  }
-
-  get #files(): ChangedFiles {
-    const { pending, lookup } = this.#parts
-    if (pending.changes.size === 0) return noChangedFiles
-    this.#cached ??= applyChanges(lookup.records(), pending.changes.pending)
-    return this.#cached
-  }
-
-  /** The keys that the changed files have without their changes. */
-  get keys(): Iterable<string> {
-    return this.#files.shown.keys()
   }
 
   /**
@@ -80,39 +60,15 @@ export class FileChanges {
    * its name there if the new one was another file's.
    */
   get renamesAsAdditions(): readonly NamedFile[] {
-    const { lookup, renames } = this.#parts
-    const isFree = (file: NamedFile): boolean => lookup.at(addressOf(file)) === null
-    return [...this.#files.shown.values()].filter(isFree).flatMap((file) => {
+    const { unchanged, changed } = this.#overlay
+    const isFree = (file: NamedFile): boolean => unchanged.at(addressOf(file)) === null
+    return [...changed.shown.values()].filter(isFree).flatMap((file) => {
       const first = file.beforeChanges ?? file
-      if (first.state !== 'active' || lookup.pendingReplacement(addressOf(first))) return []
+      if (first.state !== 'active' || unchanged.pendingReplacement(addressOf(first))) return []
       const between = (file.formerPaths ?? []).filter((path) => isFree({ ...file, path }))
-      const markers = [first.path, ...between].map((path) => renames.paths.markerFor(path, file))
+      const markers = [first.path, ...between].map((path) => unchanged.paths.markerFor(path, file))
       return [toNamedFile(file), ...markers].filter(({ path }) => validatePath(path) === null)
     })
-  }
-
-  /** The file with pending changes that has or had this `fileKey`. */
-  changedAt(key: string): FileRecord | null {
-    return this.#files.byKey.get(key) ?? null
-  }
-
-  /** The file that this device shows at this address. A former path finds a renamed file. */
-  at(address: string): FileRecord | null {
-    return this.changedAt(fileKey({ source: '', path: address })) ?? this.#parts.lookup.at(address)
-  }
-
-  /** All files that this device shows. */
-  *records(): Iterable<FileRecord> {
-    const { shown } = this.#files
-    for (const file of this.#parts.lookup.records())
-      yield (shown.size === 0 ? null : shown.get(fileKey(file))) ?? file
-  }
-
-  /** Returns an error if another file is shown under this path. A former path of another file counts as free. */
-  takenError(file: FileRecord, path: string): ApiError | null {
-    const key = fileKey({ source: file.source, path })
-    const other = key === fileKey(file) ? null : this.at(key)
-    return other !== null && fileKey(other) === key ? fileNameTaken(other) : null
   }
 
   /**
@@ -123,7 +79,7 @@ export class FileChanges {
     const name = fileNameOf(path)
     const hasName = (each: string): boolean => nameKey(fileNameOf(each)) === nameKey(name)
     const isTakenBack = fileKey({ ...file, path }) === fileKey(file.beforeChanges ?? file)
-    const isReused = [...this.records()].some(
+    const isReused = [...this.#overlay.records()].some(
       (other) =>
         fileKey(other) !== fileKey(file) &&
         [other.path, ...(other.formerPaths ?? [])].some(hasName),
@@ -146,7 +102,8 @@ export class FileChanges {
   /** For a request that needs the group. Resolves to whether the files at these addresses have no pending changes any more. */
   async untilCommitted(...addresses: readonly string[]): Promise<boolean> {
     const { conditions, mayPropose } = this.#ports
-    const isClear = () => addresses.every((each) => this.at(each)?.beforeChanges === undefined)
+    const isClear = () =>
+      addresses.every((each) => this.#overlay.at(each)?.beforeChanges === undefined)
     await conditions.until(() => isClear() || !mayPropose(), earlierChangesWaitMs)
     return isClear()
   }
@@ -158,7 +115,9 @@ export class FileChanges {
     const first = fileKey(file.beforeChanges)
     await this.#lock.run(async () => {
       const hashes = [file.hash, hash]
-      const own = [...this.#files.subjects].flatMap(([each, key]) => (key === first ? each : []))
+      const own = [...this.#overlay.changed.subjects].flatMap(([each, key]) =>
+        key === first ? each : [],
+      )
       await changes.setHashes(own, hashes)
       if (file.state === 'trashed') await this.#add(file, { kind: 'restore' }, hashes)
     })
@@ -167,7 +126,7 @@ export class FileChanges {
   /** Resolves to the change's number. Null: the file is as requested already. */
   async #save(address: string, action: FileAction): Result<number | null> {
     const { writeBlocker, proposalBlocker } = this.#ports
-    const file = this.at(address)
+    const file = this.#overlay.at(address)
     if (file === null) return fail(noSuchFile)
     const error = writeBlocker() ?? proposalBlocker?.() ?? this.#errorOf(file, action)
     if (error !== null) return fail(error)
@@ -177,19 +136,18 @@ export class FileChanges {
     // As in the group, a rename restores a deleted file.
     if (action.kind === 'rename' && isTrashed) await this.#add(file, { kind: 'restore' })
     const number = await this.#add(file, action)
-    // If this device began to move to another group meanwhile, the change may be left behind. Do not report it as saved.
-    const moved = writeBlocker()
-    return moved === null ? ok(number) : fail(moved)
+    // If this device began to join another group meanwhile, the change may be left behind. Do not report it as saved.
+    const blocker = writeBlocker()
+    return blocker === null ? ok(number) : fail(blocker)
   }
 
   #errorOf(file: FileRecord, action: FileAction): ApiError | null {
-    const { pending, renames } = this.#parts
-    if (pending.changes.size >= pendingChangesMax) return tooManyChanges
+    if (this.#parts.pending.changes.size >= pendingChangesMax) return tooManyChanges
     if (action.kind !== 'rename') return null
-    const marker = renames.paths.markerFor(file.path, { ...file, path: action.to })
+    const marker = this.#overlay.unchanged.paths.markerFor(file.path, { ...file, path: action.to })
     if (validatePath(marker.path) !== null)
       return unusablePath(addressOf({ ...file, path: action.to }))
-    return this.takenError(file, action.to)
+    return takenError(this.#overlay, file, action.to)
   }
 
   #add(file: FileRecord, action: FileAction, hashes = [file.hash]): Promise<number> {

@@ -26,7 +26,6 @@ import { dataNotesEntry } from '../../../logic/replicated/command-codec.ts'
 import { dataNotesFormat, membersBehind, usesDataNotes } from '../../../logic/replicated/format.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import type { AttachmentsPorts } from '../attachments-ports.ts'
-import type { FileRenames } from '../file-renames.ts'
 import { namesPerCommand } from '../pending/ports.ts'
 import { type Job, proposeAgainMs } from '../pending/scheduler.ts'
 import type { DataFile } from './data-files.ts'
@@ -36,7 +35,6 @@ import { isMarked, type Save } from './merge-marks.ts'
 
 interface Parts extends DataWriterParts {
   readonly dataWriter: DataWriter
-  readonly renames: Pick<FileRenames, 'paths'>
 }
 
 /** How long a deletion or a rename waits for a conversion that is due, in ms. */
@@ -128,7 +126,7 @@ export class Conversion implements Job {
     if (!isLeader() || !usesDataNotes(state())) return
     if (this.#parts.dataFiles.size > 0) await this.#switchFormat()
     // Wait until the old records of renamed files are purged, or they would become duplicate notes.
-    if (this.#parts.renames.paths.leftovers.length > 0) return
+    if (this.#parts.pending.overlay.unchanged.paths.leftovers.length > 0) return
     this.#records ??= [...state().files.values()].filter(
       (record) => record.state !== 'purged' && dataKindOfPath(record.path) !== null,
     )
@@ -176,7 +174,7 @@ export class Conversion implements Job {
     const text = isDeleted ? null : await this.#readValidText(record)
     const mayPurge =
       isDeleted ||
-      (await (text === null ? this.#moveToConflictCopy(record) : this.#moveIntoNote(record, text)))
+      (await (text === null ? this.#copyAsConflict(record) : this.#writeIntoNote(record, text)))
     if (mayPurge && this.#isCurrent(record)) await this.#parts.pending.naming.mark(record, 'purged')
   }
 
@@ -185,7 +183,7 @@ export class Conversion implements Job {
   }
 
   /** Creates the file's note or merges into it. Returns true once the group has committed a note with all that the file holds [P7]. */
-  async #moveIntoNote(record: FileRecord, text: string): Promise<boolean> {
+  async #writeIntoNote(record: FileRecord, text: string): Promise<boolean> {
     const { state, conditions } = this.#ports
     const { dataWriter, dataFiles } = this.#parts
     if (!(await this.#switchFormat())) return false
@@ -244,7 +242,7 @@ export class Conversion implements Job {
   }
 
   /** An invalid file stays an attachment. If a note has its path, it is copied to a conflict name. Returns true once that is committed. */
-  async #moveToConflictCopy(record: FileRecord): Promise<boolean> {
+  async #copyAsConflict(record: FileRecord): Promise<boolean> {
     // Damaged bytes are fetched again.
     if (!(await this.#ports.contents.hashes()).has(record.hash)) return false
     this.#unreadable.add(record)

@@ -3,6 +3,7 @@
  * device's own, once it has shared them. Each is saved in a durable queue, and proposed until the file table shows that some holder has
  * committed it [P6]. `carried/exchange.ts` does the passing.
  */
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import {
   addressOf,
@@ -40,7 +41,7 @@ export class CarriedNames implements Store, Job {
   readonly #held = new Map<string, Held>()
   readonly #queue: DurableQueue<readonly Addition[]>
   readonly #writeLock = new Lock()
-  #visible: readonly FileRecord[] | null = null
+  #visible: Map<string, FileRecord> | null = null
   #appliedAtLastTick = 0
 
   constructor(ports: StorePorts) {
@@ -83,20 +84,20 @@ export class CarriedNames implements Store, Job {
   }
 
   /**
-   * At most one record for each name. If different contents claim a name, only one that was added on this device is visible, because a link
+   * At most one record for each `fileKey`. If different contents claim a name, only one that was added on this device is visible, because a link
    * might show the wrong file otherwise.
    */
-  get visible(): readonly FileRecord[] {
+  get visible(): ReadonlyMap<string, FileRecord> {
     if (this.#visible !== null) return this.#visible
     const claims = new Map<string, FileRecord[]>()
-    for (const { key, record } of this.#held.values()) {
-      claims.set(key, [...(claims.get(key) ?? []), record])
-    }
-    this.#visible = [...claims.values()].flatMap((records) => {
+    for (const { key, record } of this.#held.values()) pushTo(claims, key, record)
+    this.#visible = new Map()
+    for (const [key, records] of claims) {
       const local = records.find(({ client }) => client === this.#ports.selfId)
       const isSameContent = records.every(({ hash }) => hash === records[0]?.hash)
-      return local ?? (isSameContent ? records.slice(0, 1) : [])
-    })
+      const record = local ?? (isSameContent ? records[0] : undefined)
+      if (record !== undefined) this.#visible.set(key, record)
+    }
     return this.#visible
   }
 
@@ -105,7 +106,7 @@ export class CarriedNames implements Store, Job {
     if (this.#held.size === 0) return files
     const all = [...files]
     const hashes = new Map(files.map((file) => [fileKey(file), file.hash]))
-    for (const requested of [...this.visible, ...this.records].map(toNamedFile)) {
+    for (const requested of [...this.visible.values(), ...this.records].map(toNamedFile)) {
       const { hash } = requested
       const isTaken = (key: string) => (hashes.get(key) ?? hash) !== hash
       const file = isTaken(fileKey(requested)) ? fallbackNameOf(requested, isTaken) : requested
@@ -157,14 +158,14 @@ export class CarriedNames implements Store, Job {
   #reconcile(isAffected: (held: Held) => boolean): void {
     const { state, applied, log } = this.#ports
     const proposedNameOf = proposedNamesIn(state().files)
-    let isChanged = false
+    const changed: NamedFile[] = []
     for (const [id, held] of this.#held) {
       const { addition, record } = held
       // Before `base`, the table may show a name as taken that has become free since.
       if (!isAffected(held) || addition.base > applied()) continue
       const file = proposedNameOf(addition)
       if (file?.path === record.path) continue
-      isChanged = true
+      changed.push(record, file ?? record)
       if (file === null) {
         this.#held.delete(id)
         this.#queue.retire(held.batch, applied())
@@ -175,12 +176,12 @@ export class CarriedNames implements Store, Job {
           this.#ports.dropped?.({ action: 'name', reason: 'name-taken', key: held.key })
       }
     }
-    if (isChanged) this.#notifyChanged()
+    if (changed.length > 0) this.#notifyChanged(changed)
   }
 
-  #notifyChanged(): void {
+  #notifyChanged(files: readonly NamedFile[]): void {
     this.#visible = null
-    this.#ports.changed()
+    this.#ports.updated({ kind: 'files', files })
   }
 
   isDue(): boolean {
@@ -222,7 +223,7 @@ export class CarriedNames implements Store, Job {
       this.#held.set(idOf(addition), { addition, batch, record, key: fileKey(record) })
     }
     this.#reconcile((held) => held.batch === batch)
-    this.#notifyChanged()
+    this.#notifyChanged(additions.map(({ file }) => file))
   }
 
   /** Rewrites a batch with only its pending additions, or removes it if there are none. */

@@ -80,14 +80,16 @@ export class ChangeQueue implements Store {
     return this.#writeLock.run(async () => {
       for (const [number, before] of [...this.#changes].filter(([, { at }]) => times.has(at))) {
         const change = { ...before, hashes }
-        this.#hold(await this.#stored.save(change, number), change)
+        await this.#stored.save(change, number)
+        this.#changes.set(number, change)
+        this.#ports.updated({ kind: 'all' })
       }
     })
   }
 
   /**
    * Call when a change is committed or dropped, and before the next one is proposed. A restart must not carry it out again, on a file
-   * that later changes have moved; but it must show it until it has applied the log that far.
+   * that later changes have renamed; but it must show it until it has applied the log that far.
    */
   finish(number: number): Promise<void> {
     return this.#writeLock.run(async () => {
@@ -115,7 +117,7 @@ export class ChangeQueue implements Store {
     this.#changes.delete(number)
     this.#replayed.delete(number)
     this.#stored.retire(number, doneAt)
-    this.#ports.changed()
+    this.#ports.updated({ kind: 'all' })
   }
 
   #append(change: FileChange): Promise<number> {
@@ -129,6 +131,6 @@ export class ChangeQueue implements Store {
   #hold(number: number, change: FileChange): void {
     this.#lastTimestampMs = Math.max(this.#lastTimestampMs, Date.parse(change.at))
     this.#changes.set(number, change)
-    this.#ports.changed()
+    this.#ports.updated({ kind: 'change', change })
   }
 }

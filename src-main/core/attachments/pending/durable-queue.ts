@@ -5,7 +5,7 @@
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { makeDurableDir, SyncFailed } from '../../../storage/disk/durable.ts'
 import { namesDir } from '../../notes/stored-list.ts'
-import type { PendingPorts } from './ports.ts'
+import type { StorePorts } from './ports.ts'
 
 export interface QueueFormat<Item> {
   /** Picks this queue's numbers from a listing of `names/`, oldest first. */
@@ -19,14 +19,14 @@ export interface QueueFormat<Item> {
 }
 
 export class DurableQueue<Item> {
-  readonly #ports: PendingPorts
+  readonly #ports: StorePorts
   readonly #format: QueueFormat<Item>
   /** For the number of each retired item, the log index that `savedCommit` must reach before its file may be removed. */
   readonly #retired = new Map<number, number>()
   #nextNumber = 1
   #syncFailure: SyncFailed | null = null
 
-  constructor(ports: PendingPorts, format: QueueFormat<Item>) {
+  constructor(ports: StorePorts, format: QueueFormat<Item>) {
     this.#ports = ports
     this.#format = format
   }

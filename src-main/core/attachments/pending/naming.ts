@@ -5,6 +5,7 @@
  * [E16] A name used in a text keeps finding its file: it is either committed first, or contains part of the content's hash.
  */
 
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import { addHashSuffix, numberUntilFree } from '../../../../src-shared/files/choosing.ts'
 import type { AddFiles } from '../../../../src-shared/files/command.ts'
 import {
@@ -51,6 +52,8 @@ export class Naming implements Store {
   readonly #replacements: Replacements
   readonly #queue: DurableQueue<AddFiles>
   readonly #pending = new Map<number, Pending>()
+  /** The same commands by the `fileKey` of each of their files, oldest first. */
+  readonly #byKey = new Map<string, Pending[]>()
   /** Decided commands that `#resolveCollisions` is working on. They count as pending until each of their files has a durable name. */
   readonly #resolving = new Set<Pending>()
 
@@ -63,9 +66,9 @@ export class Naming implements Store {
 
   async open(listing: readonly string[]): Promise<void> {
     await this.#queue.open(listing, (number, command) => this.#track(number, command))
-    for (const { number, command } of this.#pending.values()) {
-      if (this.#additionsOf(command).every((each) => this.#carried.has(idOf(each))))
-        this.#handOver(number) // A crash interrupted `share`.
+    for (const pending of this.#pending.values()) {
+      if (this.#additionsOf(pending.command).every((each) => this.#carried.has(idOf(each))))
+        this.#handOver(pending) // A crash interrupted `share`.
     }
   }
 
@@ -95,8 +98,15 @@ export class Naming implements Store {
       .filter(({ command }) => !this.#isDecided(command))
       .flatMap(({ records }) => records)
     const keys = new Set(this.#carried.size === 0 ? [] : local.map(fileKey))
-    const carried = this.#carried.visible.filter((file) => !keys.has(fileKey(file)))
+    const carried = [...this.#carried.visible.values()].filter((file) => !keys.has(fileKey(file)))
     return [...local, ...carried].filter((file) => this.#committedRecordOf(file) === undefined)
+  }
+
+  /** The first of `records` with this `fileKey`. */
+  recordAt(key: string): FileRecord | null {
+    const open = this.#byKey.get(key)?.find(({ command }) => !this.#isDecided(command))
+    const record = open?.records.find(hasKey(key)) ?? this.#carried.visible.get(key)
+    return record === undefined || this.#committedRecordOf(record) !== undefined ? null : record
   }
 
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
@@ -106,7 +116,9 @@ export class Naming implements Store {
     if (changed !== undefined) return statusAgainst(changed, file)
     const record = this.#visibleRecordOf(file)
     // An applied name stays pending until the next tick, and its content may be replaced by then.
-    const findPending = () => this.pending.find((each) => fileKey(each) === key)
+    const findPending = () =>
+      this.#byKey.get(key)?.[0]?.records.find(hasKey(key)) ??
+      (this.#carried.size === 0 ? undefined : this.pending.find(hasKey(key)))
     const waiting = this.#replacements.latestAt(key) ?? (record ? undefined : findPending())
     if (waiting !== undefined) return waiting.hash === file.hash ? 'has' : 'taken'
     return record === undefined ? 'free' : statusAgainst(record, file)
@@ -201,14 +213,14 @@ export class Naming implements Store {
     return markFile(this.#ports, file, as)
   }
 
-  /** Moves this device's pending names to `carried` before peers get them, so that all holders resolve a collision in the same way. */
+  /** Hands this device's pending names to `carried` before peers get them, so that all holders resolve a collision in the same way. */
   async share(): Promise<void> {
     const open = [...this.#pending.values()].filter(({ command }) => !this.#isDecided(command))
     if (open.length === 0) return
     for (const pending of open) pending.isBeingShared = true
     try {
       await this.#carried.add(open.flatMap(({ command }) => this.#additionsOf(command)))
-      for (const pending of open) this.#handOver(pending.number)
+      for (const pending of open) this.#handOver(pending)
     } finally {
       for (const pending of open) pending.isBeingShared = false
     }
@@ -232,10 +244,9 @@ export class Naming implements Store {
   }
 
   /** Dequeues a command that is durable in `carried`. Its file can go at the next tick. */
-  #handOver(number: number): void {
-    this.#pending.delete(number)
-    this.#queue.retire(number, 0)
-    this.#ports.changed()
+  #handOver(pending: Pending): void {
+    this.#untrack(pending)
+    this.#queue.retire(pending.number, 0)
   }
 
   /** Applies `adjust` to the file's name, and adds a number until the name is free or already has this content. */
@@ -258,14 +269,14 @@ export class Naming implements Store {
   #visibleRecordOf(file: NamedFile): FileRecord | undefined {
     const changed = this.#changedRecordOf(file)
     if (changed !== undefined) return changed
-    const renamed = this.#ports.formerlyAt?.(fileKey(file))
+    const renamed = this.#ports.formerlyAt(fileKey(file))
     if (renamed?.hash === file.hash) return renamed
-    return this.#ports.dataFileAt?.(fileKey(file)) ?? this.#committedRecordOf(file)
+    return this.#ports.parts.dataFiles.at(fileKey(file)) ?? this.#committedRecordOf(file)
   }
 
   /** A name that a pending rename has left stays taken: the group has it until then, and keeps it if the rename is dropped. */
   #changedRecordOf(file: NamedFile): FileRecord | undefined {
-    return this.#ports.changedAt?.(fileKey(file)) ?? undefined
+    return this.#ports.changedAt(fileKey(file)) ?? undefined
   }
 
   #committedRecordOf(file: NamedFile): FileRecord | undefined {
@@ -290,8 +301,21 @@ export class Naming implements Store {
     const records = command.files.map((file) => pendingRecordOf(command, file))
     const pending = { number, command, records, proposedAt: Number.NEGATIVE_INFINITY }
     this.#pending.set(number, pending)
-    this.#ports.changed()
+    for (const file of records) pushTo(this.#byKey, fileKey(file), pending)
+    this.#ports.updated({ kind: 'files', files: records })
     return pending
+  }
+
+  #untrack(pending: Pending): void {
+    this.#pending.delete(pending.number)
+    for (const key of pending.records.map(fileKey)) {
+      const others = this.#byKey.get(key)?.filter((each) => each !== pending) ?? []
+      if (others.length > 0) this.#byKey.set(key, others)
+      else this.#byKey.delete(key)
+    }
+    // A decided command was no longer shown.
+    if (!this.#isDecided(pending.command))
+      this.#ports.updated({ kind: 'files', files: pending.records })
   }
 
   /** A command is decided once the file table assigns each of its names, to this content or to another. */
@@ -305,8 +329,8 @@ export class Naming implements Store {
 
   /** Finishes a decided command. A file whose name another device took first gets its fallback name, so that it is not lost. */
   async #resolveCollisions(pending: Pending): Promise<void> {
-    if (!this.#pending.delete(pending.number)) return
     this.#resolving.add(pending)
+    this.#untrack(pending)
     const { log } = this.#ports
     const { files } = this.#ports.state()
     const collided = pending.command.files.filter((file) => {
@@ -331,14 +355,19 @@ export class Naming implements Store {
   }
 
   /** Stops proposing the command. Its file is removed at once, unless a restart could still miss the log entry. */
-  async #dequeue({ number, command }: Pending): Promise<void> {
-    this.#pending.delete(number)
+  async #dequeue(pending: Pending): Promise<void> {
+    const { number, command } = pending
+    this.#untrack(pending)
     const index = Math.max(
       ...command.files.map((named) => this.#committedRecordOf(named)?.changedAt ?? 0),
     )
     if (index > this.#ports.savedCommit()) this.#queue.retire(number, index)
     else await this.#queue.remove(number)
   }
+}
+
+function hasKey(key: string): (file: NamedFile) => boolean {
+  return (file) => fileKey(file) === key
 }
 
 function statusAgainst(record: FileRecord, file: NamedFile): 'has' | 'trashed' | 'taken' {

@@ -1,4 +1,7 @@
-/** Owns all that this device has done to attachments and the group has not committed: a store for each kind, and their scheduler. */
+/**
+ * Owns all that this device has done to attachments and the group has not committed: a store for each kind, the scheduler that proposes
+ * them, and the overlay that shows them.
+ */
 import { type FileRecord, fileKey, type NamedFile } from '../../../../src-shared/files/file.ts'
 import type { Replacement } from '../../../../src-shared/files/replacing.ts'
 import { syncFound } from '../../../storage/disk/durable.ts'
@@ -8,9 +11,11 @@ import type { FileChange } from '../changes/change.ts'
 import { isFormerData } from '../data-notes/file-versions.ts'
 import { CarriedNames } from './carried-names.ts'
 import { ChangeQueue } from './change-queue.ts'
+import { FileLookup } from './file-lookup.ts'
 import { Naming } from './naming.ts'
+import { Overlay } from './overlay.ts'
 import { PendingTrash } from './pending-trash.ts'
-import type { PendingPorts, Store, StorePorts } from './ports.ts'
+import type { PendingParts, PendingPorts, Store, StorePorts } from './ports.ts'
 import { Replacements } from './replacements.ts'
 import { Scheduler } from './scheduler.ts'
 
@@ -32,17 +37,25 @@ export class PendingChanges {
   readonly trash: PendingTrash
   readonly changes: ChangeQueue
   readonly scheduler: Scheduler
+  readonly overlay: Overlay
   readonly #ports: PendingPorts
   /** `naming` is last, because it consults the others when it opens. */
   readonly #stores: readonly Store[]
 
-  constructor(ports: PendingPorts) {
+  constructor(ports: PendingPorts, parts: PendingParts) {
     this.#ports = ports
     this.scheduler = new Scheduler(ports)
     const storePorts: StorePorts = {
       ...ports,
+      parts,
       scheduler: this.scheduler,
-      isNamePending: (key) => this.naming.records.some((file) => fileKey(file) === key),
+      isNamePending: (key) => this.naming.recordAt(key) !== null,
+      formerlyAt: (key) => this.overlay.unchanged.formerlyAt(key),
+      changedAt: (key) => this.overlay.changedAt(key),
+      updated: (update) => {
+        this.overlay.update(update)
+        ports.changed()
+      },
     }
     this.replacements = new Replacements(storePorts)
     this.trash = new PendingTrash(storePorts)
@@ -50,6 +63,7 @@ export class PendingChanges {
     this.changes = new ChangeQueue(storePorts)
     this.naming = new Naming(storePorts, this.carried, this.replacements)
     this.#stores = [this.replacements, this.trash, this.carried, this.changes, this.naming]
+    this.overlay = new Overlay(new FileLookup(ports, this, parts.dataFiles), this.changes)
   }
 
   /** Loads what an earlier run has left. */
@@ -66,10 +80,12 @@ export class PendingChanges {
   }
 
   onApplied(changed: readonly FileRecord[]): void {
+    this.overlay.onTableChanged()
     for (const store of this.#stores) store.onApplied?.(changed)
   }
 
   onStateReplaced(): void {
+    this.overlay.onTableChanged()
     for (const store of this.#stores) store.onStateReplaced?.()
   }
 

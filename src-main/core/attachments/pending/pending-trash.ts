@@ -37,6 +37,7 @@ export class PendingTrash implements Store, Job {
     if (added.length === 0) return
     const isSaved = await this.#list.update((items) => [...items, ...added])
     if (!isSaved) throw new Error(`${pendingTrashFile.path} cannot be written`)
+    this.#ports.updated({ kind: 'files', files })
   }
 
   get files(): readonly TrashItem[] {
@@ -74,7 +75,10 @@ export class PendingTrash implements Store, Job {
   }
 
   #remove(isDone: (item: TrashItem) => boolean): void {
-    void this.#list.update((items) => items.filter((item) => !isDone(item)))
+    const files = this.files.filter(isDone)
+    void this.#list
+      .update((items) => items.filter((item) => !isDone(item)))
+      .then((isSaved) => isSaved && this.#ports.updated({ kind: 'files', files }))
   }
 }
 

@@ -8,7 +8,9 @@ import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import type { Contents } from '../../../storage/contents/contents.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
-import type { DroppedChange } from '../changes/change.ts'
+import type { Documents } from '../../notes/documents/documents.ts'
+import type { DroppedChange, FileChange } from '../changes/change.ts'
+import type { DataFiles } from '../data-notes/data-files.ts'
 import type { Scheduler } from './scheduler.ts'
 
 /** How long a request waits to learn whether the group answers, before it goes on without the group. */
@@ -31,6 +33,14 @@ export interface Store {
   needsContent?(hash: string): boolean
 }
 
+/** What has happened beneath the overlay, or to it. */
+export type Update =
+  /** A rename, a trashing or a restoring was appended. */
+  | { readonly kind: 'change'; readonly change: FileChange }
+  /** These files have got or lost a pending name, a pending content, or their place in the pending trash. */
+  | { readonly kind: 'files'; readonly files: readonly Pick<NamedFile, 'source' | 'path'>[] }
+  | { readonly kind: 'all' }
+
 export interface PendingPorts {
   /** The membership's directory, because names belong to one group. */
   readonly disk: Disk
@@ -39,7 +49,8 @@ export interface PendingPorts {
   readonly selfId: DeviceId
   readonly log: Log
   readonly conditions: ConditionWaiter
-  state(): Pick<NotesState, 'files' | 'members'>
+  state(): Pick<NotesState, 'files' | 'members' | 'notes'>
+  readonly documents: Pick<Documents, 'pending'>
   /** The last applied log index. */
   applied(): number
   /** The log index up to which a restart applies entries without contact to another device. */
@@ -48,28 +59,34 @@ export interface PendingPorts {
   mayPropose(): boolean
   /** Resolves to true once this device has applied all that the group had committed; false if it could not find out. */
   catchUp(): Promise<boolean>
-  /** Fetches a content from a peer. Resolves when it has arrived, or the attempt has failed. */
-  fetchNow(hash: string): Promise<void>
-  /** The data note that has this `fileKey`, as a file. */
-  dataFileAt?(key: string): FileRecord | null
-  /** Whether this committed canvas or view spec is about to be converted into a data note. */
-  becomesNote?(file: FileRecord): Promise<boolean>
-  /** The file that had this `fileKey` before it was renamed. */
-  formerlyAt?(key: string): FileRecord | null
-  /** The file that has or had this `fileKey`, if it has pending renames, trashings or restorings. */
-  changedAt?(key: string): FileRecord | null
   /** Once this is true nothing may be written, because another membership may have taken over the directory. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
   /** Runs `work`, which gives these files their names or takes them away, so that links keep their targets. */
   changing<T>(files: readonly NamedFile[], work: () => Promise<T>): Promise<T>
   dropped?(change: DroppedChange): void
-  /** Called when the pending names or contents have changed. */
+  /** Called when the files that are shown, or their holders, have changed. */
   changed(): void
 }
 
-export interface StorePorts extends PendingPorts {
+/** What the stores need of the other parts of this module. */
+export interface PendingParts {
+  readonly dataFiles: DataFiles
+  /** `willConvert`: whether a committed canvas or view spec is about to become a data note. */
+  readonly conversion: { willConvert(file: FileRecord): Promise<boolean> }
+  /** Fetches a content from a peer. Resolves when it has arrived, or the attempt has failed. */
+  fetchNow(hash: string): Promise<void>
+}
+
+export interface StorePorts extends Omit<PendingPorts, 'changed'> {
+  readonly parts: PendingParts
   readonly scheduler: Scheduler
   /** Whether the `files.add` for this `fileKey` is still pending. */
   isNamePending(key: string): boolean
+  /** The file that had this `fileKey` before the group renamed it. */
+  formerlyAt(key: string): FileRecord | null
+  /** The file that has or had this `fileKey`, if it has pending renames, trashings or restorings. */
+  changedAt(key: string): FileRecord | null
+  /** A store calls this after each change of what it holds. */
+  updated(update: Update): void
 }

@@ -137,7 +137,7 @@ export class Replacements implements Store {
     const at = new Date(this.#lastTimestampMs).toISOString()
     const replacement = { client: selfId, at, file, baseHash }
     this.#enqueue(await this.#stored.save(replacement), replacement)
-    this.tick()
+    this.tick([fileKey(file)])
   }
 
   /** Takes over the pending replacements of this device's former membership. */
@@ -161,31 +161,31 @@ export class Replacements implements Store {
       await this.#stored.remove(head.number)
       if (queue[0] === head) queue.shift()
       if (queue.length === 0) this.#byName.delete(fileKey(file))
+      this.#ports.updated({ kind: 'files', files: [file] })
     }
-    this.#ports.changed()
   }
 
   onApplied(): void {
     this.tick()
   }
 
-  tick(): void {
-    const { applied, savedCommit, changed } = this.#ports
+  tick(keys: Iterable<string> = this.#byName.keys()): void {
+    const { applied, savedCommit, updated } = this.#ports
     this.#stored.sweep()
     // Wait for the replay at start, during which the table is outdated. This is checked only once: later, the saved commit is ahead
     // whenever several entries commit together, and an applied replacement must not be listed as pending meanwhile.
     this.#hasReplayed ||= applied() >= savedCommit()
     if (!this.hasPending || !this.#hasReplayed) return
-    for (const [key, queue] of this.#byName) this.#advance(key, queue)
+    for (const key of keys) this.#advance(key, this.#byName.get(key) ?? [])
     const outdated = this.outdated.join('\n')
     if (outdated === this.#lastOutdated) return
     this.#lastOutdated = outdated
-    changed()
+    updated({ kind: 'files', files: [] }) // `blocker` has changed.
   }
 
   /** Retires the applied replacements of one name, and then proposes or merges the next. */
   #advance(key: string, queue: Pending[]): void {
-    const { state, clock, applied, mayPropose, isNamePending, propose, changed } = this.#ports
+    const { state, clock, applied, mayPropose, isNamePending, propose, updated } = this.#ports
     if (queue[0]?.isMerging) return
     const { files } = state()
     const index = files.get(key)?.changedAt ?? 0
@@ -197,13 +197,13 @@ export class Replacements implements Store {
       queue.shift()
       if (queue.length === 0) this.#byName.delete(key)
       this.#stored.retire(head.number, applied())
-      changed()
+      updated({ kind: 'files', files: [head.record] })
     }
     const [head] = queue
     if (head === undefined || clock.now() - head.proposedAt < proposeAgainMs) return
     if (!mayPropose() || membersBehind(state(), 3).length > 0 || isNamePending(key)) return
-    if (this.#ports.dataFileAt?.(key)) return // `Conversion` merges it into that note.
-    if (this.#ports.formerlyAt?.(key)) return // `FileRenames` gives it the new path.
+    if (this.#ports.parts.dataFiles.at(key)) return // `Conversion` merges it into that note.
+    if (this.#ports.formerlyAt(key)) return // `FileRenames` gives it the new path.
     head.proposedAt = clock.now()
     const committed = files.get(key)
     const isUntried = committed?.state === 'active' && committed.hash !== head.unmergeableHash
@@ -214,22 +214,22 @@ export class Replacements implements Store {
 
   /** Merges the head of the queue with the group's content. Whatever interrupts that, it is tried again after `proposeAgainMs`. */
   async #merge(key: string, queue: Pending[], committed: FileRecord): Promise<void> {
-    const { contents, log, state, catchUp, fetchNow, isClosed, changed } = this.#ports
+    const { contents, log, state, catchUp, isClosed, parts, updated } = this.#ports
     const head = queue[0] as Pending
     const store = async (merged: BasedFile): Promise<void> => {
-      if (isClosed() || this.#ports.dataFileAt?.(key)) return
+      if (isClosed() || parts.dataFiles.at(key)) return
       const replacement = { ...head.replacement, ...merged }
       await this.#stored.save(replacement, head.number)
       queue[0] = pendingOf(head.number, replacement)
-      changed()
+      updated({ kind: 'files', files: [committed] })
     }
     head.isMerging = true
     try {
       // After a start, the name may still have a content that is older than the writer's base.
       if (!(await catchUp()) || state().files.get(key)?.changedAt !== committed.changedAt) return
-      await fetchNow(committed.hash)
+      await parts.fetchNow(committed.hash)
       // Leave the merge to the data note, which can also merge `.base` files and list conflicts.
-      if (await this.#ports.becomesNote?.(committed)) return
+      if (await parts.conversion.willConvert(committed)) return
       if (isClosed() || (await mergeAndStore(contents, head.replacement, committed.hash, store)))
         return
       head.unmergeableHash = committed.hash
@@ -242,12 +242,9 @@ export class Replacements implements Store {
   }
 
   #enqueue(number: number, replacement: Replacement): void {
-    const key = fileKey(replacement.file)
     this.#lastTimestampMs = Math.max(this.#lastTimestampMs, Date.parse(replacement.at))
-    const queue = this.#byName.get(key) ?? []
-    queue.push(pendingOf(number, replacement))
-    this.#byName.set(key, queue)
-    this.#ports.changed()
+    pushTo(this.#byName, fileKey(replacement.file), pendingOf(number, replacement))
+    this.#ports.updated({ kind: 'files', files: [replacement.file] })
   }
 }
 

@@ -210,7 +210,7 @@ export class AttachmentImporter {
     const { size } = this.#markers
     for (const path of status === 'free' || status === 'has' ? formerPaths : []) {
       const key = fileKey({ source: file.source, path })
-      const marker = this.#attachments.renames.paths.markerFor(path, file)
+      const marker = this.#attachments.unchanged.paths.markerFor(path, file)
       const isFree = !this.#keys.has(key) && this.#attachments.at(key) === null
       if (isFree && validatePath(marker.path) === null) this.#markers.set(key, marker)
     }
@@ -240,7 +240,7 @@ export class AttachmentImporter {
   #fileAt(content: Content, address: Address): NamedFile {
     const file = { source: sourceOf(address.source), path: address.path, ...content }
     if (this.#attachments.dataFiles.at(fileKey(file)) !== null) return file
-    const renamed = this.#attachments.formerlyAt(fileKey(file))
+    const renamed = this.#attachments.pending.overlay.formerlyAt(fileKey(file))
     if (renamed === null) return file
     const isOther = renamed.hash !== file.hash && this.#storedKeys.has(fileKey(renamed))
     return isOther ? file : { ...file, source: renamed.source, path: renamed.path }

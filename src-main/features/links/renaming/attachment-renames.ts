@@ -25,6 +25,7 @@ import {
   endingChanged,
   noSuchFile,
   notCommitted,
+  takenError,
   unusablePath,
 } from '../../../core/attachments/errors.ts'
 import { isRenameMarker } from '../../../core/attachments/former-paths.ts'
@@ -87,7 +88,7 @@ export class AttachmentRenames {
     const { source } = file
     const path = source !== '' && to.startsWith(`${source}/`) ? to.slice(source.length + 1) : to
     if (path === file.path) return ok({ path: addressOf(file), updated: [], undo: null })
-    const error = pathError(file, path) ?? this.#attachments.changes.takenError(file, path)
+    const error = pathError(file, path) ?? takenError(this.#attachments, file, path)
     if (error !== null) return fail(error)
     const renamed = await (file.note === undefined
       ? this.#renameAttachment(file, path, queue)
@@ -150,7 +151,7 @@ export class AttachmentRenames {
       (await renames.reachGroup()) &&
       (await changes.untilCommitted(addressOf(file), addressOf({ ...file, path })))
     // If the file's pending rename was dropped, its address may be another file's now.
-    const isOther = file.beforeChanges && changes.at(addressOf(file))?.hash !== file.hash
+    const isOther = file.beforeChanges && this.#attachments.at(addressOf(file))?.hash !== file.hash
     if (!isReady || isOther) return fail(notCommitted)
     const updated = await this.#runJob(file, path)
     return updated.ok ? ok({ updated: updated.value }) : updated

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  applyChanges,
+  ChangedFiles,
   type FileChange,
 } from '../../../../src-main/core/attachments/changes/change.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
@@ -29,6 +29,10 @@ const actions = fc.oneof(
   fc.constantFrom({ kind: 'trash' } as const, { kind: 'restore' } as const),
 )
 
+function applyChanges(records, changes) {
+  return new ChangedFiles((key) => records.find((file) => fileKey(file) === key) ?? null, changes)
+}
+
 test('each file is shown once as it was last changed, and every link keeps its file', () => {
   const story = fc.array(fc.tuple(fc.nat(), actions), { maxLength: 12 })
   fc.assert(
@@ -45,10 +49,10 @@ test('each file is shown once as it was last changed, and every link keeps its f
           if (other === undefined || other === file) file.path = action.to
         }
       }
-      const { shown, byKey } = applyChanges(records, changes)
-      const after = records.map((file) => shown.get(fileKey(file)) ?? file)
+      const changed = applyChanges(records, changes)
+      const after = records.map((file) => changed.shown.get(fileKey(file)) ?? file)
       expect(after).toMatchObject(model)
-      for (const file of after) expect(byKey.get(fileKey(file)) ?? file).toBe(file)
+      for (const file of after) expect(changed.at(fileKey(file))).toBe(file)
 
       const namesBefore = new FileNames(records)
       const namesAfter = new FileNames(after)
