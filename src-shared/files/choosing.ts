@@ -34,6 +34,16 @@ export function numberUntilFree(name: string, isTaken: (name: string) => boolean
   }
 }
 
+/** Like `numberUntilFree`, for a path in the same folder as `beside`. */
+export function freePathBeside(
+  beside: string,
+  name: string,
+  isTaken: (path: string) => boolean,
+): string {
+  const folder = beside.slice(0, beside.lastIndexOf('/') + 1)
+  return folder + numberUntilFree(name, (tried) => isTaken(folder + tried))
+}
+
 /** Adds a hash suffix, for a device that is offline: a concurrent addition then has another name or the same content. */
 export function addHashSuffix(name: string, hash: string): string {
   const { stem, ending } = splitName(name)

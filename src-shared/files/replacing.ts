@@ -1,6 +1,7 @@
 /** Builds the command that replaces a file, for the current file table. Not part of the replicated format. */
 import type { DeviceId } from '../basics/ids.ts'
-import { addLabel, numberUntilFree } from './choosing.ts'
+import { fileNameOf } from '../basics/paths.ts'
+import { addLabel, freePathBeside, numberUntilFree } from './choosing.ts'
 import type { ReplaceFile } from './command.ts'
 import { type FileRecord, type FileTable, fileKey, type NamedFile, validatePath } from './file.ts'
 
@@ -88,10 +89,8 @@ export function pathBeside(
   label: string,
   isTaken: (key: string) => boolean,
 ): string {
-  const at = path.lastIndexOf('/') + 1
-  const name = addLabel(path.slice(at), label)
-  const within = (folder: string): string =>
-    folder + numberUntilFree(name, (tried) => isTaken(fileKey({ source, path: folder + tried })))
-  const beside = within(path.slice(0, at))
-  return validatePath(beside) === null ? beside : within('')
+  const name = addLabel(fileNameOf(path), label)
+  const isPathTaken = (tried: string): boolean => isTaken(fileKey({ source, path: tried }))
+  const beside = freePathBeside(path, name, isPathTaken)
+  return validatePath(beside) === null ? beside : numberUntilFree(name, isPathTaken)
 }

@@ -509,6 +509,7 @@ const sweep = [
   'features/pairing/data-notes.test.ts',
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',
+  'features/upgrade/pending-files.test.ts',
   'features/attachment-text/cache.test.ts',
   'features/attachment-text/library.test.ts',
   'features/attachment-text/pictures.test.ts',

@@ -94,6 +94,6 @@ function hasSavedUnsent(guest: Guest): boolean {
     carriersOf(saved, [hostId]).length === 0
   return (
     [...proposer.pending].some(({ durable }) => durable !== null && isUnsent(durable)) ||
-    attachments.naming.records.some((file) => attachments.isUnconfirmedBy(hostId, file))
+    attachments.naming.records.some((file) => attachments.whereabouts.isUnconfirmedBy(hostId, file))
   )
 }

@@ -104,7 +104,7 @@ export class GuestLifecycle {
    */
   returnLostFiles(): void {
     const { hostId, selfId, self, attachments, options } = this.#parts
-    const lost = attachments.declinedBy(hostId).filter(({ client }) => client !== selfId)
+    const lost = attachments.exchange.declinedBy(hostId).filter(({ client }) => client !== selfId)
     if (lost.length === 0 || self.writeBlocker() !== null) return
     attachments.pending.carried
       .add(lost.map((each) => ({ ...each, client: selfId })))

@@ -100,7 +100,8 @@ export async function dropSurplus(
   const here = await contents.hashes()
   const held = [...attachments.records()].filter(({ hash }) => here.has(hash))
   const mustStay = (file: FileRecord): boolean =>
-    [selfId, aliasOf(selfId)].includes(file.client) || attachments.isUnconfirmedBy(hostId, file)
+    [selfId, aliasOf(selfId)].includes(file.client) ||
+    attachments.whereabouts.isUnconfirmedBy(hostId, file)
   for (const hash of surplusContents(held, mustStay, ports.fileBudget ?? fileBudget)) {
     await contents.remove(hash).catch((error: unknown) => log.warn(`files: ${error}`))
   }

@@ -44,7 +44,7 @@ export function collectHeldNotes(member: GuestMembership, unsentIds: readonly No
     notes: new Map([...noteAccess.ids(), ...unsentIds].map((id) => [id, capture(id)])),
     unsentIds,
     files: [...attachments.records()],
-    isUnsent: (file) => attachments.isUnconfirmedBy(hostId, file),
+    isUnsent: (file) => attachments.whereabouts.isUnconfirmedBy(hostId, file),
     isSalvaged: false,
   }
 }

@@ -20,7 +20,7 @@ export interface AttachmentsPorts
     Omit<PurgesPorts, 'state'>,
     Pick<FetcherPorts, 'prefetched'>,
     Pick<HoldersPorts, 'shortageOf'>,
-    Pick<ExchangePorts, 'isCutOff' | 'guests'> {
+    Omit<ExchangePorts, 'state'> {
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged' | 'format'>
   readonly documents: Pick<
     Documents,
@@ -34,19 +34,13 @@ export interface AttachmentsPorts
   isLeader(): boolean
   /** The newest replicated format that this device announces it can read. The group may not have committed that yet. */
   reads(): number
-  /** Why writes are rejected now; null: they are allowed. */
-  writeBlocker(): ApiError | null
-  /** Whether pending names may be offered to peers. By default they may while writes are allowed. */
-  maySend?(): boolean
   /** Why replacing, trashing and purging are refused; null or absent: they are allowed. */
   proposalBlocker?(): ApiError | null
-  readonly peers: Peers
   /** The peers plus the guests (phones), which pass names and bytes on but never count as holders. Defaults to `peers`. */
   readonly carriers?: Peers
   /** Dedicated connections for large files. */
   readonly pipes: FetcherPorts['pipes'] & ServingPorts['pipes']
   readonly room: Pick<Room, 'spare' | 'guard'>
-  memberIds(): readonly DeviceId[]
   /** Loads the texts of notes that were evicted from memory, one note at a time. */
   readEvicted(notes: readonly EvictedNote[]): AsyncIterable<Note>
 }

@@ -14,10 +14,9 @@ import { Exchange } from './carried/exchange.ts'
 import { FileChanges } from './changes/file-changes.ts'
 import { serveContents } from './content-requests.ts'
 import { Conversion } from './data-notes/conversion.ts'
-import { DataFiles } from './data-notes/data-files.ts'
+import { DataFiles, isDataFile } from './data-notes/data-files.ts'
 import { DataWriter } from './data-notes/data-writer.ts'
 import type { ExportedFiles } from './exported-files.ts'
-import type { FileShortage } from './fetch-backlog.ts'
 import { Fetcher } from './fetcher.ts'
 import { FileMarks } from './file-marks.ts'
 import { FileRenames } from './file-renames.ts'
@@ -49,114 +48,93 @@ export class Attachments {
   readonly conversion: Conversion
   readonly marks: FileMarks
   readonly purges: Purges
-  readonly #overlay: Overlay
-  readonly #fetcher: Fetcher
-  readonly #holders: Holders
-  readonly #exchange: Exchange
+  readonly fetcher: Fetcher
+  readonly holders: Holders
+  readonly exchange: Exchange
   readonly #scanner: LinkScanner
   readonly #writer: FileWriter
   /** The live set of the hashes whose bytes are on this device. It is null until `start`. */
-  #here: ReadonlySet<string> | null = null
+  here: ReadonlySet<string> | null = null
   #haveDataFilesChanged = false
   #ticks = 0
 
   /** A part that is given `this` must not use the later parts in its constructor. */
   constructor(ports: AttachmentsPorts) {
     this.#ports = ports
-    const { state } = ports
-    const records = () => state().files.values()
-    const here = () => this.#here
     this.dataFiles = new DataFiles({
       ...ports,
       pathsBefore: (key) => this.unchanged.paths.pathsOf(key),
       isAttachment: (key, note) => this.unchanged.isAttachment(key, note),
       onPurging: (id, addresses) => this.conversion.onPurging(id, addresses),
       changed: () => {
-        this.#overlay.update({ kind: 'all' })
+        this.pending.overlay.update({ kind: 'all' })
         this.#haveDataFilesChanged = true
       },
     })
-    const pending = new PendingChanges({ ...ports, changed: () => this.#onNamesChanged() }, this)
-    this.pending = pending
-    this.naming = pending.naming
-    this.#overlay = pending.overlay
-    this.unchanged = pending.overlay.unchanged
-    this.renames = new FileRenames(ports, pending)
+    this.pending = new PendingChanges({ ...ports, changed: () => this.#onNamesChanged() }, this)
+    this.naming = this.pending.naming
+    this.unchanged = this.pending.overlay.unchanged
+    this.renames = new FileRenames(ports, this.pending)
     this.changes = new FileChanges(ports, this)
     this.marks = new FileMarks(ports, this)
     this.dataWriter = new DataWriter(ports, this)
     this.conversion = new Conversion(ports, this)
     this.canvases = new Canvases(this)
     this.links = new NoteLinks(
-      () => state().files.size + this.dataFiles.size > 0 || this.pending.hasAny,
+      () => ports.state().files.size + this.dataFiles.size > 0 || this.pending.hasAny,
       () => this.names,
-      () => state().notes.values(),
+      () => ports.state().notes.values(),
     )
     this.#scanner = new LinkScanner(ports, this.links)
     this.#writer = new FileWriter(ports, this)
+    const records = () => ports.state().files.values()
     const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
     serveContents(carrying)
-    this.#fetcher = new Fetcher({
+    this.fetcher = new Fetcher({
       ...carrying,
-      records: () => [...records(), ...pending.carried.records],
+      records: () => [...records(), ...this.pending.carried.records],
       onFetched: () => ports.changed(),
       onRoomChanged: () => ports.changed(),
     })
-    this.#exchange = new Exchange(carrying, {
-      pending,
-      isHere: (hash) => this.#here?.has(hash) ?? false,
-      onAccepted: () => this.#fetcher.scheduleScan(),
-    })
-    this.#holders = new Holders({ ...ports, records, here })
-    this.whereabouts = new Whereabouts(ports, {
-      pending,
-      links: this.links,
-      here,
-      holders: this.#holders,
-      exchange: this.#exchange,
-      lacksRoom: (hash) => this.#fetcher.lacksRoom(hash),
-    })
-    this.purges = new Purges(ports, {
-      pending,
-      dataFiles: this.dataFiles,
-      here,
-      onRemoved: () => this.#fetcher.scheduleScan(), // The content may have been named again meanwhile.
-    })
+    this.exchange = new Exchange(carrying, this)
+    this.holders = new Holders({ ...ports, records, here: () => this.here })
+    this.whereabouts = new Whereabouts(ports, this)
+    this.purges = new Purges(ports, this)
   }
 
   /** Call after the state has been restored from disk. */
   async start(): Promise<void> {
     await this.dataFiles.open()
     await this.pending.open()
-    this.#here = await this.#ports.contents.hashes()
+    this.here = await this.#ports.contents.hashes()
     this.#ports.contents.onDamage.add(this.#onDamage)
     this.rescueAll()
     this.onStateReplaced()
   }
 
   readonly #onDamage = (): void => {
-    this.#holders.announceLoss()
-    this.#fetcher.scheduleScan()
+    this.holders.announceLoss()
+    this.fetcher.scheduleScan()
     this.#ports.changed()
   }
 
   /** Call when a peer may have become available to fetch from. */
   onPeerConnected(): void {
-    this.#holders.markReportsStale()
-    this.#fetcher.start()
+    this.holders.markReportsStale()
+    this.fetcher.start()
   }
 
   close(): void {
     this.#ports.contents.onDamage.delete(this.#onDamage)
-    this.#fetcher.close()
+    this.fetcher.close()
     this.#scanner.close()
   }
 
   /** Call once per tick. */
   tick(): void {
     this.pending.tick()
-    this.#holders.tick()
-    this.#exchange.tick()
+    this.holders.tick()
+    this.exchange.tick()
     if (this.#haveDataFilesChanged) this.#ports.changed()
     this.#haveDataFilesChanged = false
     this.tickUpkeep()
@@ -170,30 +148,16 @@ export class Attachments {
     if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
   }
 
-  get holders(): Pick<Holders, 'reportOf' | 'remember' | 'isLacking'> {
-    return this.#holders
-  }
-
   /** Whether a replacement or a change is pending, or a device that is not listed in `away` is known to lack the bytes of a file. */
   isReplicating(away: readonly DeviceId[]): boolean {
     const { replacements, changes } = this.pending
-    return this.#holders.isAnyLacking(away) || replacements.hasPending || changes.size > 0
-  }
-
-  /** Measures the disk. Null: every missing content fits, and the reserve is whole. */
-  measureShortage(): Promise<FileShortage | null> {
-    return this.#fetcher.measureShortage()
-  }
-
-  /** Whether some member has never reported which files it holds. */
-  get isInDoubt(): boolean {
-    return this.#holders.isAnyUnreported
+    return this.holders.isAnyLacking(away) || replacements.size > 0 || changes.size > 0
   }
 
   /** Call after a command has been applied to a note. */
   onNoteApplied(note: Note): void {
     this.links.onApplied(note)
-    this.#fetcher.throttle()
+    this.fetcher.throttle()
   }
 
   /** Call after a file command has been applied. */
@@ -225,10 +189,10 @@ export class Attachments {
 
   /** `index` is the log index of the latest change to the file table. */
   #onTableChanged(index: number): void {
-    this.#holders.onTableChanged(index)
-    this.#fetcher.scheduleScan()
+    this.holders.onTableChanged(index)
+    this.fetcher.scheduleScan()
     this.pending.scheduler.schedule(this.renames)
-    this.#overlay.update({ kind: 'all' })
+    this.pending.overlay.update({ kind: 'all' })
     this.#onNamesChanged()
   }
 
@@ -240,25 +204,22 @@ export class Attachments {
 
   /** The index that resolves links to files. */
   get names(): FileNames {
-    return this.#overlay.names
+    return this.pending.overlay.names
   }
 
   /** Resolves a note's links, in order. Missing contents go to the front of the fetch queue. */
   resolveLinks(home: LinkHome, links: readonly string[]): readonly (FileInfo | null)[] {
     const found = links.map((link) => this.names.find(link, home))
-    const missing = found.flatMap((each) =>
-      each === null || each.note !== undefined || this.#here?.has(each.hash) !== false
-        ? []
-        : [each.hash],
-    )
-    if (missing.length > 0) this.#fetcher.prioritize(missing)
+    const hashes = found.flatMap((each) => (each === null || isDataFile(each) ? [] : each.hash))
+    const missing = hashes.filter((hash) => this.here?.has(hash) === false)
+    if (missing.length > 0) this.fetcher.prioritize(missing)
     return found.map((each) => each && this.info(each))
   }
 
   /** Fetches a missing content from a peer. Resolves when it has arrived, or the attempt has failed. */
   async fetchNow(hash: string): Promise<void> {
-    if (this.#here?.has(hash) === false && this.dataFiles.textWithHash(hash) === null)
-      await this.#fetcher.fetchNow(hash)
+    if (this.here?.has(hash) === false && this.dataFiles.textWithHash(hash) === null)
+      await this.fetcher.fetchNow(hash)
   }
 
   async read(hash: string, from: number, to: number): Promise<Uint8Array | null> {
@@ -278,23 +239,19 @@ export class Attachments {
     else yield toUtf8(text).subarray(from, to)
   }
 
-  readonly records: Overlay['records'] = () => this.#overlay.records()
-  readonly at: Overlay['at'] = (address) => this.#overlay.at(address)
-  readonly isCommitted: Overlay['isCommitted'] = (address) => this.#overlay.isCommitted(address)
+  readonly records: Overlay['records'] = () => this.pending.overlay.records()
+  readonly at: Overlay['at'] = (address) => this.pending.overlay.at(address)
+  readonly isCommitted: Overlay['isCommitted'] = (address) =>
+    this.pending.overlay.isCommitted(address)
   readonly committedAt: FileLookup['committedAt'] = (address) => this.unchanged.committedAt(address)
   readonly mark: FileMarks['mark'] = (...args) => this.marks.mark(...args)
   readonly info: Whereabouts['info'] = (record) => this.whereabouts.info(record)
-  readonly isUnconfirmedBy: Whereabouts['isUnconfirmedBy'] = (...args) =>
-    this.whereabouts.isUnconfirmedBy(...args)
-  readonly isPendingFrom: Whereabouts['isPendingFrom'] = (...args) =>
-    this.whereabouts.isPendingFrom(...args)
-  readonly declinedBy: Exchange['declinedBy'] = (id) => this.#exchange.declinedBy(id)
   readonly put: FileWriter['put'] = (...args) => this.#writer.put(...args)
   readonly putLinked: FileWriter['putLinked'] = (...args) => this.#writer.putLinked(...args)
   readonly replace: FileWriter['replace'] = (...args) => this.#writer.replace(...args)
   readonly store: FileWriter['store'] = (name, bytes) => this.#writer.store(name, bytes)
   readonly nameAll: FileWriter['nameAll'] = (...args) => this.#writer.nameAll(...args)
-  readonly unpin: FileWriter['unpin'] = (hash) => this.#writer.unpin(hash)
+  readonly unpin = (hash: string): void => this.#ports.contents.unpin(hash)
 
   /** See `reimport`. */
   reimport(file: NamedFile, present: FileRecord): Result<Reimported> {

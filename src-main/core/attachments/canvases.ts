@@ -1,21 +1,16 @@
 /** Reads the words and file links of all canvases, for search and to show where a file is used. Each content is parsed once, on demand. */
-
-import type { DataNotesOption } from '../../../src-shared/basics/data-kind.ts'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
-import { canvasLengthMax, readCanvas } from '../../../src-shared/canvas/canvas.ts'
+import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { wordsOf } from '../../../src-shared/canvas/cards.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
-import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
-import { type FileNames, homeOf, linksIn } from '../../../src-shared/files/links.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { linksIn } from '../../../src-shared/files/links.ts'
 import { isCanvas } from '../../../src-shared/files/media.ts'
 import { isFormerContent } from '../../../src-shared/files/replacing.ts'
-import type { LinkHome } from '../../../src-shared/markdown/paths.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
+import { dataBytesMax, decodeData } from './data-notes/file-identity.ts'
 
 interface Files extends Pick<Contents, 'read'> {
   records(): Iterable<FileRecord>
-  readonly names: FileNames
 }
 
 interface CanvasContent {
@@ -30,18 +25,14 @@ export interface ParsedCanvas extends CanvasContent {
   readonly record: FileRecord
 }
 
-/** A UTF-16 unit takes at most three bytes. */
-const canvasBytesMax = 3 * canvasLengthMax
-
 /** Returns null if the content is not on this device, is too large, or is not UTF-8. */
 export async function readCanvasText(
   contents: Pick<Contents, 'read'>,
   hash: string,
-  size = canvasBytesMax + 1,
+  size = dataBytesMax('canvas') + 1,
 ): Promise<string | null> {
   const bytes = await contents.read(hash, 0, size)
-  const text = bytes === null || bytes.length > canvasBytesMax ? null : fromUtf8(bytes)
-  return text !== null && text.length <= canvasLengthMax ? text : null
+  return bytes && decodeData('canvas', bytes)
 }
 
 export class Canvases {
@@ -58,7 +49,7 @@ export class Canvases {
     const cache = new Map<string, CanvasContent>()
     const canvases: ParsedCanvas[] = []
     for (const record of [...this.#files.records()].filter(isCanvas)) {
-      if (isFormerContent(record) || record.size > canvasBytesMax) continue
+      if (isFormerContent(record) || record.size > dataBytesMax('canvas')) continue
       const content =
         this.#cache.get(record.hash) ??
         parseContent(await readCanvasText(this.#files, record.hash, record.size))
@@ -68,25 +59,6 @@ export class Canvases {
     }
     this.#cache = cache
     return canvases
-  }
-
-  /** Maps the path of each file to the paths of the canvases that show it. With `dataNotes`, canvases that are notes are left out. */
-  async uses(
-    noteHome: (id: NoteId) => LinkHome,
-    { dataNotes }: DataNotesOption,
-  ): Promise<ReadonlyMap<string, readonly string[]>> {
-    const uses = new Map<string, string[]>()
-    for (const { record, links } of await this.all()) {
-      const { source, path: canvasPath, note } = record
-      if (dataNotes && note !== undefined) continue
-      const home = note === undefined ? homeOf(source, canvasPath) : noteHome(note)
-      const files = links().flatMap((link) => this.#files.names.find(link, home) ?? [])
-      for (const path of new Set(files.map(addressOf))) {
-        if (path !== addressOf(record))
-          uses.set(path, [...(uses.get(path) ?? []), addressOf(record)])
-      }
-    }
-    return uses
   }
 }
 

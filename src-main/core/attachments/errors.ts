@@ -7,10 +7,6 @@ import type { AddFileError } from '../../storage/contents/contents.ts'
 import { type ApiError, notNow } from '../requests/errors.ts'
 import { type FilesByKey, otherFileAt } from './changes/change.ts'
 
-export const tooManyUploads: ApiError = notNow(
-  message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
-)
-
 export const needsDataNotes: ApiError = notNow(
   message('attachment.needs-update', 'Update Quire on all your devices first.'),
 )
@@ -162,12 +158,5 @@ export function unusablePath(path: string): ApiError {
       '“{path}” can’t be a file name on every system. Choose another name.',
       { path },
     ),
-  )
-}
-
-export function endingChanged(name: string): ApiError {
-  return userError(
-    'malformed',
-    message('attachment.keep-extension', 'Keep the extension of “{name}”.', { name }),
   )
 }

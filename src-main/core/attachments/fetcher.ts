@@ -2,9 +2,7 @@
  * Fetches the contents of attachments that this device lacks, one at a time, from any connected peer that has them. It takes small
  * contents first, and none that would take from the disk's reserve [P19].
  */
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { type FileRecord, fileBytesMax } from '../../../src-shared/files/file.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
@@ -14,11 +12,10 @@ import { type Room, remeasureBytes } from '../../storage/disk/room.ts'
 import { AnsweringPeers } from '../cluster/answering-peers.ts'
 import { Downloads, pipedBytesMin } from './downloads.ts'
 import { FetchBacklog, type FileShortage } from './fetch-backlog.ts'
+import type { PendingPorts } from './pending/ports.ts'
 
-export interface FetcherPorts {
+export interface FetcherPorts extends Pick<PendingPorts, 'clock' | 'log'> {
   readonly contents: Contents
-  readonly clock: Clock
-  readonly log: Log
   readonly peers: Peers
   readonly pipes: Pick<PeerNetwork, 'pipeFrom'>
   readonly room: Pick<Room, 'spare'>
@@ -77,7 +74,7 @@ export class Fetcher {
     if (!this.#isClosed) this.#cancelTimer = this.#ports.clock.after(ms, () => void this.#scan())
   }
 
-  /** Moves these contents to the front of the queue. */
+  /** Puts these contents at the front of the queue. */
   prioritize(hashes: readonly string[]): void {
     const hasNewRequest = hashes.some((hash) => !this.#requested.includes(hash))
     if (hasNewRequest && this.#large !== null && !hashes.includes(this.#large.hash)) {
@@ -112,7 +109,7 @@ export class Fetcher {
     return this.#backlog.lacksRoom(hash)
   }
 
-  /** Measures the disk, and fetches what fits by now. */
+  /** Measures the disk, and fetches what fits by now. Null: every missing content fits, and the reserve is whole. */
   async measureShortage(): Promise<FileShortage | null> {
     if (await this.#measure()) this.scheduleScan()
     return this.#backlog.shortage

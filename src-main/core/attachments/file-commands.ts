@@ -1,11 +1,8 @@
 /** Builds and proposes the commands that change the replicated table of attachments. */
 import type { FileCommand } from '../../../src-shared/files/command.ts'
-import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
+import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import type { PendingPorts } from './pending/ports.ts'
-
-const markAttemptsMax = 3
-const markTimeoutMs = 5_000
 
 /** The proposal may be rejected or lost, so the caller retries until the table shows the change. */
 export function proposeCommand(ports: Pick<PendingPorts, 'propose'>, command: FileCommand): void {
@@ -28,25 +25,4 @@ export function pendingRecordOf(
   file: NamedFile,
 ): FileRecord {
   return { ...file, state: 'active', client, at, changedAt: Number.POSITIVE_INFINITY }
-}
-
-/** Trashes, restores or purges a file. False if the change did not commit, or the name now belongs to different content. */
-export async function markFile(
-  ports: Omit<PendingPorts, 'changed'>,
-  file: Pick<NamedFile, 'source' | 'path' | 'hash'>,
-  as: FileRecord['state'],
-): Promise<boolean> {
-  const { conditions, state, mayPropose } = ports
-  const record = () => {
-    const found = state().files.get(fileKey(file))
-    return found?.hash === file.hash ? found : undefined
-  }
-  for (let tries = 0; tries < markAttemptsMax; tries++) {
-    const before = record()
-    if (before === undefined || before.state === as || before.state === 'purged') break
-    if (!(await conditions.until(mayPropose, markTimeoutMs))) break
-    proposeCommand(ports, markCommand(ports, before, as))
-    await conditions.until(() => record()?.changedAt !== before.changedAt, markTimeoutMs)
-  }
-  return record()?.state === as
 }

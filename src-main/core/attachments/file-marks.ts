@@ -13,8 +13,6 @@ import type { FileRenames } from './file-renames.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
 import type { Purges } from './purges.ts'
 
-type Ports = Pick<AttachmentsPorts, 'proposalBlocker' | 'isCutOff' | 'mayPropose' | 'changing'>
-
 interface Parts {
   readonly pending: PendingChanges
   readonly changes: FileChanges
@@ -25,10 +23,10 @@ interface Parts {
 }
 
 export class FileMarks {
-  readonly #ports: Ports
+  readonly #ports: AttachmentsPorts
   readonly #parts: Parts
 
-  constructor(ports: Ports, parts: Parts) {
+  constructor(ports: AttachmentsPorts, parts: Parts) {
     this.#ports = ports
     this.#parts = parts
   }

@@ -5,10 +5,10 @@
  */
 
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
-import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import {
   addHashSuffix,
-  numberUntilFree,
+  freePathBeside,
   portableFileName,
 } from '../../../src-shared/files/choosing.ts'
 import type { FileCommand } from '../../../src-shared/files/command.ts'
@@ -19,7 +19,6 @@ import {
   type NamedFile,
   validatePath,
 } from '../../../src-shared/files/file.ts'
-import { joinPath } from '../../../src-shared/notes/file-path.ts'
 import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { notNow, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
@@ -112,16 +111,14 @@ export class FileRenames implements Job {
     )
     await this.#purge(this.#files.paths.markers)
     const now = this.#files.at(address)
-    return now?.path === path
-      ? ok(null)
-      : fail(takenError(this.#files, now ?? file, path) ?? notCommitted)
+    if (now?.path === path) return ok(null)
+    return fail(takenError(this.#files, now ?? file, path) ?? notCommitted)
   }
 
   #temporaryPathOf({ source, path, hash }: FileRecord): string {
-    const beside = (name: string): string => joinPath(folderOf(path), name)
-    const isTaken = (name: string): boolean =>
-      this.#files.at(addressOf({ source, path: beside(name) })) !== null
-    return beside(numberUntilFree(addHashSuffix(portableFileName(fileNameOf(path)), hash), isTaken))
+    const name = addHashSuffix(portableFileName(fileNameOf(path)), hash)
+    const isTaken = (tried: string) => this.#files.at(addressOf({ source, path: tried })) !== null
+    return freePathBeside(path, name, isTaken)
   }
 
   /** Leftovers stay while a member is older than format 5. It knows no former paths, so its links need them. */
@@ -142,7 +139,7 @@ export class FileRenames implements Job {
     }
   }
 
-  /** Purges exactly these versions of the records. `markFile` would retry on a newer one, which may be the file after a rename back. */
+  /** Purges exactly these versions of the records. `Naming.mark` would retry on a newer one, which may be the file after a rename back. */
   async #purge(records: readonly FileRecord[]): Promise<boolean> {
     const now = (record: FileRecord) => this.#ports.state().files.get(fileKey(record))
     const commands = records.map((record) => markCommand(this.#ports, record, 'purged'))

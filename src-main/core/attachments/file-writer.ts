@@ -21,11 +21,6 @@ import { type BasedFile, mayMerge, mergeAndStore } from './merged-contents.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
 import type { Purges } from './purges.ts'
 
-type Ports = Pick<
-  AttachmentsPorts,
-  'contents' | 'isClosed' | 'proposalBlocker' | 'room' | 'state' | 'writeBlocker'
->
-
 interface Parts {
   readonly pending: PendingChanges
   readonly dataWriter: DataWriter
@@ -34,12 +29,12 @@ interface Parts {
 }
 
 export class FileWriter {
-  readonly #ports: Ports
+  readonly #ports: AttachmentsPorts
   readonly #parts: Parts
   readonly #overlay: PendingChanges['overlay']
   readonly #replaceLock = new Lock()
 
-  constructor(ports: Ports, parts: Parts) {
+  constructor(ports: AttachmentsPorts, parts: Parts) {
     this.#ports = ports
     this.#parts = parts
     this.#overlay = parts.pending.overlay
@@ -175,7 +170,7 @@ export class FileWriter {
       if (failure === null) throw error
       return fail(failure)
     } finally {
-      this.unpin(content.value.hash)
+      this.#ports.contents.unpin(content.value.hash)
     }
   }
 
@@ -194,18 +189,14 @@ export class FileWriter {
     if (error?.kind === 'not-now') throw new TextError(causeOf(error))
   }
 
-  unpin(hash: string): void {
-    this.#ports.contents.unpin(hash)
-  }
-
-  /** Stores and pins bytes without a name. The caller must call `unpin` after naming them, or after deciding not to. */
+  /** Stores and pins bytes without a name. The caller must unpin them after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteChunks): Result<Content> {
     // Saving a canvas or a view spec is an edit, which the reserve is for.
     const chunks = isEditedInQuire({ path: name }) ? bytes : this.#leavingReserve(name, bytes)
     const added = await this.#ports.contents.add(name, chunks)
     if (!added.ok) return fail(addError(name, added.error))
     const error = this.#ports.writeBlocker() // the bytes may have taken minutes to arrive
-    if (error !== null) this.unpin(added.value.hash)
+    if (error !== null) this.#ports.contents.unpin(added.value.hash)
     return error === null ? added : fail(error)
   }
 

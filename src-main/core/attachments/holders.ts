@@ -3,27 +3,22 @@
  * polls. A peer that has not reported counts as holding nothing.
  */
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { type FileRecord, isHash } from '../../../src-shared/files/file.ts'
 import type { RoomShortage } from '../../../src-shared/ipc/status.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
+import type { PendingPorts } from './pending/ports.ts'
 
-export interface HoldersPorts {
-  readonly selfId: DeviceId
-  readonly clock: Clock
+export interface HoldersPorts
+  extends Pick<PendingPorts, 'selfId' | 'clock' | 'applied' | 'changed'> {
   readonly peers: Peers
-  /** The last applied log index. */
-  applied(): number
   memberIds(): readonly DeviceId[]
   records(): Iterable<FileRecord>
   /** Hashes of the contents on this device; null until they have been listed. */
   here(): ReadonlySet<string> | null
   /** The disk space that a member lacks. */
   shortageOf(id: DeviceId): RoomShortage | null
-  /** Called when a peer reports a change in what it holds. */
-  changed(): void
 }
 
 export const lackingRequest = 'files/lacking'

@@ -5,19 +5,14 @@
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { NoteLinks } from './note-links.ts'
 
-type Ports = Pick<
-  AttachmentsPorts,
-  'changed' | 'clock' | 'isClosed' | 'log' | 'state' | 'readEvicted'
->
-
 const scanPauseMs = 30
 
 export class LinkScanner {
-  readonly #ports: Ports
+  readonly #ports: AttachmentsPorts
   readonly #links: NoteLinks
   #cancelTimer: () => void = () => undefined
 
-  constructor(ports: Ports, links: NoteLinks) {
+  constructor(ports: AttachmentsPorts, links: NoteLinks) {
     this.#ports = ports
     this.#links = links
   }
@@ -30,8 +25,7 @@ export class LinkScanner {
   scan(): void {
     this.#cancelTimer()
     void this.#scanEvicted()
-    const isDone = this.#links.scanChanged()
-    if (isDone) return
+    if (this.#links.scanChanged()) return
     this.#cancelTimer = this.#ports.clock.after(scanPauseMs, () => this.scan())
   }
 

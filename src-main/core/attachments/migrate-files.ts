@@ -72,11 +72,12 @@ export async function migrateFiles(
   const renamed = new Map([...data.arrived].filter(([address, file]) => !isFound(address, file)))
   const free: NamedFile[] = []
   const replaced = new Set(from.replacements?.map(({ file }) => fileKey(file)))
-  const isTwin = createTwinTest(from, to, since)
+  const hasCounterpart = createCounterpartTest(from, to, since)
   const files = all
     .filter((file) => !data.isDone(file))
     .filter(
-      (file) => replaced.has(fileKey(file)) || naming.statusOf(file) !== 'free' || !isTwin(file),
+      (file) =>
+        replaced.has(fileKey(file)) || naming.statusOf(file) !== 'free' || !hasCounterpart(file),
     )
   for (const file of files.toSorted((a, b) => Number(isFormerData(a)) - Number(isFormerData(b)))) {
     const wanted = besideOriginal(file, renamed)
@@ -146,18 +147,18 @@ async function migrateCarried(from: FilesFrom, to: FilesTo, since: Divergence): 
 /**
  * Returns a test for whether the group has a file under another source, because one side has mirrored a vault that the other has imported.
  */
-function createTwinTest(
+function createCounterpartTest(
   from: FilesFrom,
   to: FilesTo,
   { newNotes }: Divergence,
 ): (file: NamedFile) => boolean {
-  const twins = new MirrorCounterparts(to.attachments.records())
+  const counterparts = new MirrorCounterparts(to.attachments.records())
   let linked: ReadonlySet<string> | undefined
   return (file) => {
-    if (twins.has(file)) return true
-    // One side's paths may begin with the top folder of a zip. Links in new notes would not find such a twin, so the files that they link
+    if (counterparts.has(file)) return true
+    // One side's paths may begin with the top folder of a zip. Links in new notes would not find such a file, so the files that they link
     // to are migrated anyway.
-    if (newNotes === undefined || !twins.hasApartFromTop(file)) return false
+    if (newNotes === undefined || !counterparts.hasApartFromTop(file)) return false
     const pending = from.pendingFiles.map((each) => ({ ...each, ...placeholderMetadata }))
     linked ??= new Set(
       filesLinkedFrom(newNotes, [...shownFiles(from.state.files), ...pending]).map(fileKey),

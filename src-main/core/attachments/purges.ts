@@ -2,8 +2,6 @@
  * Removes the bytes of purged (permanently deleted) files. If a pending edit on this device adds a link to such a file, or a pending change
  * restores it, the file is rescued instead: its name is added again.
  */
-
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { collect, countsOf } from '../../../src-shared/basics/collections.ts'
 import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
@@ -23,7 +21,6 @@ import {
 import { isCanvas } from '../../../src-shared/files/media.ts'
 import { eachLink } from '../../../src-shared/markdown/links.ts'
 import { type HeldNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import { textAfterParcels } from '../../logic/edits/parcels/parcel-list.ts'
 import { createStatusReader } from '../../logic/edits/parcels/slots.ts'
@@ -36,30 +33,26 @@ import type { DataFiles } from './data-notes/data-files.ts'
 import { isFormerData } from './data-notes/file-versions.ts'
 import { isRenameMarker } from './former-paths.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
+import type { PendingPorts } from './pending/ports.ts'
 import { proposeAgainMs } from './pending/scheduler.ts'
 
-export interface PurgesPorts {
+export interface PurgesPorts extends Pick<PendingPorts, 'clock' | 'log' | 'isClosed' | 'applied'> {
   /** True for a second membership that is open during a join. It shares the content store with the current one. */
   readonly isProvisional: boolean
   readonly contents: Contents
-  readonly clock: Clock
-  readonly log: Log
   state(): Pick<NotesState, 'notes' | 'purged' | 'files'>
   /** The documents with pending commands. */
   pending(): Iterable<Document>
-  isClosed(): boolean
-  applied(): number
   /** Index of the last entry in this device's log, committed or not. */
   logged(): number
 }
 
-interface Files {
+interface Parts {
   readonly dataFiles: DataFiles
   readonly pending: PendingChanges
   /** Hashes of the contents on this device; null until they have been listed. */
-  here(): ReadonlySet<string> | null
-  /** Called after a content was removed. */
-  onRemoved(): void
+  readonly here: ReadonlySet<string> | null
+  readonly fetcher: { scheduleScan(): void }
 }
 
 /** A text that the group has not committed, and those of its earlier texts that the group knows. */
@@ -72,7 +65,7 @@ interface PendingText {
 
 export class Purges {
   readonly #ports: PurgesPorts
-  readonly #files: Files
+  readonly #parts: Parts
   /** Contents that have lost a name, and are removed unless they have another. */
   readonly #purged = new Set<string>()
   /** The removals of this run that are under way, or have failed. */
@@ -85,9 +78,9 @@ export class Purges {
   /** The keys of the files that the local user is purging. They are not rescued, because that user can see the pending links. */
   readonly #purging = new Set<string>()
 
-  constructor(ports: PurgesPorts, files: Files) {
+  constructor(ports: PurgesPorts, parts: Parts) {
     this.#ports = ports
-    this.#files = files
+    this.#parts = parts
   }
 
   /** Call when a content has lost a name. */
@@ -99,7 +92,7 @@ export class Purges {
   async addEarlier(): Promise<void> {
     const { state, contents } = this.#ports
     const purged = [...state().files.values()].filter((file) => file.state === 'purged')
-    for (const { hash } of purged) if (this.#files.here()?.has(hash)) this.add(hash)
+    for (const { hash } of purged) if (this.#parts.here?.has(hash)) this.add(hash)
     if (purged.length === 0) return
     const partials = await contents.partials()
     for (const { hash } of purged) if (partials.has(hash)) this.add(hash)
@@ -107,7 +100,7 @@ export class Purges {
 
   /** Removes the purged contents without waiting for a tick. False: one has to wait. Rejects as the disk does. */
   async eraseDeleted(): Promise<boolean> {
-    const { pending } = this.#files
+    const { pending } = this.#parts
     await this.addEarlier()
     await Promise.allSettled(this.#removals.values())
     for (const hash of this.#removals.keys()) this.add(hash)
@@ -140,7 +133,7 @@ export class Purges {
    * could not know of that. Call it before the documents learn that their pending edits are committed.
    */
   rescue(records: readonly FileRecord[]): void {
-    const here = this.#files.here()
+    const here = this.#parts.here
     const purged = records.filter(
       (file) =>
         file.state === 'purged' &&
@@ -148,7 +141,7 @@ export class Purges {
         !this.#purging.has(fileKey(file)) &&
         !this.#livesOn(file),
     )
-    const restored = purged.filter((file) => this.#files.pending.changes.isRestoring(file))
+    const restored = purged.filter((file) => this.#parts.pending.changes.isRestoring(file))
     if (purged.length === 0) return
     this.#keep([...restored, ...this.#findNewlyLinked(purged, this.#pendingTexts())])
     void this.#rescueForAttachments(purged)
@@ -156,13 +149,13 @@ export class Purges {
 
   /** The files that are not purged, with all their pending contents. */
   #named(): readonly FileRecord[] {
-    const { overlay, replacements } = this.#files.pending
+    const { overlay, replacements } = this.#parts.pending
     return [...overlay.unchanged.namedRecords(), ...replacements.records]
   }
 
   /** Whether the record has left the table only because its file was renamed or became a note. */
   #livesOn(file: FileRecord): boolean {
-    const { pending, dataFiles } = this.#files
+    const { pending, dataFiles } = this.#parts
     const key = fileKey(file)
     if (isRenameMarker(file) || dataFiles.at(key) !== null) return true
     return pending.overlay.unchanged.formerlyAt(key) !== null
@@ -191,7 +184,7 @@ export class Purges {
   /** The pending contents of canvases that are attachments must be read first. No content is removed meanwhile. */
   async #rescueForAttachments(purged: readonly FileRecord[]): Promise<void> {
     const { contents, log } = this.#ports
-    const { naming, carried, replacements } = this.#files.pending
+    const { naming, carried, replacements } = this.#parts.pending
     // The last content of each file counts. The group knows what the first one started from.
     const saves = new Map<string, { readonly file: NamedFile; readonly baseHash: string | null }>()
     const added = [...naming.unshared, ...carried.records].map((file) => ({ file, baseHash: null }))
@@ -244,7 +237,7 @@ export class Purges {
 
   async #nameRescued(): Promise<void> {
     const { clock, log } = this.#ports
-    const { naming } = this.#files.pending
+    const { naming } = this.#parts.pending
     if (this.#rescued.size === 0 || clock.now() < this.#nextRescueAt) return
     this.#nextRescueAt = Number.POSITIVE_INFINITY
     const files = [...this.#rescued.values()]
@@ -268,8 +261,8 @@ export class Purges {
    */
   #removeUnnamed(): void {
     const { contents, applied, logged, isProvisional, isClosed } = this.#ports
-    const { pending, here } = this.#files
-    if (this.#purged.size === 0 || isProvisional || here() === null || applied() < logged()) return
+    const { pending, here } = this.#parts
+    if (this.#purged.size === 0 || isProvisional || here === null || applied() < logged()) return
     if (this.isRescuing || isClosed()) return
     for (const { hash } of this.#named()) this.#purged.delete(hash)
     for (const hash of this.#purged) {
@@ -283,7 +276,7 @@ export class Purges {
     const { contents, log } = this.#ports
     const removal = Promise.all([contents.remove(hash), contents.discardPartial(hash)]).then(() => {
       this.#removals.delete(hash)
-      this.#files.onRemoved()
+      this.#parts.fetcher.scheduleScan() // The content may have been named again meanwhile.
     })
     this.#removals.set(hash, removal)
     removal.catch((error: unknown) => log.warn(`files: ${String(error)}`))

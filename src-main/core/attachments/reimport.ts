@@ -26,14 +26,13 @@ import { formerContents } from './data-notes/file-versions.ts'
 import type { FileWriter } from './file-writer.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
 
-type Ports = Pick<AttachmentsPorts, 'contents' | 'state'>
-
 type Address = Pick<NamedFile, 'source' | 'path'>
 
-interface Files extends Pick<FileWriter, 'replace' | 'store' | 'unpin'> {
+interface Files extends Pick<FileWriter, 'replace' | 'store'> {
   readonly pending: PendingChanges
   readonly dataFiles: DataFiles
   readonly dataWriter: DataWriter
+  unpin(hash: string): void
   fetchNow(hash: string): Promise<void>
   stream(hash: string, from: number, to: number): AsyncIterable<Uint8Array>
 }
@@ -59,7 +58,7 @@ export interface DataUpdate {
 
 /** `present` is what this device shows under the file's name. The bytes of `file` must be stored already. */
 export async function reimport(
-  ports: Ports,
+  ports: AttachmentsPorts,
   files: Files,
   file: NamedFile,
   present: FileRecord,
@@ -176,7 +175,7 @@ async function mergeIntoNote(
 ): Result<Pick<DataUpdate, 'before' | 'after'>> {
   const readNote = (): string => dataFiles.textOf(dataFiles.of(present.note) ?? present) ?? ''
   const before = readNote()
-  // Quire's side wins where both have moved a card. Only the note's own merge can list a conflict.
+  // Quire's side wins where both have dragged a card. Only the note's own merge can list a conflict.
   const merged = merge(base ?? '', text, before, dataKindOfPath(present.path))
   const isClean = merged.conflicts.length === 0
   const written = isClean
@@ -207,7 +206,7 @@ async function findFirstImportHash(
 }
 
 async function importIntoAttachment(
-  ports: Ports,
+  ports: AttachmentsPorts,
   files: Files,
   file: NamedFile,
   present: FileRecord,
@@ -222,16 +221,16 @@ async function importIntoAttachment(
   return done.ok ? ok({ kind: isUnchanged ? 'replaced' : 'merged' }) : done
 }
 
-/** The oldest of these sorted versions. Returns null if their order is unknown, because a move to another group gave them new times. */
+/** The oldest of these sorted versions. Returns null if their order is unknown, because a join gave them new times. */
 function oldestOf([first, second]: readonly FileRecord[]): FileRecord | null {
   if (first === undefined || second === undefined) return first ?? null
   const isOlderThanItsCopy = copyKindOf(addressOf(second), addressOf(first)) !== null
   return first.at === second.at || isOlderThanItsCopy ? null : first
 }
 
-/** Quire's side wins where both have moved a card. Returns null if a content is missing or is not a canvas. */
+/** Quire's side wins where both have dragged a card. Returns null if a content is missing or is not a canvas. */
 async function mergeContents(
-  { contents }: Ports,
+  { contents }: AttachmentsPorts,
   files: Files,
   ...versions: readonly [base: NamedFile, imported: NamedFile, present: NamedFile]
 ): Promise<string | null> {

@@ -1,7 +1,7 @@
 /** Lists the attachments of a membership that does not open, for an export. It writes nothing. */
 import { type FileRecord, type FileTable, fileKey } from '../../../src-shared/files/file.ts'
 import { hasRecordOf, pathBeside } from '../../../src-shared/files/replacing.ts'
-import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import { type Disk, nullIfDiskFailed } from '../../storage/disk/disk.ts'
 import { namesDir } from '../notes/stored-list.ts'
 import { ChangedFiles } from './changes/change.ts'
 import { pendingRecordOf } from './file-commands.ts'
@@ -50,9 +50,4 @@ async function readQueue<Item>(disk: Disk, format: QueueFormat<Item>): Promise<r
     if (item !== null) items.push(item)
   }
   return items
-}
-
-function nullIfDiskFailed(cause: unknown): null {
-  if (cause instanceof DiskFailed) return null
-  throw cause
 }

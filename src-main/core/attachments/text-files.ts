@@ -21,7 +21,7 @@ import type { LocalMember } from '../cluster/local-member.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import { failWith, type Result } from '../requests/errors.ts'
 import type { Attachments } from './attachments.ts'
-import { dataLengthMax, titleOfName } from './data-notes/file-identity.ts'
+import { dataBytesMax, dataLengthMax, titleOfName } from './data-notes/file-identity.ts'
 import { noSuchFile } from './errors.ts'
 
 interface Parts {
@@ -49,9 +49,6 @@ export interface NewText {
   readonly baseHash: string
 }
 
-/** The most bytes that a UTF-16 unit takes in UTF-8. */
-const unitBytesMax = 3
-
 function lengthMaxOf(path: string): number {
   return dataLengthMax[dataKindOfPath(path) ?? 'base']
 }
@@ -72,7 +69,7 @@ export async function readText(
   if (record === null) return { kind: 'missing' }
   const { hash, size, state } = record
   if (state === 'trashed') return { kind: 'trashed' }
-  if (size > lengthMaxOf(path) * unitBytesMax) return { kind: 'too-large' }
+  if (size > dataBytesMax(dataKindOfPath(path) ?? 'base')) return { kind: 'too-large' }
   const bytes = await attachments.read(hash, 0, size)
   if (bytes === null) return { kind: 'not-here' }
   const text = fromUtf8(bytes)

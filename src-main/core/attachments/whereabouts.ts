@@ -23,8 +23,8 @@ interface Parts {
   readonly holders: Holders
   readonly exchange: Exchange
   /** Hashes of the contents on this device; null until they have been listed. */
-  here(): ReadonlySet<string> | null
-  lacksRoom(hash: string): boolean
+  readonly here: ReadonlySet<string> | null
+  readonly fetcher: { lacksRoom(hash: string): boolean }
 }
 
 export class Whereabouts {
@@ -76,7 +76,7 @@ export class Whereabouts {
   isUnconfirmedBy(member: DeviceId, record: FileRecord): boolean {
     return (
       !isDataFile(record) &&
-      this.#parts.here()?.has(record.hash) !== false &&
+      this.#parts.here?.has(record.hash) !== false &&
       !this.#holds(member, record)
     )
   }
@@ -105,7 +105,7 @@ export class Whereabouts {
     const members = this.#ports.memberIds()
     const holders = members.filter((id) => this.#holds(id, record))
     const { hash, size, type, state } = record
-    const isHere = isDataFile(record) || (this.#parts.here()?.has(hash) ?? false)
+    const isHere = isDataFile(record) || (this.#parts.here?.has(hash) ?? false)
     const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
     return {
       path: addressOf(record),
@@ -116,7 +116,7 @@ export class Whereabouts {
       isHere,
       ...(isDataFile(record) && { note: record.note }),
       ...(record.beforeChanges !== undefined && { isChangePending: true }),
-      ...(!isHere && this.#parts.lacksRoom(hash) && { lacksRoom: true }),
+      ...(!isHere && this.#parts.fetcher.lacksRoom(hash) && { lacksRoom: true }),
       holders: holders.length,
       members: members.length,
       on: holders.map(deviceName),

@@ -1,14 +1,21 @@
 import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import {
+  addressOf,
+  type NamedFile,
+  toNamedFile,
+  validatePath,
+} from '../../../src-shared/files/file.ts'
 import type { BackupContents, Restored } from '../../../src-shared/ipc/backups.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
+import type { Overlay } from '../../core/attachments/pending/overlay.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { shownNoteOf } from '../../logic/edits/document.ts'
 import { freeze } from '../../logic/replicated/state.ts'
+import { nullIfDiskFailed } from '../../storage/disk/disk.ts'
 import { type Refusal, refusalOf } from './advice.ts'
 import { Backups, type BackupsPorts } from './backups.ts'
-import { nullIfDiskFailed } from './data-file.ts'
 import { backupBefore } from './folder.ts'
 import type { OpenedBackup } from './read.ts'
 import type { RestoreParts } from './restore-notes.ts'
@@ -122,7 +129,7 @@ function inputOf(member: BackupParts): BackupInput {
       .length,
     state: freeze(machine.state),
     pending: Array.from(documents.withPending(), ({ pending }) => pending),
-    pendingFiles: [...pendingFiles, ...attachments.changes.renamesAsAdditions],
+    pendingFiles: [...pendingFiles, ...renamesAsAdditions(attachments.pending.overlay)],
     files: [...named, ...pendingFiles],
     whole: (note) => texts.wholeIfReadable(note).catch(nullIfDiskFailed),
     history: (id) => history.frames(id),
@@ -131,4 +138,19 @@ function inputOf(member: BackupParts): BackupInput {
         ? null
         : attachments.stream(hash, 0, size),
   }
+}
+
+/**
+ * A backup has no pending renames, so these are the additions that rename the files in its table, with their markers. A file keeps
+ * its name there if the new one was another file's.
+ */
+function renamesAsAdditions({ unchanged, changed }: Overlay): readonly NamedFile[] {
+  const isFree = (file: NamedFile): boolean => unchanged.at(addressOf(file)) === null
+  return [...changed.shown.values()].filter(isFree).flatMap((file) => {
+    const first = file.beforeChanges ?? file
+    if (first.state !== 'active' || unchanged.pendingReplacement(addressOf(first))) return []
+    const between = (file.formerPaths ?? []).filter((path) => isFree({ ...file, path }))
+    const markers = [first.path, ...between].map((path) => unchanged.paths.markerFor(path, file))
+    return [toNamedFile(file), ...markers].filter(({ path }) => validatePath(path) === null)
+  })
 }

@@ -25,7 +25,7 @@ import {
   attachmentVersions,
   type FileVersion,
   noteVersions,
-  type VersionSources,
+  type VersionPorts,
   versionOfText,
 } from '../../core/attachments/data-notes/file-versions.ts'
 import { shownFiles } from '../../core/attachments/former-paths.ts'
@@ -107,7 +107,7 @@ export class BackupFiles {
     slice: Slice,
     isShared: boolean,
   ): Promise<readonly FileVersion[]> {
-    const sources: VersionSources = {
+    const versionPorts: VersionPorts = {
       records: () => this.#backup.state.files.values(),
       readText: (content) => this.#readText(content),
       slice,
@@ -116,11 +116,11 @@ export class BackupFiles {
       const stored = this.#records.get(fileKey(file)) ?? file
       const saved = this.#saved.get(fileKey(file))
       const saves = saved?.base.hash === stored.hash ? saved.saves : []
-      return [...attachmentVersions(sources, [stored, ...saves]), versionOfText(text)]
+      return [...attachmentVersions(versionPorts, [stored, ...saves]), versionOfText(text)]
     }
     const history = await this.#historyOf(id)
     const committed = history && textHash(history.note.body)
-    const versions = await noteVersions(sources, { id, origin, text, history })
+    const versions = await noteVersions(versionPorts, { id, origin, text, history })
     return versions.map((each) => ({ ...each, isShared: isShared && each.hash === committed }))
   }
 

@@ -1,5 +1,5 @@
 /** Stores a backup's data: in one file, or encrypted in pieces, so that damage to one piece leaves the others readable. */
-import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import { type Disk, nullIfDiskFailed } from '../../storage/disk/disk.ts'
 import {
   makeDurableDir,
   syncDirOrFail,
@@ -93,11 +93,6 @@ async function readAround(disk: Disk, from: number, length: number): Promise<Uin
     sectors.push(await read(at, sectorBytes))
   if (sectors.every((sector) => sector === null)) return new Uint8Array(0)
   return Buffer.concat(sectors.map((sector) => sector ?? new Uint8Array(sectorBytes)))
-}
-
-export function nullIfDiskFailed(cause: unknown): null {
-  if (cause instanceof DiskFailed) return null
-  throw cause
 }
 
 /** Sorts by number, in a shell too. */

@@ -7,6 +7,7 @@ import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.t
 import { portableFileName } from '../../../src-shared/files/choosing.ts'
 import { addressOf, type FileRecord, validatePath } from '../../../src-shared/files/file.ts'
 import { linksIn, linkTo } from '../../../src-shared/files/links.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import {
   type AddedFile,
@@ -21,7 +22,7 @@ import { portablePath } from '../../../src-shared/notes/file-names.ts'
 import { joinPath } from '../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
-import { noSuchFile, notHere, tooManyUploads } from '../../core/attachments/errors.ts'
+import { noSuchFile, notHere } from '../../core/attachments/errors.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { movedTextEdits } from '../../core/link-keeping/meanings.ts'
@@ -29,7 +30,7 @@ import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { markdownOfDocument } from '../../core/notes/writes/replacements.ts'
-import { failWith, type Result } from '../../core/requests/errors.ts'
+import { failWith, notNow, type Result } from '../../core/requests/errors.ts'
 import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
@@ -39,7 +40,7 @@ import type { ByteChunks } from '../../storage/contents/contents.ts'
 import type { History } from '../../storage/history-files/history.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
 import { homeIn } from './link-names.ts'
-import { linkingTexts, mentionsOf } from './mentions.ts'
+import { canvasesShowing, linkingTexts, mentionsOf } from './mentions.ts'
 import { thumbnailOf } from './thumbnails.ts'
 import type { ProxyResolver } from './web/proxy.ts'
 import { RequestedImages } from './web/requested-images.ts'
@@ -83,6 +84,10 @@ export interface AttachmentChunk extends UploadChunk {
   readonly note: NoteId
   readonly name: string
 }
+
+const tooManyUploads = notNow(
+  message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
+)
 
 /** Concurrent uploads, across all windows. */
 const uploadsMax = 64
@@ -173,7 +178,7 @@ export class FileApi {
     const ids = member.view.filterByKind(member.view.idsByAge(), option)
     const texts = linkingTexts(member, ids, (id) => homeIn(member, id))
     const mentions = await mentionsOf(member.attachments.records(), ids, texts)
-    const onCanvases = await member.attachments.canvases.uses((id) => homeIn(member, id), option)
+    const onCanvases = await canvasesShowing(member.attachments, (id) => homeIn(member, id), option)
     return [...mentions]
       .filter(([, notes]) => note === null || notes.includes(note))
       .map(([record, notes]) => {

@@ -1,9 +1,11 @@
 import { setImmediate as turn } from 'node:timers/promises'
+import type { DataNotesOption } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
-import type { FileRecord } from '../../../src-shared/files/file.ts'
-import { FileNames, type LinkHome } from '../../../src-shared/files/links.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import { FileNames, homeOf, type LinkHome } from '../../../src-shared/files/links.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 
@@ -71,4 +73,23 @@ export async function* linkingTexts(
   }
   for await (const { id, text, dataKind } of derived.texts.each(unknown))
     yield { id, text: asMarkdown(dataKind, text), home: homeOf(id) }
+}
+
+/** Maps the path of each file to the paths of the canvases that show it. With `dataNotes`, canvases that are notes are left out. */
+export async function canvasesShowing(
+  attachments: Pick<Attachments, 'canvases' | 'names'>,
+  noteHome: (id: NoteId) => LinkHome,
+  { dataNotes }: DataNotesOption,
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const uses = new Map<string, string[]>()
+  for (const { record, links } of await attachments.canvases.all()) {
+    const { source, path: canvasPath, note } = record
+    if (dataNotes && note !== undefined) continue
+    const home = note === undefined ? homeOf(source, canvasPath) : noteHome(note)
+    const files = links().flatMap((link) => attachments.names.find(link, home) ?? [])
+    for (const path of new Set(files.map(addressOf))) {
+      if (path !== addressOf(record)) uses.set(path, [...(uses.get(path) ?? []), addressOf(record)])
+    }
+  }
+  return uses
 }

@@ -14,8 +14,7 @@ export interface BadgeParts {
   readonly selfId: DeviceId
   readonly hostId: DeviceId
   readonly documents: Pick<Documents, 'pending' | 'isUnsaved'>
-  readonly attachments: LinkPorts['attachments'] &
-    Pick<Attachments, 'isUnconfirmedBy' | 'isPendingFrom'>
+  readonly attachments: LinkPorts['attachments'] & Pick<Attachments, 'whereabouts'>
 }
 
 /** In doubt it claims less [V13]. `shared`: the host is known to have the log only up to this index [V22]; null: all of it. */
@@ -26,8 +25,10 @@ export function badgeOf(parts: BadgeParts, id: NoteId, shared: number | null): G
   const files = filesOf(parts, id, () => (document && shownNoteOf(document)?.origin) ?? null)
   // Confirmations of pending files do not outlast a restart, and the host's own need none.
   const isFromHost = (file: FileRecord): boolean =>
-    shared === null && attachments.isPendingFrom(hostId, file)
-  if (files.some((file) => attachments.isUnconfirmedBy(hostId, file) && !isFromHost(file)))
+    shared === null && attachments.whereabouts.isPendingFrom(hostId, file)
+  if (
+    files.some((file) => attachments.whereabouts.isUnconfirmedBy(hostId, file) && !isFromHost(file))
+  )
     return 'only-here'
   const pending = document?.pending
   if (shared !== null) {

@@ -56,3 +56,8 @@ export interface HostDisk extends Disk {
   /** The disk stays usable; it reopens files on demand. */
   close(): Promise<void>
 }
+
+export function nullIfDiskFailed(cause: unknown): null {
+  if (cause instanceof DiskFailed) return null
+  throw cause
+}

@@ -1,4 +1,4 @@
-/** [P20] The overlay that each pending change updates, against one that is made from scratch. */
+/** [P22] The overlay that each pending change updates, against one that is made from scratch. */
 import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import type { FileChange } from '../../../src-main/core/attachments/changes/change.ts'
@@ -81,7 +81,8 @@ const steps: Record<string, (scene: Scene) => unknown> = {
   },
   async adoptReplacement({ device, path, text }) {
     const { replacements } = device.attachments.pending
-    if (device.attachments.unchanged.at(path)?.path === path) await replacements.add(fileOf(path, text), '')
+    if (device.attachments.unchanged.at(path)?.path === path)
+      await replacements.add(fileOf(path, text), '')
   },
   async dropReplacement({ device }) {
     const { replacements } = device.attachments.pending
@@ -148,19 +149,6 @@ const rareStories = [
   }),
 )
 
-/** A request waits for the clock even if it asks for no time. */
-async function finish(world: World, work: unknown): Promise<void> {
-  let isDone = false
-  const done = Promise.resolve(work).finally(() => {
-    isDone = true
-  })
-  while (!isDone) {
-    await new Promise(setImmediate)
-    world.clock.advance(1)
-  }
-  await done
-}
-
 test('after every step of any story, the overlay shows what applying all pending changes anew shows', async () => {
   let changedFiles = 0
   await fc.assert(
@@ -172,7 +160,7 @@ test('after every step of any story, the overlay shows what applying all pending
         for (const path of ['a.png', 'b.png']) world.add(fileOf(path, path))
         device.catchUp()
         for (const { name, ...values } of story) {
-          await finish(world, steps[name]({ world, device, ...values }))
+          await world.finish(steps[name]({ world, device, ...values }))
           const { overlay, changes, naming } = device.attachments.pending
           const expected = fromScratch(overlay.unchanged.records(), changes.pending)
           expect([...overlay.records()].map(summaryOf)).toEqual(expected.files.map(summaryOf))
@@ -204,7 +192,7 @@ test('a change looks up as few files after 100 others as the first, also between
     const scene = { world, device, path: `${n}.png`, to: `Old/${n}.png`, text: `${n}` }
     lookups.mockClear()
     for (const name of ['add', 'replace', 'trash', 'restore', 'rename'])
-      await finish(world, steps[name]({ ...scene, text: `${name} ${n}` }))
+      await world.finish(steps[name]({ ...scene, text: `${name} ${n}` }))
     counts.push(lookups.mock.calls.length)
   }
   expect(counts[100]).toBe(counts[1])

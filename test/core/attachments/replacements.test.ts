@@ -155,7 +155,7 @@ test('[P5] [F6] whatever is delayed, repeated or restarted, the saves of a canva
           world.log.push(world.sent.at(-1 - (number % world.sent.length)))
         if (number % 2 === 0) await turn()
       }
-      for (let round = 0; devices.some(({ replacements }) => replacements.hasPending); round++) {
+      for (let round = 0; devices.some(({ replacements }) => replacements.size > 0); round++) {
         expect(round).toBeLessThan(10 * steps.length)
         world.log.push(...world.sent.splice(0))
         for (const device of devices) device.catchUp()

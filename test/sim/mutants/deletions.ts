@@ -26,7 +26,7 @@ export const deletionsMutants: readonly Mutant[] = [
   {
     name: 'an offline link does not rescue a deleted file',
     file: 'src-main/core/attachments/attachments.ts',
-    from: '    this.#purges.rescue(result.changed)\n',
+    from: '    this.purges.rescue(result.changed)\n',
     to: '',
     tests: ['test/core/attachments/rescue.test.ts'],
   },

@@ -46,7 +46,7 @@ export const guestsMutants: readonly Mutant[] = [
   {
     name: '[V13] a badge ignores the bytes of attachments',
     file: `${guests}/badge.ts`,
-    from: 'attachments.isUnconfirmedBy(hostId, file)',
+    from: 'attachments.whereabouts.isUnconfirmedBy(hostId, file)',
     to: 'false',
     world,
   },

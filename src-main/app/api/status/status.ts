@@ -217,7 +217,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     isFileReplicating: member.attachments.isReplicating(away),
     fileBlocker: member.attachments.pending.replacements.blocker,
     isCalledByUnknown: unknownCaller !== null && input.isQueuedKey?.(unknownCaller) !== true,
-    isFileInDoubt: member.attachments.isInDoubt,
+    isFileInDoubt: member.attachments.holders.isAnyUnreported,
     pending,
     carried: pending > 0 ? countCarried(member) : 0,
     waiting: waitingChangesOf(member).map(({ detail, detailI18n }) => detailI18n ?? detail),

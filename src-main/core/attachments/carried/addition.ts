@@ -2,10 +2,12 @@
  * An addition is the pending name of a new attachment that its author has shared with peers, so that any of them can propose it. They do
  * not coordinate: each decides from the file table alone whether to propose it, and under which name [P6].
  */
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import {
   addHashSuffix,
-  numberUntilFree,
+  freePathBeside,
   portableFileName,
 } from '../../../../src-shared/files/choosing.ts'
 import {
@@ -47,8 +49,8 @@ export function proposedNamesIn(table: FileTable): (addition: Addition) => Named
     if (byHash.get(file.hash)?.some((each) => isFrom(each, addition) || isActiveSinceBase(each)))
       return null
     if (record.state === 'purged') return file
-    const fallback = fallbackNameOf(file, (key) => {
-      const other = table.get(key)
+    const fallback = fallbackNameOf(file, (tried) => {
+      const other = table.get(fileKey(tried))
       return other !== undefined && other.state !== 'purged' && other.hash !== file.hash
     })
     const atFallback = table.get(fileKey(fallback))
@@ -57,19 +59,13 @@ export function proposedNamesIn(table: FileTable): (addition: Addition) => Named
 }
 
 /** The fallback name for a file whose name is taken. It includes part of the hash, so that it cannot collide in turn. */
-export function fallbackNameOf(file: NamedFile, isTaken: (key: string) => boolean): NamedFile {
-  const at = file.path.lastIndexOf('/') + 1
-  const name = file.path.slice(at)
-  const within = (folder: string, fileName: string): NamedFile => {
-    const withName = (tried: string): NamedFile => ({ ...file, path: folder + tried })
-    return withName(
-      numberUntilFree(addHashSuffix(fileName, file.hash), (tried) =>
-        isTaken(fileKey(withName(tried))),
-      ),
-    )
-  }
-  const beside = within(file.path.slice(0, at), name)
-  return validatePath(beside.path) === null ? beside : within('', portableFileName(name))
+export function fallbackNameOf(file: NamedFile, isTaken: (tried: NamedFile) => boolean): NamedFile {
+  const freePath = (beside: string, name: string): string =>
+    freePathBeside(beside, addHashSuffix(name, file.hash), (path) => isTaken({ ...file, path }))
+  const name = fileNameOf(file.path)
+  const path = freePath(file.path, name)
+  if (validatePath(path) === null) return { ...file, path }
+  return { ...file, path: freePath('', portableFileName(name)) }
 }
 
 /** Whether the record shows that the addition is done: it has this content, or had it until a purge that the author did not know of. */
@@ -85,10 +81,6 @@ function isFrom(record: FileRecord, { client, at }: Addition): boolean {
 
 function groupByHash(table: FileTable): Map<string, FileRecord[]> {
   const groups = new Map<string, FileRecord[]>()
-  for (const record of table.values()) {
-    const group = groups.get(record.hash)
-    if (group === undefined) groups.set(record.hash, [record])
-    else group.push(record)
-  }
+  for (const record of table.values()) pushTo(groups, record.hash, record)
   return groups
 }

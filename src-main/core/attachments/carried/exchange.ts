@@ -29,12 +29,11 @@ export interface ExchangePorts
   maySend?(): boolean
 }
 
-interface Files {
+interface Parts {
   readonly pending: Pick<PendingChanges, 'naming' | 'carried'>
-  /** Whether this device has the content's bytes. */
-  isHere(hash: string): boolean
-  /** Called after this device has accepted additions, so that their bytes get fetched. */
-  onAccepted(): void
+  /** Hashes of the contents on this device; null until they have been listed. */
+  readonly here: ReadonlySet<string> | null
+  readonly fetcher: { scheduleScan(): void }
 }
 
 /** Earlier releases answer `unknown-ask`. */
@@ -63,13 +62,13 @@ interface Peer {
 
 export class Exchange {
   readonly #ports: ExchangePorts
-  readonly #files: Files
+  readonly #parts: Parts
   readonly #peers = new Map<DeviceId, Peer>()
   #nextShareAt = Number.NEGATIVE_INFINITY
 
-  constructor(ports: ExchangePorts, files: Files) {
+  constructor(ports: ExchangePorts, parts: Parts) {
     this.#ports = ports
-    this.#files = files
+    this.#parts = parts
     ports.peers.on(offerRequest, offerSchema, (offer, from) => this.#handleOffer(offer, from))
   }
 
@@ -85,10 +84,10 @@ export class Exchange {
 
   /** The additions that the peer has declined, and whose bytes are on this device. */
   declinedBy(id: DeviceId): readonly Addition[] {
-    const { pending, isHere } = this.#files
+    const { pending, here } = this.#parts
     const replies = this.#peers.get(id)?.replies
     return pending.carried.additions.filter(
-      (each) => replies?.get(idOf(each)) === 'declined' && isHere(each.file.hash),
+      (each) => replies?.get(idOf(each)) === 'declined' && here?.has(each.file.hash),
     )
   }
 
@@ -99,19 +98,13 @@ export class Exchange {
 
   /** Call once per tick. */
   tick(): void {
-    const {
-      clock,
-      peers,
-      isCutOff,
-      writeBlocker,
-      maySend = () => writeBlocker() === null,
-    } = this.#ports
-    const { carried } = this.#files.pending
+    const { clock, peers, isCutOff, writeBlocker, maySend } = this.#ports
+    const { carried } = this.#parts.pending
     if (carried.size === 0) this.#peers.clear()
     if (carried.size === 0 && !isCutOff()) return
     const online = peers.online()
     for (const [id, peer] of this.#peers) peer.wasDisconnected ||= !online.includes(id)
-    if (online.length === 0 || !isCutOff() || !maySend()) return
+    if (online.length === 0 || !isCutOff() || !(maySend?.() ?? writeBlocker() === null)) return
     if (clock.now() >= this.#nextShareAt) void this.#share()
     for (const id of carried.size === 0 ? [] : online) {
       let peer = this.#peers.get(id)
@@ -127,7 +120,7 @@ export class Exchange {
     const { clock, log } = this.#ports
     this.#nextShareAt = Number.POSITIVE_INFINITY
     try {
-      await this.#files.pending.naming.share()
+      await this.#parts.pending.naming.share()
       this.#nextShareAt = clock.now()
     } catch (error) {
       log.warn(`files: cannot share pending attachments; will retry: ${String(error)}`)
@@ -138,7 +131,7 @@ export class Exchange {
   /** Offers all that is new to the peer, and one batch of what it has not stored yet. One request is in flight at a time. */
   async #runRound(id: DeviceId, peer: Peer): Promise<void> {
     peer.nextRoundAt = Number.POSITIVE_INFINITY
-    const held = this.#files.pending.carried.byId
+    const held = this.#parts.pending.carried.byId
     for (const key of peer.replies.keys()) if (!held.has(key)) peer.replies.delete(key)
     const fresh = [...held].flatMap(([key, { addition }]) =>
       peer.replies.has(key) ? [] : addition,
@@ -157,7 +150,7 @@ export class Exchange {
   /** Sends one batch and records the replies. Returns false if the request failed. */
   async #offer(id: DeviceId, { replies }: Peer, batch: readonly Addition[]): Promise<boolean> {
     const { peers, applied, changed } = this.#ports
-    const additions = batch.filter((each) => this.#files.pending.carried.has(idOf(each)))
+    const additions = batch.filter((each) => this.#parts.pending.carried.has(idOf(each)))
     if (additions.length === 0) return true
     const offer = { index: applied(), additions }
     const response = await peers.request(id, offerRequest, offer, offerTimeoutMs)
@@ -177,8 +170,7 @@ export class Exchange {
     from: DeviceId,
   ): Promise<PeerReply> {
     const { state, memberIds, guests, writeBlocker, log } = this.#ports
-    const { pending, isHere, onAccepted } = this.#files
-    const { carried } = pending
+    const { carried } = this.#parts.pending
     const isMember = !isTombstoned(state().members, from) && memberIds().includes(from)
     if (!isMember && !guests?.isAdmitted(from)) return fail(notMember)
     if (writeBlocker() !== null) return fail(cannotStore)
@@ -194,13 +186,13 @@ export class Exchange {
         log.warn(`files: cannot store the pending attachments of ${from}: ${String(error)}`)
         return fail(cannotStore)
       }
-      onAccepted()
+      this.#parts.fetcher.scheduleScan()
     }
-    // If this device began to move to another group during the write, the additions may be left behind. Do not confirm them.
+    // If this device began to join another group during the write, the additions may be left behind. Do not confirm them.
     if (writeBlocker() !== null) return fail(cannotStore)
     const replyTo = (each: Addition): Reply => {
       if (!carried.has(idOf(each))) return 'declined'
-      return isHere(each.file.hash) ? 'stored' : 'named'
+      return this.#parts.here?.has(each.file.hash) ? 'stored' : 'named'
     }
     return ok(additions.map(replyTo))
   }

@@ -10,8 +10,6 @@ import {
   addressOf,
   type FileRecord,
   fileKey,
-  type NamedFile,
-  toNamedFile,
   validatePath,
 } from '../../../../src-shared/files/file.ts'
 import { nameKey } from '../../../../src-shared/markdown/paths.ts'
@@ -53,22 +51,6 @@ export class FileChanges {
     this.#parts = parts
     this.#overlay = parts.pending.overlay
     this.committer = new ChangeCommitter(ports, parts)
-  }
-
-  /**
-   * For a backup, which has no pending changes: the additions that rename the files in its table, with their markers. A file keeps
-   * its name there if the new one was another file's.
-   */
-  get renamesAsAdditions(): readonly NamedFile[] {
-    const { unchanged, changed } = this.#overlay
-    const isFree = (file: NamedFile): boolean => unchanged.at(addressOf(file)) === null
-    return [...changed.shown.values()].filter(isFree).flatMap((file) => {
-      const first = file.beforeChanges ?? file
-      if (first.state !== 'active' || unchanged.pendingReplacement(addressOf(first))) return []
-      const between = (file.formerPaths ?? []).filter((path) => isFree({ ...file, path }))
-      const markers = [first.path, ...between].map((path) => unchanged.paths.markerFor(path, file))
-      return [toNamedFile(file), ...markers].filter(({ path }) => validatePath(path) === null)
-    })
   }
 
   /**

@@ -31,7 +31,7 @@ import {
   type FileVersion,
   formerContents,
   noteVersions,
-  type VersionSources,
+  type VersionPorts,
 } from './file-versions.ts'
 import { externalSaveOf, isMarked } from './merge-marks.ts'
 
@@ -72,8 +72,8 @@ export interface Counterpart {
 export class Counterparts {
   readonly #group: Group
   readonly #side: IncomingSide
-  readonly #sources: VersionSources
-  readonly #twins: MirrorCounterparts
+  readonly #versionPorts: VersionPorts
+  readonly #inOtherVault: MirrorCounterparts
   /** The group's data notes, by the `fileKey` of the file that each was made from. */
   readonly #byOrigin = new Map<string, NoteId[]>()
   /** The ids that each side has given to a note of its own. */
@@ -83,8 +83,8 @@ export class Counterparts {
     const { pending, dataFiles, dataWriter } = group.attachments
     this.#group = group
     this.#side = side
-    this.#twins = new MirrorCounterparts(group.attachments.records())
-    this.#sources = {
+    this.#inOtherVault = new MirrorCounterparts(group.attachments.records())
+    this.#versionPorts = {
       records: () => [...group.machine.state.files.values(), ...pending.naming.records],
       readText: (content) => dataWriter.readText(content),
       slice,
@@ -130,7 +130,7 @@ export class Counterparts {
       attachments.at(addressOf(file)),
       attachments.at(addressOf(first)),
       ...(this.#byOrigin.get(fileKey(first)) ?? []).map((id) => dataFiles.of(id)),
-      ...this.#twins.candidatesFor(first).map((twin) => attachments.at(addressOf(twin))),
+      ...this.#inOtherVault.candidatesFor(first).map((each) => attachments.at(addressOf(each))),
     ].filter((other) => other !== null && !this.#mustStayApart(incoming, other))
     return [...new Set([...byId, ...byName])].filter((other) => other !== null)
   }
@@ -213,13 +213,13 @@ export class Counterparts {
   async #versionsOf(file: FileRecord): Promise<readonly FileVersion[]> {
     const { pending, dataWriter, dataFiles } = this.#group.attachments
     if (!isDataFile(file)) {
-      const all = [...this.#sources.records(), ...pending.replacements.records]
+      const all = [...this.#versionPorts.records(), ...pending.replacements.records]
       return attachmentVersions(
-        this.#sources,
+        this.#versionPorts,
         all.filter((each) => fileKey(each) === fileKey(file)),
       )
     }
-    return noteVersions(this.#sources, {
+    return noteVersions(this.#versionPorts, {
       id: file.note,
       origin: dataWriter.metadataOf(file.note).origin,
       history: await this.#side.history(file.note),

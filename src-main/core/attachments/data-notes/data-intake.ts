@@ -15,7 +15,7 @@ import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { type Slice, sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
 import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
-import { numberUntilFree } from '../../../../src-shared/files/choosing.ts'
+import { freePathBeside } from '../../../../src-shared/files/choosing.ts'
 import {
   addressOf,
   type FileRecord,
@@ -148,10 +148,9 @@ export class DataIntake {
   /** The file's path if that is free. Otherwise one with a number, which no other incoming file has. */
   #numberedPath(file: NamedFile, isTaken: (path: string) => boolean): string {
     if (!isTaken(file.path)) return file.path
-    const folder = file.path.slice(0, -fileNameOf(file.path).length)
-    const isAvoided = (name: string): boolean =>
-      isTaken(folder + name) || this.#rules.hasName(fileKey({ ...file, path: folder + name }))
-    return folder + numberUntilFree(fileNameOf(file.path), isAvoided)
+    const isAvoided = (path: string): boolean =>
+      isTaken(path) || this.#rules.hasName(fileKey({ ...file, path }))
+    return freePathBeside(file.path, fileNameOf(file.path), isAvoided)
   }
 
   /** It keeps its origin, as after any rename, unless an attachment has that path: the leader would merge that into the note. */

@@ -71,11 +71,7 @@ export class DataWriter {
   }
 
   /** Reads a stored canvas or view spec. Returns null if it is not on this device, is too large, or is not UTF-8. */
-  async readText({
-    path,
-    hash,
-    size,
-  }: Pick<NamedFile, 'path' | 'hash' | 'size'>): Promise<string | null> {
+  async readText({ path, hash, size }: Omit<NamedFile, 'source'>): Promise<string | null> {
     const kind = dataKindOfPath(path)
     if (kind === null || size > dataBytesMax(kind)) return null
     const bytes = await this.#ports.contents.read(hash, 0, size)
@@ -91,9 +87,8 @@ export class DataWriter {
 
   /** Finds the text that a writer started from, among the note's versions, the stored contents and those of peers. Null if none has it. */
   async findBase(file: DataFile, hash: string): Promise<string | null> {
-    const { path } = file
-    const readStored = () =>
-      this.readText({ path, hash, size: dataBytesMax(dataKindOfPath(path) ?? 'canvas') })
+    const size = dataBytesMax(dataKindOfPath(file.path) ?? 'canvas')
+    const readStored = () => this.readText({ ...file, hash, size })
     const found =
       this.#parts.dataFiles.textWithHash(hash) ??
       (await readStored()) ??
@@ -119,7 +114,7 @@ export class DataWriter {
     ]
     if (record.state === 'trashed') commands.push({ kind: 'note.trash', ...header, seq: 2 })
     for (const entries of commands.map(encodeCommand)) {
-      // An earlier rename of a notebook has not moved the file, and must not move its note.
+      // An earlier rename of a notebook has left the file's path alone, and must leave its note alone too.
       for (const entry of entries.ok ? entries.value : []) propose(inFormat2(entry, applied()))
     }
   }

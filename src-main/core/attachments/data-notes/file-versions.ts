@@ -23,7 +23,7 @@ export interface FileVersion {
   text(): Promise<string | null>
 }
 
-export interface VersionSources {
+export interface VersionPorts {
   /** All records of the file table, including the tombstones of purged files, which keep their hashes. */
   records(): Iterable<FileRecord>
   readText(file: NamedFile): Promise<string | null>
@@ -45,16 +45,16 @@ export function versionOfText(text: string): FileVersion {
 
 /** Oldest first. `contents` are those that the name has now: the committed one, and any pending ones. */
 export function attachmentVersions(
-  sources: VersionSources,
+  ports: VersionPorts,
   contents: readonly NamedFile[],
 ): FileVersion[] {
-  const former = contents[0] === undefined ? [] : formerContents(sources, contents[0])
-  return [...former, ...contents].map((file) => storedVersion(sources, file))
+  const former = contents[0] === undefined ? [] : formerContents(ports, contents[0])
+  return [...former, ...contents].map((file) => storedVersion(ports, file))
 }
 
 /** Oldest first. Only the hashes stay in memory. */
 export async function noteVersions(
-  sources: VersionSources,
+  ports: VersionPorts,
   { id, origin, text, history }: VersionedNote,
 ): Promise<FileVersion[]> {
   const newestFirst = [versionOfText(text)]
@@ -64,16 +64,16 @@ export async function noteVersions(
     for (const older of textsBefore(history)) {
       const skipped = count++
       newestFirst.push({ hash: textHash(older), text: async () => textBefore(history, skipped) })
-      await sources.slice()
+      await ports.slice()
     }
   }
   if (origin === null) return newestFirst.reverse()
   const address = originalAddressOf(origin)
   // The former contents at an address are those of its first note. Later ones only reuse the name.
-  const former = isFirstAt(address, id) ? formerContents(sources, address) : []
+  const former = isFirstAt(address, id) ? formerContents(ports, address) : []
   const known = new Set(newestFirst.map(({ hash }) => hash))
   const before = [
-    ...former.map((file) => storedVersion(sources, file)),
+    ...former.map((file) => storedVersion(ports, file)),
     { hash: origin.imported.text, text: async () => null },
   ]
   return [...before.filter(({ hash }) => !known.has(hash)), ...newestFirst.reverse()]
@@ -108,7 +108,7 @@ export function isFormerData({ path }: Pick<NamedFile, 'path'>): boolean {
 
 /** The copies that replacements and imports have left of this file, oldest first. */
 export function formerContents(
-  { records }: Pick<VersionSources, 'records'>,
+  { records }: Pick<VersionPorts, 'records'>,
   file: Pick<NamedFile, 'source' | 'path'>,
 ): FileRecord[] {
   const copies = [...records()].filter(
@@ -117,13 +117,13 @@ export function formerContents(
   return copies.sort((a, b) => compareCodeUnits(sortKeyOf(a), sortKeyOf(b)))
 }
 
-/** A move to another group gives all copies the same time, so the date and number in their names break ties. */
+/** A join gives all copies the same time, so the date and number in their names break ties. */
 function sortKeyOf({ at, path }: FileRecord): string {
   const [, date, number = '1'] = /([\d-]{10})\)(?:-(\d+))?\.\w+$/.exec(path) ?? []
   return `${at} ${date} ${number.padStart(9, '0')}`
 }
 
-function storedVersion({ readText }: VersionSources, file: NamedFile): FileVersion {
+function storedVersion({ readText }: VersionPorts, file: NamedFile): FileVersion {
   return { hash: file.hash, text: () => readText(file) }
 }
 

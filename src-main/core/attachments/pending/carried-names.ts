@@ -54,10 +54,6 @@ export class CarriedNames implements Store, Job {
     return this.#queue.open(listing, (batch, additions) => this.#hold(additions, batch))
   }
 
-  get status(): Store['status'] {
-    return this.size > 0 ? 'waiting' : 'empty'
-  }
-
   needsContent(hash: string): boolean {
     return this.records.some((record) => record.hash === hash)
   }
@@ -108,8 +104,8 @@ export class CarriedNames implements Store, Job {
     const hashes = new Map(files.map((file) => [fileKey(file), file.hash]))
     for (const requested of [...this.visible.values(), ...this.records].map(toNamedFile)) {
       const { hash } = requested
-      const isTaken = (key: string) => (hashes.get(key) ?? hash) !== hash
-      const file = isTaken(fileKey(requested)) ? fallbackNameOf(requested, isTaken) : requested
+      const isTaken = (tried: NamedFile) => (hashes.get(fileKey(tried)) ?? hash) !== hash
+      const file = isTaken(requested) ? fallbackNameOf(requested, isTaken) : requested
       if (!hashes.has(fileKey(file))) all.push(file)
       hashes.set(fileKey(file), hash)
     }

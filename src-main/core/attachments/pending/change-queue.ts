@@ -1,7 +1,6 @@
 /** Keeps the pending renames, trashings and restorings of attachments in a durable queue, in the order in which they were made. */
 import { Lock } from '../../../../src-shared/basics/lock.ts'
-import type { NamedFile } from '../../../../src-shared/files/file.ts'
-import { fileKey } from '../../../../src-shared/files/file.ts'
+import { fileKey, type NamedFile } from '../../../../src-shared/files/file.ts'
 import { type FileChange, keysOf } from '../changes/change.ts'
 import { DurableQueue } from './durable-queue.ts'
 import { changeFiles } from './formats.ts'
@@ -28,10 +27,6 @@ export class ChangeQueue implements Store {
       if (change.doneAt !== undefined) this.#replayed.add(number)
     })
     this.#retireReplayed()
-  }
-
-  get status(): Store['status'] {
-    return this.size > 0 ? 'waiting' : 'empty'
   }
 
   get size(): number {

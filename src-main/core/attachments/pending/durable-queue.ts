@@ -48,7 +48,7 @@ export class DurableQueue<Item> {
   /** Appends an item, or replaces the one with this number. Resolves to its number once it is durable. */
   async save(item: Item, number = this.#nextNumber++): Promise<number> {
     const { disk, isClosed } = this.#ports
-    if (isClosed()) throw new Error('Quire is closing, or this device has moved to another group.')
+    if (isClosed()) throw new Error('Quire is closing, or this device has joined another group.')
     await this.#write(async () => {
       await makeDurableDir(disk, namesDir)
       await this.#format.write(disk, number, item)

@@ -75,7 +75,7 @@ export class FileLookup {
     const { replacements } = this.#stores
     const { paths } = this
     for (const record of this.namedRecords()) {
-      const isReplaced = replacements.hasPending && replacements.latestAt(fileKey(record)) !== null
+      const isReplaced = replacements.size > 0 && replacements.latestAt(fileKey(record)) !== null
       if (!isReplaced && !paths.isHidden(record)) yield paths.describe(record)
     }
     for (const record of replacements.latest) yield paths.describe(record)

@@ -6,7 +6,8 @@
  */
 
 import { pushTo } from '../../../../src-shared/basics/collections.ts'
-import { addHashSuffix, numberUntilFree } from '../../../../src-shared/files/choosing.ts'
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
+import { addHashSuffix, freePathBeside } from '../../../../src-shared/files/choosing.ts'
 import type { AddFiles } from '../../../../src-shared/files/command.ts'
 import {
   addressOf,
@@ -17,7 +18,7 @@ import {
 } from '../../../../src-shared/files/file.ts'
 import { hasRecordOf } from '../../../../src-shared/files/replacing.ts'
 import { type Addition, fallbackNameOf, idOf } from '../carried/addition.ts'
-import { markFile, pendingRecordOf, proposeCommand } from '../file-commands.ts'
+import { markCommand, pendingRecordOf, proposeCommand } from '../file-commands.ts'
 import { FormerPaths } from '../former-paths.ts'
 import type { CarriedNames } from './carried-names.ts'
 import { DurableQueue } from './durable-queue.ts'
@@ -28,6 +29,8 @@ import { proposeAgainMs } from './scheduler.ts'
 
 /** Attempts at a free name: another device may take a name between the check and the commit. */
 const nameAttemptsMax = 5
+const markAttemptsMax = 3
+const markTimeoutMs = 5_000
 
 interface NameOptions {
   /** Names for which this is true are skipped even if they are free. */
@@ -72,9 +75,12 @@ export class Naming implements Store {
     }
   }
 
-  get status(): Store['status'] {
-    if (this.#pending.size > 0) return 'waiting'
-    return this.#resolving.size > 0 ? 'stalled' : 'empty'
+  get size(): number {
+    return this.#pending.size + this.#resolving.size
+  }
+
+  get isStalled(): boolean {
+    return this.#pending.size === 0
   }
 
   /** The files whose names the group has not committed, including those that are carried for other devices. */
@@ -112,8 +118,9 @@ export class Naming implements Store {
   /** The name's status: assigned to this content, free, assigned to it but trashed, or taken by different content. */
   statusOf(file: NamedFile): 'has' | 'free' | 'trashed' | 'taken' {
     const key = fileKey(file)
-    const changed = this.#changedRecordOf(file)
-    if (changed !== undefined) return statusAgainst(changed, file)
+    // A name that a pending rename has left stays taken: the group has it until then, and keeps it if the rename is dropped.
+    const changed = this.#ports.changedAt(key)
+    if (changed !== null) return statusAgainst(changed, file)
     const record = this.#visibleRecordOf(file)
     // An applied name stays pending until the next tick, and its content may be replaced by then.
     const findPending = () =>
@@ -138,11 +145,12 @@ export class Naming implements Store {
   async name(requested: NamedFile, { isAvoided, isLinked }: NameOptions = {}): Promise<NamedFile> {
     const isReplacement = this.#replacements.latestAt(fileKey(requested))?.hash === requested.hash
     if (isReplacement && this.statusOf(requested) === 'has') return requested
+    const name = fileNameOf(requested.path)
     let timedOut: NamedFile | null = null
     const isKnown = this.#visibleRecordOf(requested)?.hash === requested.hash
     const canCommit = this.#ports.mayPropose() && (isKnown || (await this.#hasMajority()))
     for (let tries = 0; canCommit && this.#ports.mayPropose() && tries < nameAttemptsMax; tries++) {
-      const file = this.#findFreeName(requested, (name) => name, isAvoided)
+      const file = this.#findFreeName(requested, name, isAvoided)
       if (this.#visibleRecordOf(file)?.hash === file.hash) return file
       const pending = await this.#assign([file])
       const isCommitted = await this.#ports.conditions.until(
@@ -161,8 +169,8 @@ export class Naming implements Store {
       if (status === 'free') await this.assignAll([requested])
       if (status === 'free' || status === 'has') return requested
     }
-    const unique = this.#findFreeName(requested, (name) => addHashSuffix(name, requested.hash))
-    if (this.#changedRecordOf(unique) === undefined) await this.#assign([unique])
+    const unique = this.#findFreeName(requested, addHashSuffix(name, requested.hash))
+    if (this.#ports.changedAt(fileKey(unique)) === null) await this.#assign([unique])
     if (timedOut !== null) {
       // The proposal that timed out may still commit. A rename marker then makes its name a former path of this file, so that the file does
       // not appear twice.
@@ -201,16 +209,24 @@ export class Naming implements Store {
 
   /** The name for a file whose own is taken. Every device chooses the same. */
   fallbackFor(file: NamedFile): NamedFile {
-    const isTaken = (key: string): boolean => {
-      const path = file.source === '' ? key : key.slice(key.indexOf('/') + 1)
-      return !['free', 'has'].includes(this.statusOf({ ...file, path }))
-    }
-    return fallbackNameOf(file, isTaken)
+    return fallbackNameOf(file, (tried) => !['free', 'has'].includes(this.statusOf(tried)))
   }
 
-  /** See `markFile`. */
-  mark(file: Parameters<typeof markFile>[1], as: FileRecord['state']): Promise<boolean> {
-    return markFile(this.#ports, file, as)
+  /** Trashes, restores or purges a name in the table. False if that did not commit, or the name now has different content. */
+  async mark(file: NamedFile, as: FileRecord['state']): Promise<boolean> {
+    const { conditions, state, mayPropose } = this.#ports
+    const record = () => {
+      const found = state().files.get(fileKey(file))
+      return found?.hash === file.hash ? found : undefined
+    }
+    for (let tries = 0; tries < markAttemptsMax; tries++) {
+      const before = record()
+      if (before === undefined || before.state === as || before.state === 'purged') break
+      if (!(await conditions.until(mayPropose, markTimeoutMs))) break
+      proposeCommand(this.#ports, markCommand(this.#ports, before, as))
+      await conditions.until(() => record()?.changedAt !== before.changedAt, markTimeoutMs)
+    }
+    return record()?.state === as
   }
 
   /** Hands this device's pending names to `carried` before peers get them, so that all holders resolve a collision in the same way. */
@@ -249,34 +265,22 @@ export class Naming implements Store {
     this.#queue.retire(pending.number, 0)
   }
 
-  /** Applies `adjust` to the file's name, and adds a number until the name is free or already has this content. */
-  #findFreeName(
-    requested: NamedFile,
-    adjust: (name: string) => string,
-    isAvoided = (_: string) => false,
-  ) {
-    const at = requested.path.lastIndexOf('/') + 1
-    const folder = requested.path.slice(0, at)
-    const withName = (name: string): NamedFile => ({ ...requested, path: folder + name })
-    const isTaken = (name: string): boolean => {
-      const status = this.statusOf(withName(name))
-      return status === 'free' ? isAvoided(name) : status !== 'has'
+  /** Gives the file this name, with a number if the name is avoided or has other content. */
+  #findFreeName(file: NamedFile, name: string, isAvoided?: NameOptions['isAvoided']): NamedFile {
+    const isTaken = (path: string): boolean => {
+      const status = this.statusOf({ ...file, path })
+      return status === 'free' ? isAvoided?.(fileNameOf(path)) === true : status !== 'has'
     }
-    return withName(numberUntilFree(adjust(requested.path.slice(at)), isTaken))
+    return { ...file, path: freePathBeside(file.path, name, isTaken) }
   }
 
   /** What the name leads to: this content after a rename, a data note, or a committed attachment. */
   #visibleRecordOf(file: NamedFile): FileRecord | undefined {
-    const changed = this.#changedRecordOf(file)
-    if (changed !== undefined) return changed
+    const changed = this.#ports.changedAt(fileKey(file))
+    if (changed !== null) return changed
     const renamed = this.#ports.formerlyAt(fileKey(file))
     if (renamed?.hash === file.hash) return renamed
     return this.#ports.parts.dataFiles.at(fileKey(file)) ?? this.#committedRecordOf(file)
-  }
-
-  /** A name that a pending rename has left stays taken: the group has it until then, and keeps it if the rename is dropped. */
-  #changedRecordOf(file: NamedFile): FileRecord | undefined {
-    return this.#ports.changedAt(fileKey(file)) ?? undefined
   }
 
   #committedRecordOf(file: NamedFile): FileRecord | undefined {

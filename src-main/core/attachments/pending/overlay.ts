@@ -1,6 +1,6 @@
 /**
  * The files that this device shows: the file table with all pending changes on top. `unchanged` reads new names and contents from their
- * stores, by key. The renames, trashings and restorings lie above those, each applied once when it is saved [P20].
+ * stores, by key. The renames, trashings and restorings lie above those, each applied once when it is saved [P22].
  */
 import { foldCase } from '../../../../src-shared/basics/fold.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'

@@ -90,12 +90,12 @@ export class PendingChanges {
   }
 
   get hasAny(): boolean {
-    return this.#stores.some(({ status }) => status !== 'empty')
+    return this.#stores.some(({ size }) => size > 0)
   }
 
   /** While this is true, the device does not go idle. */
   get needsTicks(): boolean {
-    return this.#stores.some(({ status }) => status === 'waiting')
+    return this.#stores.some((store) => store.size > 0 && !store.isStalled)
   }
 
   needsContent(hash: string): boolean {

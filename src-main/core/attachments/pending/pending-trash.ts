@@ -14,6 +14,7 @@ const marksPerRound = 100
 
 export class PendingTrash implements Store, Job {
   readonly activity = 'trashing added files'
+  readonly isStalled = true
   readonly #ports: StorePorts
   readonly #list: StoredList<TrashItem>
 
@@ -27,8 +28,8 @@ export class PendingTrash implements Store, Job {
     return this.#list.open()
   }
 
-  get status(): Store['status'] {
-    return this.files.length > 0 ? 'stalled' : 'empty'
+  get size(): number {
+    return this.files.length
   }
 
   /** Call once the pending names of these files are durable. Rejects if the list cannot be saved. */
@@ -58,7 +59,7 @@ export class PendingTrash implements Store, Job {
 
   isDue(): boolean {
     const { applied, savedCommit, mayPropose } = this.#ports
-    return this.files.length > 0 && mayPropose() && applied() >= savedCommit()
+    return this.size > 0 && mayPropose() && applied() >= savedCommit()
   }
 
   async runRound(): Promise<void> {

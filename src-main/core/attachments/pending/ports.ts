@@ -20,8 +20,9 @@ export const namesPerCommand = 16
 
 /** Keeps one kind of pending change on disk and in memory, until the file table shows it. */
 export interface Store {
-  /** `stalled`: it holds changes, but ticks at the full rate would not help them. */
-  readonly status: 'empty' | 'waiting' | 'stalled'
+  readonly size: number
+  /** Whether what it holds can do without ticks at the full rate. */
+  readonly isStalled?: boolean
   /** Loads what an earlier run has left. `listing` has the names of the files in `names/`. */
   open(listing: readonly string[]): Promise<void>
   tick?(): void

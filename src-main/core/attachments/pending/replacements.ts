@@ -65,13 +65,13 @@ export class Replacements implements Store {
     return this.#stored.open(listing, (number, replacement) => this.#enqueue(number, replacement))
   }
 
-  get hasPending(): boolean {
-    return this.#byName.size > 0
+  /** The number of files. */
+  get size(): number {
+    return this.#byName.size
   }
 
-  get status(): Store['status'] {
-    if (!this.hasPending) return 'empty'
-    return this.outdated.length > 0 ? 'stalled' : 'waiting'
+  get isStalled(): boolean {
+    return this.outdated.length > 0
   }
 
   /** A pending replacement may need its base for a merge. */
@@ -175,7 +175,7 @@ export class Replacements implements Store {
     // Wait for the replay at start, during which the table is outdated. This is checked only once: later, the saved commit is ahead
     // whenever several entries commit together, and an applied replacement must not be listed as pending meanwhile.
     this.#hasReplayed ||= applied() >= savedCommit()
-    if (!this.hasPending || !this.#hasReplayed) return
+    if (this.size === 0 || !this.#hasReplayed) return
     for (const key of keys) this.#advance(key, this.#byName.get(key) ?? [])
     const outdated = this.outdated.join('\n')
     if (outdated === this.#lastOutdated) return

@@ -10,6 +10,8 @@ import {
   fileKey,
   validatePath,
 } from '../../../../src-shared/files/file.ts'
+import { userError } from '../../../../src-shared/i18n/fields.ts'
+import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import {
@@ -22,7 +24,6 @@ import { validateTitle } from '../../../../src-shared/notes/replicated/command-c
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Changed } from '../../../core/attachments/changes/file-changes.ts'
 import {
-  endingChanged,
   noSuchFile,
   notCommitted,
   takenError,
@@ -186,4 +187,11 @@ function pathError(file: FileRecord, path: string): ApiError | null {
     (isNoteFile(file.path) || !isNoteFile(path)) &&
     (hasEnding(path) || !hasEnding(file.path))
   return isSameKind ? null : endingChanged(fileNameOf(file.path))
+}
+
+function endingChanged(name: string): ApiError {
+  return userError(
+    'malformed',
+    message('attachment.keep-extension', 'Keep the extension of “{name}”.', { name }),
+  )
 }

@@ -19,7 +19,7 @@ import { originOf } from '../../../core/attachments/data-notes/file-identity.ts'
 import {
   attachmentVersions,
   noteVersions,
-  type VersionSources,
+  type VersionPorts,
 } from '../../../core/attachments/data-notes/file-versions.ts'
 import { isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
 import { type MigratedData, placeholderMetadata } from '../../../core/attachments/migrate-files.ts'
@@ -35,7 +35,7 @@ export class DataNotes {
   readonly #notes: ReadonlyMap<NoteId, OldNote>
   readonly #files: DataFiles
   readonly #intake: DataIntake
-  readonly #sources: VersionSources
+  readonly #versionPorts: VersionPorts
   /** The file in the new group for each old address, so that links can be repaired. */
   readonly #arrived = new Map<string, NamedFile>()
   /** The notes that `bring` leaves to the plan, some under a new name. */
@@ -63,7 +63,7 @@ export class DataNotes {
       revives: !isRelated,
     })
     this.numbered = this.#intake.numbered
-    this.#sources = {
+    this.#versionPorts = {
       records: () => from.state.files.values(),
       readText: (file) => to.attachments.dataWriter.readText(file),
       slice: this.#intake.slice,
@@ -92,7 +92,7 @@ export class DataNotes {
     const versions = async () => {
       const note = loadedNote(from.state, id)
       const history = note === undefined ? null : historyOf(note, await from.frames(id))
-      return noteVersions(this.#sources, { id, origin, text, history })
+      return noteVersions(this.#versionPorts, { id, origin, text, history })
     }
     return { file, text, origin, createdAt, versions }
   }
@@ -155,10 +155,12 @@ export class DataNotes {
       await attachments.naming.assignAll([named]) // the leader merges it into that note
       return true
     }
-    const text = await this.#sources.readText(file)
+    const text = await this.#versionPorts.readText(file)
     // An uncommitted file is new: earlier contents under the same name are not its versions.
-    const sources = isCommitted ? this.#sources : { ...this.#sources, records: () => [] }
-    const versions = async () => attachmentVersions(sources, [file])
+    const versionPorts = isCommitted
+      ? this.#versionPorts
+      : { ...this.#versionPorts, records: () => [] }
+    const versions = async () => attachmentVersions(versionPorts, [file])
     const incoming = { file, text, origin: originOf(file), createdAt: file.at, versions }
     const arrived = await this.#intake.migrate(incoming)
     if (arrived !== null) this.#arrived.set(addressOf(file), arrived)

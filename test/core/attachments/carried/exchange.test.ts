@@ -68,7 +68,8 @@ test('a pending file counts as its author’s until the author replies that it l
   const world = await World.of(2)
   const [a, b] = world.devices
   await b.attachments.pending.carried.add(additions(1))
-  const isFrom = (id: string) => b.attachments.isPendingFrom(id, b.attachments.at('0.png'))
+  const isFrom = (id: string) =>
+    b.attachments.whereabouts.isPendingFrom(id, b.attachments.at('0.png'))
   expect([isFrom('1'), isFrom('2')]).toEqual([true, false])
   await world.meet([a, b])
   expect(isFrom('1')).toBe(false)

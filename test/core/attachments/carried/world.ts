@@ -123,6 +123,19 @@ export class World {
     for (const device of devices) device.hasLeader = false
   }
 
+  /** Lets time pass until the work is done. A request waits for the clock even if it asks for no time. */
+  async finish<T>(work: T): Promise<Awaited<T>> {
+    let isDone = false
+    const done = Promise.resolve(work).finally(() => {
+      isDone = true
+    })
+    while (!isDone) {
+      await new Promise(setImmediate)
+      this.clock.advance(1)
+    }
+    return done
+  }
+
   async run(devices: readonly CarryingDevice[], seconds: number): Promise<void> {
     for (let second = 0; second < seconds; second++) {
       this.clock.advance(1_000)
