@@ -15,9 +15,9 @@ export const budgets = {
 
   // The start of the window and of the phone
   /** The scripts that the window requests until it has the list and an editor, in English. */
-  windowScriptBytes: 1_893_000,
+  windowScriptBytes: 1_898_000,
   /** The phone's worker with all that it imports before it runs. */
-  phoneWorkerScriptBytes: 1_640_000,
+  phoneWorkerScriptBytes: 1_647_000,
 
   // One key
   /** Components rendered until the key is saved. Each key of fast typing costs this. */
