@@ -95,6 +95,8 @@ export class SealedFile {
 
   /** A frame is never shortened [LK1]. The record stands twice, or one flipped bit would bring back what it has cut. */
   async #recordSize(size: number): Promise<void> {
+    // If an earlier cut's sync has failed, the disk still has what lay behind it.
+    await this.#cut(this.#index.storedSize)
     for (let tries = 0; tries < sizeRecordTriesMax; tries++) {
       const first = frameAt(this.#index.storedSize, size, 0)
       const missing = await this.#put([first, frameAt(first.end, size, 0)], new Uint8Array(0))

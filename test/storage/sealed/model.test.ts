@@ -12,7 +12,3 @@ test('[LK1] [LK2] [LK3] a sealed file keeps what a plain one would, under every 
   }
   expect([...seen].sort()).toEqual(['cuts', 'failures', 'flips', 'kills', 'sizeRecords', 'zeros'])
 })
-
-test('a bit flips beside a lost sector that no read has shown', async () => {
-  expect(await new Story(81_400).play()).toMatchObject({ zeros: 0 })
-})

@@ -155,3 +155,20 @@ test('a file of version 1 opens', async () => {
   raw.tamper(fixture.name, Buffer.from(fixture.bytes, 'base64'))
   expect(await textOf(sealed(raw), `${'ab'.repeat(16)}.json`)).toBe('milk and honey')
 })
+
+test('a truncation within a frame also repeats one whose sync had failed', async () => {
+  const raw = new LyingDisk()
+  const first = sealed(raw)
+  for (const [at, text] of [
+    [0, 'milk'],
+    [4, ' and honey, and a loaf of bread. '.repeat(9)],
+  ])
+    await writeAll(first, 'log', at, Buffer.from(text))
+  await first.sync('log')
+  await first.syncDir('')
+  raw.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
+  await expect(first.truncate('log', 4)).rejects.toThrow()
+  raw.fault = () => null
+  await sealed(raw).truncate('log', 2)
+  expect(await textOf(sealed(raw.crash(() => false)), 'log')).toBe('mi')
+})
