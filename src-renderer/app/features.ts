@@ -15,6 +15,7 @@ import { dailyFeature } from '../features/daily/feature.tsx'
 import { deletedDataFeature } from '../features/deleted-data/feature.ts'
 import { devicesFeature } from '../features/devices/feature.ts'
 import { drawingsFeature, sceneFileViewer } from '../features/drawings/feature.tsx'
+import { encryptionFeature } from '../features/encryption/feature.ts'
 import { graphFeature } from '../features/graph/feature.tsx'
 import { historyFeature } from '../features/history/feature.ts'
 import { originsButton } from '../features/history/open-origins.tsx'
@@ -128,6 +129,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       devicesFeature(services),
       activityFeature,
       backupFeature,
+      encryptionFeature,
       assistantsFeature,
       pictureTextFeature,
       deletedDataFeature,

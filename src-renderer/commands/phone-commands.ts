@@ -25,6 +25,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'note.print',
   'backups.open',
   'mirror.open',
+  'encryption.open',
   'assistants.open',
   'pictures.open',
   'deleted-data.open',

@@ -97,6 +97,7 @@ export const commands = [
   entry('file', 'collections.remove', msg('Remove this collection…')),
   entry('file', 'backups.open', msg('Backups…')),
   entry('file', 'mirror.open', msg('Mirror to a folder…')),
+  entry('file', 'encryption.open', msg('Encryption…')),
   entry('file', 'assistants.open', msg('Assistants…')),
   entry('file', 'files.list', msg('Show attachments')),
   entry('file', 'app.lock', msg('Lock'), 'CmdOrCtrl+Shift+L'),

@@ -1,11 +1,11 @@
 import { useState } from 'react'
-import { errorText, translateText } from '../../../src-shared/i18n/fields.ts'
+import { translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { plainWarning, validatePassphrase } from '../../../src-shared/ipc/backup-passphrase.ts'
-import { unlessLost, useBridge } from '../../bridge/bridge.ts'
+import { plainWarning } from '../../../src-shared/ipc/backup-passphrase.ts'
+import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { PassphraseField } from './fields.tsx'
+import { NewPassphraseForm } from '../../ui/passphrase-form.tsx'
 
 interface EncryptionSettingsProps {
   readonly isEncrypted: boolean
@@ -15,14 +15,12 @@ interface EncryptionSettingsProps {
 
 export function EncryptionSettings({ isEncrypted, plainBackups }: EncryptionSettingsProps) {
   const bridge = useBridge()
-  const [step, setStep] = useState<'first' | 'stopping' | 'typing' | 'saving' | 'done'>('first')
+  const [step, setStep] = useState<'first' | 'stopping' | 'typing' | 'done'>('first')
   const [error, setError] = useState('')
-  const save = (passphrase: string | null): void => {
-    if (passphrase !== null) setStep('saving')
-    bridge.call('backups/passphrase', { passphrase }).then((saved) => {
-      setError(saved.ok ? '' : errorText(saved.error))
-      setStep('done')
-    }, unlessLost)
+  const save = async (passphrase: string | null): Promise<null> => {
+    setError((await errorMessageOf(bridge.call('backups/passphrase', { passphrase }))) ?? '')
+    setStep('done')
+    return null
   }
   return (
     <div className="backup-section">
@@ -32,12 +30,18 @@ export function EncryptionSettings({ isEncrypted, plainBackups }: EncryptionSett
       {isEncrypted && plainBackups > 0 ? (
         <p className="attention">{translateText(plainWarning(plainBackups))}</p>
       ) : null}
-      {step === 'typing' || step === 'saving' ? (
-        <PassphraseForm
-          isSaving={step === 'saving'}
-          onSave={save}
+      {step === 'typing' ? (
+        <NewPassphraseForm
+          submitLabel={t('Set passphrase')}
+          onSubmit={save}
           onCancel={() => setStep('done')}
-        />
+        >
+          <p>
+            {t(
+              'If you lose this device, only the passphrase opens its backups. Write it down and keep it in a safe place.',
+            )}
+          </p>
+        </NewPassphraseForm>
       ) : (
         <div className="backup-actions">
           <Button autoFocus={step === 'done'} onClick={() => setStep('typing')}>
@@ -56,7 +60,7 @@ export function EncryptionSettings({ isEncrypted, plainBackups }: EncryptionSett
           title={t('Stop encrypting backups?')}
           confirmLabel={t('Stop encrypting')}
           destroys
-          onConfirm={() => save(null)}
+          onConfirm={() => void save(null)}
           onClose={() => setStep('first')}
         >
           <p>
@@ -67,49 +71,5 @@ export function EncryptionSettings({ isEncrypted, plainBackups }: EncryptionSett
         </Confirm>
       ) : null}
     </div>
-  )
-}
-
-interface PassphraseFormProps {
-  readonly isSaving: boolean
-  readonly onSave: (passphrase: string) => void
-  readonly onCancel: () => void
-}
-
-function PassphraseForm({ isSaving, onSave, onCancel }: PassphraseFormProps) {
-  const [first, setFirst] = useState('')
-  const [second, setSecond] = useState('')
-  const [problem, setProblem] = useState('')
-  const submit = (): void => {
-    const invalid = validatePassphrase(first)
-    if (invalid !== null) setProblem(translateText(invalid))
-    else if (first !== second) setProblem(t('The passphrases don’t match.'))
-    else if (!isSaving) onSave(first)
-  }
-  return (
-    <form
-      onChange={() => setProblem('')}
-      onSubmit={(event) => {
-        event.preventDefault()
-        submit()
-      }}
-    >
-      <p>
-        {t(
-          'If you lose this device, only the passphrase opens its backups. Write it down and keep it in a safe place.',
-        )}
-      </p>
-      <PassphraseField label={t('New passphrase')} value={first} onChange={setFirst} autoFocus />
-      <PassphraseField label={t('Repeat the passphrase')} value={second} onChange={setSecond} />
-      <p className="backup-message attention" role="status">
-        {problem}
-      </p>
-      <div className="backup-actions">
-        <Button type="submit" variant="main" blocked={isSaving ? t('Saving…') : null}>
-          {t('Set passphrase')}
-        </Button>
-        <Button onClick={onCancel}>{t('Cancel')}</Button>
-      </div>
-    </form>
   )
 }

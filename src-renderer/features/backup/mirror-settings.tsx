@@ -7,8 +7,8 @@ import { useStatus } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Explained } from '../../workspace/manual-link.tsx'
-import { FolderField } from './fields.tsx'
 import '../../ui/record-list.css'
+import { FolderField } from './folder-field.tsx'
 import './backup.css'
 
 export function MirrorPage() {

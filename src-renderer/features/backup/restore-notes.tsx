@@ -5,10 +5,10 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { BackedUpNote, BackupInfo, RestoreError } from '../../../src-shared/ipc/backups.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
+import { PassphraseField } from '../../ui/passphrase-form.tsx'
 import { useNow } from '../../ui/time.ts'
 import { backupTime } from './backup-time.ts'
 import { type Damage, DamageReport } from './damage-report.tsx'
-import { PassphraseField } from './fields.tsx'
 
 /** More are found by typing. */
 const visibleMax = 200
@@ -104,7 +104,7 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
             </PassphraseField>
           </form>
         ) : null}
-        <div className="folder-field" hidden={notes.length === 0}>
+        <div className="labeled-field" hidden={notes.length === 0}>
           <input
             type="search"
             aria-label={t('Filter by title')}

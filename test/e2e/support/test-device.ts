@@ -19,6 +19,7 @@ import { applied, Household, until, value, wait } from '../../app/support/device
 import { notesOn } from '../../app/support/operations.ts'
 import { startBuiltReader } from '../../support/built-reader.ts'
 import { noteAt } from '../../support/data-notes.ts'
+import { testWorkFactor } from '../../support/encrypted-folder.ts'
 import { windowUnderTest } from './build.ts'
 import { WindowProxy } from './window-proxy.ts'
 
@@ -49,6 +50,11 @@ export class TestDevice {
   collections: { name: string | null; others: readonly string[] } = { name: null, others: [] }
   /** How it finds and judges web servers, from its next start on. */
   web: DeviceOptions['web']
+  /** Whether it turns encryption on and off as the desktop app does, from its next start on. */
+  canConvert = false
+  /** Its keyring, from its next start on. */
+  vault: DeviceOptions['vault']
+  #key: DeviceOptions['key']
   readonly #household: Household
   /** All devices of the group, the founder first. */
   readonly #group: TestDevice[]
@@ -264,6 +270,10 @@ export class TestDevice {
       collectionName: () => this.collections.name,
       otherCollections: () => this.collections.others,
       web: this.web,
+      key: this.#key,
+      workFactor: this.canConvert ? testWorkFactor : undefined,
+      vault: this.vault,
+      onEncryptionTurned: this.canConvert ? (key) => (this.#key = key) : undefined,
       mcpProgram: () => ['/opt/My Apps/quire'],
     }
     const device = await this.#household.start(this.name, this.#dataDir, options)
