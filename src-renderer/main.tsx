@@ -6,7 +6,10 @@ import { keysWaitFor } from './ui/held-keys/held-keys.ts'
 import { applyLanguage } from './ui/language.ts'
 
 async function start(): Promise<boolean> {
-  await applyLanguage()
+  const kept = window.quire?.keptStorage
+  if (kept) await (await import('./bridge/kept-storage.ts')).keepStorage(kept)
+  const locale = window.quire?.lockWindow?.locale
+  await applyLanguage(locale ? [locale] : navigator.languages)
   const { startPage } = await import('./start.tsx')
   await startPage()
   return true

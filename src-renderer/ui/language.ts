@@ -26,8 +26,9 @@ export function onLanguageStored(listener: () => void): void {
   })
 }
 
-export async function applyLanguage(): Promise<void> {
-  const language = chooseLanguage(languageSetting(), navigator.languages)
+/** `preferred` counts if there is no setting. */
+export async function applyLanguage(preferred = navigator.languages): Promise<void> {
+  const language = chooseLanguage(languageSetting(), preferred)
   setLanguage(language, await loadCatalog(language))
   document.documentElement.lang = language
   // The first use of Intl loads its table of locales, which is best done while the window's scripts still compile.

@@ -10,7 +10,7 @@ export const manualSections = {
   shortcuts: 'shortcuts.md#change-a-shortcut',
   backups: 'backup.md',
   mirror: 'mirror.md',
-  encryptionAtRest: 'security.md#what-is-protected',
+  encryptionAtRest: 'encryption.md',
   assistants: 'assistants.md',
   pictureText: 'search.md#text-in-pictures',
   erasing: 'security.md#deleting-for-good',

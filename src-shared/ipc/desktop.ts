@@ -110,6 +110,8 @@ export type LockView =
   | { readonly kind: 'converting'; readonly progress: ConversionProgress }
 
 export interface DesktopLockWindow {
+  /** The shell's language, because the page's own setting may still be encrypted. Null in other windows. */
+  readonly locale: string | null
   get(): Promise<LockView>
   subscribe(listener: (view: LockView) => void): void
   /** The page takes keys now, so its window may be shown. */
@@ -145,6 +147,16 @@ interface PickedPart {
   readonly length: number
 }
 
+export type StorageItems = readonly (readonly [key: string, value: string])[]
+
+/** The local storage, as the device keeps it. */
+export interface DesktopKeptStorage {
+  /** Waits for the device. */
+  items(): Promise<StorageItems>
+  /** Null: the item was removed. */
+  change(key: string, value: string | null): Promise<void>
+}
+
 /**
  * The preload's `window.quire`: the bridge plus the desktop-only actions. Each action is one function; no channel, event object
  * or other Electron object reaches the page.
@@ -155,6 +167,8 @@ export interface DesktopBridge extends Bridge {
   readonly reminders: DesktopReminders
   readonly collections: DesktopCollections
   readonly lockWindow: DesktopLockWindow
+  /** Null: Chromium keeps the local storage. */
+  readonly keptStorage: DesktopKeptStorage | null
   /**
    * Shows a save dialog and writes these notes (null: all) as a zip of Markdown, which it names by `title`. Returns the file name,
    * or null if canceled.

@@ -380,6 +380,16 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
     await house.stop(await house.start('Laptop', dir, { key }))
     expect(planted.isUnchanged()).toBe(true)
   },
+  'window-storage.json': async (dir, name, version) => {
+    const planted = plant(dir, name, version)
+    const device = await house.start('Laptop', dir)
+    expect(await device.windowStorage.open({ items: [['theme', 'dark']], words: [] })).toBe(false)
+    expect(device.windowStorage.data.items).toEqual([['theme', 'dark']])
+    await device.windowStorage.remove()
+    device.windowStorage.set('theme', 'light')
+    await house.stop(device)
+    expect(planted.isUnchanged()).toBe(true)
+  },
   'drafts/*.json': async (dir, name, version) => {
     const planted = plant(dir, name, version)
     const device = await house.start('Laptop', dir)

@@ -159,3 +159,16 @@ test('a headless device names its commands, and the readable copies that it has'
   await expect(panel.locator('code')).toHaveText('quire encryption off')
   await expect(panel.getByRole('button')).toHaveText(['Lock now', 'Change passphrase…'])
 })
+
+test('no client may store an attachment of an encrypted device', async ({ page, device }) => {
+  const [origin, token] = device.open.split('/#token=')
+  const caching = async () => {
+    const headers = { authorization: `Bearer ${token}` }
+    const response = await page.request.get(`${origin}/v1/files/lease.txt`, { headers })
+    return [await response.text(), response.headers()['cache-control']]
+  }
+  value(await device.api.files.put('lease.txt', [Buffer.from('Lease')], { ms: 60_000 }))
+  expect(await caching()).toEqual(['Lease', 'private, no-cache'])
+  await encrypt(device)
+  expect(await caching()).toEqual(['Lease', 'no-store'])
+})

@@ -148,7 +148,7 @@ test('each page of Settings links to its section, and stays open below the manua
     'Keyboard shortcuts': 'Change a shortcut',
     Backups: 'Backups',
     Mirror: 'Mirror',
-    Encryption: 'What is protected',
+    Encryption: 'Encryption and the lock',
     Assistants: 'Assistants',
     'Text in images': 'Text in pictures',
     'Deleted data': 'Deleting for good',

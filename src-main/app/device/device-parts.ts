@@ -35,6 +35,7 @@ import { WindowsApi } from '../api/windows-api.ts'
 import { DeviceLock } from '../encryption/device-lock.ts'
 import type { DataDisk } from '../encryption/encrypted-folder.ts'
 import { Encryption, type EncryptionPorts } from '../encryption/encryption.ts'
+import { WindowStorage } from '../encryption/window-storage.ts'
 import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
 import { joinGroup, redirectJoin } from '../membership/join.ts'
 import type { Membership } from '../membership/membership.ts'
@@ -123,6 +124,7 @@ export class DeviceParts {
   readonly notices: Notices
   readonly encryption: Encryption
   readonly lock: DeviceLock
+  readonly windowStorage: WindowStorage
   isClosed = false
 
   constructor(ports: DevicePorts, eventsFor: (parts: DeviceParts) => MembershipsPorts['events']) {
@@ -144,6 +146,7 @@ export class DeviceParts {
       encryption: this.encryption,
       changed: (event) => this.events.emit({ name: 'lock', event }),
     })
+    this.windowStorage = new WindowStorage(ports)
     this.assistants = new Assistants({
       disk,
       clock,

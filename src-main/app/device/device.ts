@@ -33,6 +33,7 @@ export class Device {
   readonly clips: DeviceParts['clips']
   readonly windows: DeviceParts['windows']
   readonly drafts: DeviceParts['drafts']
+  readonly windowStorage: DeviceParts['windowStorage']
   readonly pairing: DeviceParts['pairing']
   readonly group: DeviceParts['group']
   readonly activity: DeviceParts['activity']
@@ -56,6 +57,7 @@ export class Device {
     this.clips = parts.clips
     this.windows = parts.windows
     this.drafts = parts.drafts
+    this.windowStorage = parts.windowStorage
     this.pairing = parts.pairing
     this.group = parts.group
     this.activity = parts.activity
@@ -150,6 +152,7 @@ export class Device {
     this.guests.disconnectAll()
     await Promise.all([this.backup.backups.close(), this.mirror.close(), this.phones.close()])
     await this.drafts.close()
+    await this.windowStorage.close()
     await this.copies.lock.settled()
     await discovery.close()
     await memberships.close()

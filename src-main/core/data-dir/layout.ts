@@ -20,6 +20,8 @@ import { staleFilesIn } from './stale-files.ts'
 
 export const mirrorDir = 'mirror'
 export const backupSettingsFile = 'backups.json'
+/** The desktop app's local storage, while the folder is encrypted. */
+export const windowStorageName = 'window-storage.json'
 export const backupKeysDir = 'backup-keys'
 
 /**

@@ -14,6 +14,7 @@ import {
   mirrorDir,
   oldDir,
   phonesDir,
+  windowStorageName,
 } from './layout.ts'
 
 const dirs: readonly string[] = [
@@ -35,6 +36,7 @@ const files: readonly string[] = [
   'settings.json',
   'queued-additions.json',
   'auto-lock.json',
+  windowStorageName,
   intentFile.path,
   backupSettingsFile,
 ]

@@ -68,8 +68,16 @@ export function streams({ keys, connections }: StreamPorts): readonly Operation[
     stream('GET /v1/files/{+path}', 'Download an attachment', {
       params: { path: filePath },
       ...fileBytes,
-      run: async ({ path }, { files }, { http }) =>
-        fileResponse(unwrap(await files.open(path)), http.req.raw.headers, 'download'),
+      run: async ({ path }, { files, encryption }, { http }) => {
+        const response = fileResponse(
+          unwrap(await files.open(path)),
+          http.req.raw.headers,
+          'download',
+        )
+        // A client's cache would be a plain copy [LK7].
+        if (encryption.isEncrypted) response.headers.set('cache-control', 'no-store')
+        return response
+      },
     }),
     stream('GET /files/{key}/{name}', 'Load an attachment or a web image into a connected page', {
       params: { key: segment, name: segment, address: text },

@@ -12,6 +12,10 @@ export const inlineFilesUrl = `${fileScheme}://content/`
 
 /** Gives a page's process the system's locale for dates, which the first screen needs. */
 export const regionSwitch = '--quire-region='
+/** Tells a page that the device keeps its local storage. */
+export const keptStorageSwitch = '--quire-kept-storage'
+/** Gives the lock window the shell's language. */
+export const localeSwitch = '--quire-locale='
 
 /** One channel for all calls. The first argument is the call's name, which the main process validates. */
 export const callChannel = 'call'
@@ -51,6 +55,8 @@ export const channels = {
   lockViewChanged: 'desktop/lock-view-changed',
   lockReady: 'desktop/lock-ready',
   unlock: 'desktop/unlock',
+  storageItems: 'desktop/storage-items',
+  storageChange: 'desktop/storage-change',
   ping: 'desktop/ping',
   ready: 'desktop/ready',
   dismiss: 'desktop/dismiss',

@@ -17,7 +17,8 @@ export type Offer = z.infer<typeof offerSchema>
 
 export interface ContextActions extends Omit<ItemContext, 'shellItems'> {
   correct(word: string): void
-  learn(word: string): void
+  /** Null: Chromium has no dictionary of the user's, because it may write no file. */
+  readonly learn: ((word: string) => void) | null
   copy(text: string): void
   copyImage(): void
   openLink(address: string): void
@@ -66,13 +67,16 @@ function corrections(
   actions: ContextActions,
 ): Items {
   if (!isEditable || misspelledWord === '') return []
+  const { learn } = actions
   const suggestions = dictionarySuggestions.map((word) => ({
     label: word,
     click: () => actions.correct(word),
   }))
   return [
     ...(suggestions.length === 0 ? [{ label: t('No suggestions'), enabled: false }] : suggestions),
-    { id: 'dictionary', label: t('Add to dictionary'), click: () => actions.learn(misspelledWord) },
+    ...(learn === null
+      ? []
+      : [{ id: 'dictionary', label: t('Add to dictionary'), click: () => learn(misspelledWord) }]),
   ]
 }
 

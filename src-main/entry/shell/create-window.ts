@@ -1,13 +1,20 @@
 import { app, BrowserWindow } from 'electron'
-import { appId, regionSwitch } from './channels.ts'
+import { currentLocale } from '../../../src-shared/i18n/translate.ts'
+import { appId, keptStorageSwitch, localeSwitch, regionSwitch } from './channels.ts'
 import { systemTimeLocale } from './language.ts'
 import { mayNavigate } from './navigation.ts'
+import { pageSession, storagePlace } from './page-session.ts'
 import { focusWhenRestored } from './window-focus.ts'
 
 /** A window for the app's page. */
-export function createWindow(options: Electron.BrowserWindowConstructorOptions): BrowserWindow {
+export function createWindow(
+  options: Electron.BrowserWindowConstructorOptions,
+  page: 'notes' | 'lock' = 'notes',
+): BrowserWindow {
   const additionalArguments = [`${regionSwitch}${systemTimeLocale()}`]
-  const webPreferences = { ...options.webPreferences, additionalArguments }
+  if (page === 'lock') additionalArguments.push(localeSwitch + currentLocale())
+  else if (storagePlace() !== 'profile') additionalArguments.push(keptStorageSwitch)
+  const webPreferences = { ...options.webPreferences, additionalArguments, session: pageSession() }
   const window = withWindowClass({ ...options, webPreferences })
   fence(window)
   focusWhenRestored(window)

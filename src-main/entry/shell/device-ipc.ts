@@ -13,18 +13,25 @@ import { askForFolder, type DialogOwner } from './file-dialogs.ts'
 import { pickFiles, readPicked } from './files-in.ts'
 import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
 import { type DeviceHandlers, windowName } from './ipc.ts'
+import type { KeptStorage } from './kept-storage.ts'
 import { print, readFile, saveHtml, savePdf, saveWord } from './note-out.ts'
 import { forgetPages } from './pages.ts'
 
-/** The handlers validate their arguments. */
-export function deviceHandlers(device: Device, settings: SettingsFile): DeviceHandlers {
+/** The handlers validate their arguments. `kept`: null if Chromium keeps the pages' local storage. */
+export function deviceHandlers(
+  device: Device,
+  settings: SettingsFile,
+  kept: Promise<KeptStorage> | null,
+): DeviceHandlers {
   const ownerOf = ({ sender }: IpcMainInvokeEvent): DialogOwner => ({ contents: sender, settings })
   const call = desktopCalls(device)
   return {
     [callChannel]: async (event, name, request) => {
       const response = await call(name, request, windowName(event.sender.id))
-      if (name === 'devices/erase' && (response as Calls[typeof name]['result']).ok)
+      if (name === 'devices/erase' && (response as Calls[typeof name]['result']).ok) {
         await forgetPages()
+        if (kept !== null) await device.windowStorage.remove()
+      }
       return response
     },
     [channels.export]: (event, ids, title) => exportTo(ownerOf(event), device, ids, title),
@@ -38,6 +45,8 @@ export function deviceHandlers(device: Device, settings: SettingsFile): DeviceHa
     [channels.pickFiles]: (event, request) => pickFiles(ownerOf(event), request),
     [channels.readPicked]: (event, request) => readPicked(event.sender, request),
     [channels.openFile]: (_event, file) => openFile(device.files, file),
+    [channels.storageItems]: async () => (await kept)?.items() ?? [],
+    [channels.storageChange]: async (_event, key, value) => (await kept)?.change(key, value),
     [channels.moveNotes]: async (_event, dataDir, request) =>
       (await import('./move-notes.ts')).moveToCollection(device, dataDir, request),
   }

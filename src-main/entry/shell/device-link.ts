@@ -11,7 +11,10 @@ import type { GroupState } from './closing.ts'
 import type { SettingsFile } from './desktop-settings.ts'
 import { deviceHandlers } from './device-ipc.ts'
 import { type FileServer, fileServer } from './file-server.ts'
+import { removeOpenedCopies } from './files-out.ts'
 import { type DeviceHandlers, windowName } from './ipc.ts'
+import type { KeptStorage } from './kept-storage.ts'
+import { storagePlace } from './page-session.ts'
 
 /** What the shell does with its device. The windows open before this code is loaded. */
 export class DeviceLink {
@@ -19,16 +22,19 @@ export class DeviceLink {
   readonly handlers: DeviceHandlers
   readonly serveFile: FileServer
   readonly #notes: string
+  readonly #kept: Promise<KeptStorage> | null
   #closeChannel: (() => Promise<void>) | null = null
   #isClosed = false
 
   /** `notes`: the device's folder. */
   constructor(device: Device, settings: SettingsFile, notes: string) {
     this.device = device
-    this.handlers = deviceHandlers(device, settings)
     const serveFile = fileServer(device.files)
     this.serveFile = async (request) =>
       device.lock.isLocked ? new Response(null, { status: 423 }) : serveFile(request)
+    this.#kept = storagePlace() === 'profile' ? null : openKeptStorage(device, settings)
+    this.handlers = deviceHandlers(device, settings, this.#kept)
+    device.subscribe(() => device.lock.isLocked && removeOpenedCopies(), ['lock'])
     this.#notes = notes
   }
 
@@ -68,6 +74,11 @@ export class DeviceLink {
     const { device } = this
     this.#isClosed = true
     await this.#closeChannel?.()
+    await (await this.#kept)?.close()
     await device.close().catch((error: Error) => device.log.error(`shell: ${error.message}`))
   }
+}
+
+async function openKeptStorage(device: Device, settings: SettingsFile): Promise<KeptStorage> {
+  return (await import('./kept-storage.ts')).KeptStorage.open(device, settings)
 }

@@ -5,6 +5,7 @@ import { app, BrowserWindow, dialog, type OpenDialogOptions, type WebContents } 
 import { numberUntilFree, portableFileName } from '../../../src-shared/files/choosing.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FolderUse, SettingsFile } from './desktop-settings.ts'
+import { storagePlace } from './page-session.ts'
 import { type Question, showQuestion } from './question.ts'
 import { mayProposeTitles, mayUseFiles } from './while-locked.ts'
 
@@ -98,15 +99,19 @@ export async function askForFolder(owner: DialogOwner): Promise<string | null> {
   return folder ?? null
 }
 
+/** A folder's name may tell of the notes, so an encrypted collection remembers it only until Quire quits [LK7]. */
+const unstoredFolders = new Map<FolderUse, string>()
+
 /** From Electron 43 on, a dialog that is given no folder opens in Downloads every time. */
 function startFolder({ settings }: DialogOwner, use: FolderUse): string {
-  const last = settings.get().folders[use]
+  const last = unstoredFolders.get(use) ?? settings.get().folders[use]
   if (last !== undefined && existsSync(last)) return last
   return app.getPath(use === 'save' ? 'downloads' : 'documents')
 }
 
 function remember({ settings }: DialogOwner, use: FolderUse, chosen: string): void {
-  settings.change({ folders: { ...settings.get().folders, [use]: dirname(chosen) } })
+  if (storagePlace() === 'memory') unstoredFolders.set(use, dirname(chosen))
+  else settings.change({ folders: { ...settings.get().folders, [use]: dirname(chosen) } })
 }
 
 /** The macOS menu also works while the window is minimized, which would hide its dialog. */

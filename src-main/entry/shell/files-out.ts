@@ -40,8 +40,13 @@ export async function saveAs(
   return path === null ? ok(null) : writeWhole(path, bytes)
 }
 
-/** Temporary folders of the copies opened in this run; removed on quit. */
+/** Temporary folders of the copies opened in this run; removed when Quire locks or quits. */
 const openedFolders: string[] = []
+
+/** No change is lost, because the copies are read-only. */
+export function removeOpenedCopies(): void {
+  openedFolders.forEach(removeLeft)
+}
 
 /** Executables and web pages can only be saved, never opened. */
 export async function openFile(
@@ -65,7 +70,7 @@ export async function openCopy(
   name: string,
   bytes: AsyncIterable<Uint8Array>,
 ): Promise<Outcome<null, CallError>> {
-  if (openedFolders.length === 0) app.once('quit', () => openedFolders.forEach(removeLeft))
+  if (openedFolders.length === 0) app.once('quit', removeOpenedCopies)
   const folder = await mkdtemp(join(app.getPath('temp'), 'quire-'))
   openedFolders.push(folder)
   const path = join(folder, portableFileName(name))

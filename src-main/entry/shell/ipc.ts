@@ -28,6 +28,8 @@ const deviceChannels = [
   channels.readPicked,
   channels.openFile,
   channels.moveNotes,
+  channels.storageItems,
+  channels.storageChange,
 ] as const
 
 export type DeviceHandlers = Readonly<Record<(typeof deviceChannels)[number], IpcHandler>>

@@ -64,13 +64,16 @@ export class LockWindow {
 
   #open(appearance: Appearance): void {
     const { preload, icon, failed } = this.#ports
-    const window = createWindow({
-      ...windowOptions(preload, lockSize, nativeTheme.shouldUseDarkColors),
-      icon,
-      autoHideMenuBar: true,
-      maximizable: false,
-      fullscreenable: false,
-    })
+    const window = createWindow(
+      {
+        ...windowOptions(preload, lockSize, nativeTheme.shouldUseDarkColors),
+        icon,
+        autoHideMenuBar: true,
+        maximizable: false,
+        fullscreenable: false,
+      },
+      'lock',
+    )
     this.#window = window
     this.#pending = appearance
     window.on('close', (event) => {

@@ -18,6 +18,7 @@ import { requestInstanceLock } from './instance-lock.ts'
 import { applyLanguage } from './language.ts'
 import { loadDeviceCode } from './load-device.ts'
 import { ownCollection, readOwnCollection } from './own-collection.ts'
+import { chooseStoragePlace } from './page-session.ts'
 import { registerScheme } from './pages.ts'
 import { preparePlatform } from './platform-setup.ts'
 import { failureQuestion } from './problem.ts'
@@ -183,8 +184,10 @@ function run(
         return null
       }
       if (settings.isNewer) await reportNewerSettings()
+      const isEncrypted = hasKeys(notes)
+      chooseStoragePlace(notes, isEncrypted)
       desktop = new DesktopApp({ settings, notes, built, failed: onFailure })
-      const key = hasKeys(notes) ? await desktop.findKey(options.keyFile) : undefined
+      const key = isEncrypted ? await desktop.findKey(options.keyFile) : undefined
       await desktop.openFirst(parseStartRequest(request))
       if (!(await connect(desktop, key))) return null
       await desktop.finishStart()

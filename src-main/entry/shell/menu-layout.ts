@@ -80,6 +80,7 @@ function fileMenu(isMac: boolean): Submenu {
         ['collections.open', 'collections.new', 'collections.add'],
         ['collections.move-notes', 'collections.copy-notes'],
         ['collections.rename', 'collections.remove'],
+        ['encryption.open'],
       ),
     ],
     isMac ? ['tab.close', 'close-window'] : ['tab.close'],
@@ -99,7 +100,7 @@ function fileMenu(isMac: boolean): Submenu {
       ),
       'note.print',
     ],
-    ['go.past', 'backups.open', 'mirror.open', 'encryption.open', 'assistants.open'],
+    ['go.past', 'backups.open', 'mirror.open', 'assistants.open'],
     isMac ? [] : ['settings.open', optionsMenu()],
     isMac ? [] : ['quit'],
   )

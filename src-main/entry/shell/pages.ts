@@ -1,10 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ProtocolResponse, protocol, type Session, session } from 'electron'
+import { type ProtocolResponse, protocol, type Session } from 'electron'
 import { assetType, pageOf, workerHeaders } from '../serve/assets.ts'
 import { fileScheme, windowOrigin, windowScheme } from './channels.ts'
 import type { FileServer } from './file-server.ts'
 import { assetName } from './navigation.ts'
+import { pageSession } from './page-session.ts'
 
 /** Gives the custom schemes the privileges of web schemes. Must be called before the app is ready. */
 export function registerScheme(): void {
@@ -23,15 +24,15 @@ export function registerScheme(): void {
  * script has been served.
  */
 export function prepareSession(assets: string, serveFile: FileServer): Promise<void> {
-  protocol.handle(fileScheme, serveFile)
+  const pages = pageSession()
+  pages.protocol.handle(fileScheme, serveFile)
   // `protocol.handle` would load Node's `fetch` and stream each file through it, which delays the first screen.
   const served = new Promise<void>((resolve) => {
-    protocol.registerBufferProtocol(windowScheme, ({ url }, respond) => {
+    pages.protocol.registerBufferProtocol(windowScheme, ({ url }, respond) => {
       respond(assetResponse(assets, url))
       if (url.endsWith('.js')) resolve()
     })
   })
-  const pages = session.defaultSession
   pages.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) =>
     decide(permitted.includes(permission) && requestingUrl.startsWith(`${windowOrigin}/`)),
   )
@@ -67,7 +68,7 @@ const noDictionaries = 'https://dictionaries.invalid/'
 /** macOS has its own spell checker. Elsewhere no dictionary is downloaded until the user agrees. */
 export function checkSpelling(platform: string, isEnabled: boolean): void {
   if (platform === 'darwin') return
-  const pages = session.defaultSession
+  const pages = pageSession()
   pages.setSpellCheckerDictionaryDownloadURL(isEnabled ? dictionaries : noDictionaries)
   if (isEnabled) {
     // Chromium loads dictionaries when the list of languages changes, not when checking is enabled.
@@ -79,7 +80,7 @@ export function checkSpelling(platform: string, isEnabled: boolean): void {
 }
 
 /** Clears the windows' storage and cache, and the words that the user added to the spell checker. */
-export async function forgetPages(pages: Session = session.defaultSession): Promise<void> {
+export async function forgetPages(pages: Session = pageSession()): Promise<void> {
   await pages.clearStorageData()
   await pages.clearCache()
   for (const word of await pages.listWordsInSpellCheckerDictionary()) {

@@ -17,6 +17,8 @@ import {
   eventChannel,
   inlineFilesUrl,
   isEventName,
+  keptStorageSwitch,
+  localeSwitch,
   regionSwitch,
 } from './channels.ts'
 
@@ -67,8 +69,13 @@ const desktop: DesktopBridge = {
     pauseShortcuts: (isPaused) => ipcRenderer.invoke(channels.pauseShortcuts, isPaused),
   },
   filesAt: inlineFilesUrl,
-  region:
-    process.argv.find((each) => each.startsWith(regionSwitch))?.slice(regionSwitch.length) ?? null,
+  region: switchValue(regionSwitch),
+  keptStorage: process.argv.includes(keptStorageSwitch)
+    ? {
+        items: () => ipcRenderer.invoke(channels.storageItems),
+        change: (key, value) => ipcRenderer.invoke(channels.storageChange, key, value),
+      }
+    : null,
   saveFile: (file) => ipcRenderer.invoke(channels.saveFile, file),
   readFile: (hash) => ipcRenderer.invoke(channels.readFile, hash),
   saveHtml: (title, html) => ipcRenderer.invoke(channels.saveHtml, title, html),
@@ -104,6 +111,7 @@ const desktop: DesktopBridge = {
     moveNotes: (dataDir, request) => ipcRenderer.invoke(channels.moveNotes, dataDir, request),
   },
   lockWindow: {
+    locale: switchValue(localeSwitch),
     get: () => ipcRenderer.invoke(channels.lockView),
     subscribe: (listener) =>
       void listen(channels.lockViewChanged, (view) => listener(view as LockView)),
@@ -131,6 +139,10 @@ const desktop: DesktopBridge = {
     early = null
     return onCommand(listener)
   },
+}
+
+function switchValue(name: string): string | null {
+  return process.argv.find((each) => each.startsWith(name))?.slice(name.length) ?? null
 }
 
 function onCommand(listener: (id: CommandId) => void): () => void {

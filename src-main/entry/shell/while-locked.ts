@@ -16,6 +16,8 @@ const channelsWhileLocked: ReadonlySet<string> = new Set([
   channels.pauseShortcuts,
   channels.disabledCommands,
   channels.getOptions,
+  channels.storageItems,
+  channels.storageChange,
   channels.collections,
 ])
 

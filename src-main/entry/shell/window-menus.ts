@@ -11,6 +11,7 @@ import { channels } from './channels.ts'
 import { contextTemplate, type Offer } from './context-menu.ts'
 import { enableItems } from './menu.ts'
 import { copyText, openOutside } from './outside.ts'
+import { storagePlace } from './page-session.ts'
 
 export interface WindowMenusPorts {
   /** The window in which the menu bar runs its commands. */
@@ -90,7 +91,10 @@ export class WindowMenus {
       run: (id) => contents.send(channels.command, id),
       choose: (id) => contents.send(channels.contextChosen, id),
       correct: (word) => contents.replaceMisspelling(word),
-      learn: (word) => contents.session.addWordToSpellCheckerDictionary(word),
+      learn:
+        storagePlace() === 'memory'
+          ? null
+          : (word) => contents.session.addWordToSpellCheckerDictionary(word),
       copy: (text) => void copyText(text),
       copyImage: () => contents.copyImageAt(x, y),
       openLink: (address) => void openOutside(address),

@@ -5,7 +5,7 @@ import { plainWarning } from '../../../src-shared/ipc/backup-passphrase.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { NewPassphraseForm } from '../../ui/passphrase-form.tsx'
+import { NewPassphraseForm } from '../../workspace/passphrase-form.tsx'
 
 interface EncryptionSettingsProps {
   readonly isEncrypted: boolean

@@ -7,7 +7,7 @@ import { passphraseLengthMax } from '../../../src-shared/ipc/backup-passphrase.t
 import { attempt, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Field } from '../../ui/field.tsx'
-import { NewPassphraseForm, PassphraseField, SecretForm } from '../../ui/passphrase-form.tsx'
+import { NewPassphraseForm, PassphraseField, SecretForm } from '../../workspace/passphrase-form.tsx'
 
 interface StepProps {
   /** False: the user has canceled. */

@@ -12,7 +12,12 @@ const nothing = {
   editFlags: can as never,
 }
 
-function menu(params: Partial<typeof nothing> | object, isSpelling = true, offer = {}) {
+function menu(
+  params: Partial<typeof nothing> | object,
+  isSpelling = true,
+  offer = {},
+  actions = {},
+) {
   const did: string[] = []
   const items = contextTemplate(
     { ...nothing, ...params },
@@ -28,6 +33,7 @@ function menu(params: Partial<typeof nothing> | object, isSpelling = true, offer
       copy: (text) => void did.push(`copy ${text}`),
       openLink: (address) => void did.push(`open ${address}`),
       checkSpelling: isSpelling ? null : () => void did.push('ask'),
+      ...actions,
     },
   )
   const names = items.map(({ label, role, type }) => label ?? role ?? type)
@@ -58,6 +64,7 @@ test('a misspelled word is corrected or learned, and the text around it cut, cop
   click('Add to dictionary')
   expect(did).toEqual(['correct hello', 'learn helo'])
   expect(menu({ ...word, dictionarySuggestions: [] }).names[0]).toBe('No suggestions')
+  expect(menu(word, true, {}, { learn: null }).names).toEqual(names.toSpliced(2, 1))
 })
 
 test('the menu offers to turn spell checking on while it is off', () => {

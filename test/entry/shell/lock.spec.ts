@@ -75,7 +75,8 @@ test('the shortcut saves the typing and leaves only the lock window, and unlocki
   }, 'a'.repeat(64))
   expect(answers).toEqual([true, true, true])
   const status = await shell.run(
-    async ({ electron }, hash) => (await electron.net.fetch(`quire-file://content/${hash}`)).status,
+    async ({ windows }, hash) =>
+      (await windows()[0].webContents.session.fetch(`quire-file://content/${hash}`)).status,
     'a'.repeat(64),
   )
   expect(status).toBe(423)

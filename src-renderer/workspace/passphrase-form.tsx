@@ -3,8 +3,9 @@ import { type ReactNode, useState } from 'react'
 import { translateText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { passphraseLengthMax, validatePassphrase } from '../../src-shared/ipc/backup-passphrase.ts'
-import { Button } from './button.tsx'
-import { Field, type FieldProps } from './field.tsx'
+import { Button } from '../ui/button.tsx'
+import { Field, type FieldProps } from '../ui/field.tsx'
+import './passphrase-form.css'
 
 export function PassphraseField(props: FieldProps) {
   return <Field {...props} type="password" autoComplete="off" maxLength={passphraseLengthMax} />
