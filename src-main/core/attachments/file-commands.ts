@@ -4,7 +4,7 @@ import type { FileRecord, NamedFile } from '../../../src-shared/files/file.ts'
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import type { PendingPorts } from './pending/ports.ts'
 
-/** The proposal may be rejected or lost, so the caller retries until the table shows the change. */
+/** A file command fits into one entry. The proposal may be rejected or lost, so the caller retries until the table shows the change. */
 export function proposeCommand(ports: Pick<PendingPorts, 'propose'>, command: FileCommand): void {
   const entries = encodeCommand(command)
   if (entries.ok) ports.propose(entries.value[0])
@@ -19,7 +19,7 @@ export function markCommand(
   return { kind: 'files.mark', client: selfId, at: clock.wall(), source, path, base: changedAt, as }
 }
 
-/** How a file is shown until its command is committed. It lies beyond every log index, so no peer's report of what it holds covers it. */
+/** How a file is shown until its command is committed. `changedAt` is a log index, and no peer counts as holding an infinite one. */
 export function pendingRecordOf(
   { client, at }: Pick<FileRecord, 'client' | 'at'>,
   file: NamedFile,

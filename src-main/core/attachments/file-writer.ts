@@ -1,6 +1,6 @@
 /**
  * Adds and replaces files. The bytes are stored first, and stay pinned against removal until the name, the replacement or the edit of a
- * data note is durable too.
+ * data note (a canvas or base that has become a note, and still has its file's name) is durable too.
  */
 
 import { foldCase } from '../../../src-shared/basics/fold.ts'
@@ -40,7 +40,7 @@ export class FileWriter {
     this.#overlay = parts.pending.overlay
   }
 
-  /** Stores a file under the given path, or under a similar path if that one is taken. Resolves when bytes and name are durable here. */
+  /** Stores a file under the path, or a similar one if that is taken or no majority can say so. Resolves when it is durable here. */
   async put(
     named: Pick<NamedFile, 'source' | 'path'>,
     bytes: ByteChunks,
@@ -109,8 +109,8 @@ export class FileWriter {
   }
 
   /**
-   * Writes the content into a data note. Returns whether it is merged with changes that its writer had not seen. An invalid content never
-   * overwrites such changes, and becomes a conflict copy instead.
+   * Writes the content into a data note. Returns whether it is merged with changes that its writer had not seen, or waits behind an
+   * earlier save for that. An invalid content never overwrites such changes, and becomes a conflict copy instead.
    */
   async #writeNote(visible: DataFile, file: NamedFile, baseHash: string): Result<boolean> {
     const { dataWriter } = this.#parts
@@ -191,7 +191,7 @@ export class FileWriter {
 
   /** Stores and pins bytes without a name. The caller must unpin them after naming them, or after deciding not to. */
   async store(name: string, bytes: ByteChunks): Result<Content> {
-    // Saving a canvas or a view spec is an edit, which the reserve is for.
+    // Saving a canvas or a view spec is an edit, which the disk's reserved room is for.
     const chunks = isEditedInQuire({ path: name }) ? bytes : this.#leavingReserve(name, bytes)
     const added = await this.#ports.contents.add(name, chunks)
     if (!added.ok) return fail(addError(name, added.error))

@@ -68,12 +68,12 @@ export class Purges {
   readonly #parts: Parts
   /** Contents that have lost a name, and are removed unless they have another. */
   readonly #purged = new Set<string>()
-  /** The removals of this run that are under way, or have failed. */
+  /** The removals of this run that are under way, or have failed. `eraseDeleted` and the next start repeat those. */
   readonly #removals = new Map<string, Promise<void>>()
   /** Purged files that get their names back, by `fileKey`, until that is durable. */
   readonly #rescued = new Map<string, NamedFile>()
-  #nextRescueAt = 0
-  /** How many calls of `#rescueForAttachments` are under way. */
+  #nextRescueAt = 0 // infinite while names are being written
+  /** How many calls of `#rescueForCanvases` are under way. */
   #readings = 0
   /** The keys of the files that the local user is purging. They are not rescued, because that user can see the pending links. */
   readonly #purging = new Set<string>()
@@ -88,7 +88,7 @@ export class Purges {
     this.#purged.add(hash)
   }
 
-  /** Finds the purges that this run has not seen as entries. Their contents may also be here in part. */
+  /** Adds the purges from before this start, or from a snapshot. A half-fetched content counts too. */
   async addEarlier(): Promise<void> {
     const { state, contents } = this.#ports
     const purged = [...state().files.values()].filter((file) => file.state === 'purged')
@@ -98,7 +98,7 @@ export class Purges {
     for (const { hash } of purged) if (partials.has(hash)) this.add(hash)
   }
 
-  /** Removes the purged contents without waiting for a tick. False: one has to wait. Rejects as the disk does. */
+  /** Removes the purged contents without waiting for a tick. False: some must stay for now, not counting those that a pending change needs. */
   async eraseDeleted(): Promise<boolean> {
     const { pending } = this.#parts
     await this.addEarlier()
@@ -144,7 +144,7 @@ export class Purges {
     const restored = purged.filter((file) => this.#parts.pending.changes.isRestoring(file))
     if (purged.length === 0) return
     this.#keep([...restored, ...this.#findNewlyLinked(purged, this.#pendingTexts())])
-    void this.#rescueForAttachments(purged)
+    void this.#rescueForCanvases(purged)
   }
 
   /** The files that are not purged, with all their pending contents. */
@@ -172,7 +172,7 @@ export class Purges {
       const shown = hasTextEdits(document.pending) ? shownNoteOf(document) : null
       if (shown === null || shown.purged) continue
       const known = [
-        // The whole text of a purged note is about to become a new note.
+        // If the group has purged the note, its whole text is about to be rescued as a new one, so every link is new.
         state().purged.has(document.noteId) ? '' : document.pending.baseText,
         textAfterCommittedParcels(document, state().notes.get(document.noteId)),
       ]
@@ -181,8 +181,8 @@ export class Purges {
     }
   }
 
-  /** The pending contents of canvases that are attachments must be read first. No content is removed meanwhile. */
-  async #rescueForAttachments(purged: readonly FileRecord[]): Promise<void> {
+  /** The pending contents of canvases that are attachments must be read first. No content is removed meanwhile; after a failure, the deletion stands. */
+  async #rescueForCanvases(purged: readonly FileRecord[]): Promise<void> {
     const { contents, log } = this.#ports
     const { naming, carried, replacements } = this.#parts.pending
     // The last content of each file counts. The group knows what the first one started from.

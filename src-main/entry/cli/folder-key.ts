@@ -1,13 +1,13 @@
 /** The key of an encrypted folder, for a command that opens it. */
 import { isEncryptedFolder } from '../collections/list.ts'
 import { CommandError, type Context } from './command.ts'
-import type { KeyOptions, SecretSources } from './engine/entry.ts'
+import type { KeyOptions, SecretInputs } from './engine/entry.ts'
 import { ask, canAsk } from './prompt.ts'
 
 /** A command may open its folder several times, and its key file may be a pipe. */
 const known = new WeakMap<Context, KeyOptions>()
 
-export function secretSources(context: Context): SecretSources {
+export function secretInputs(context: Context): SecretInputs {
   const askSecret = async (): Promise<string> =>
     (await ask(context, ['Passphrase or recovery code:'], true))[0] ?? ''
   return { keyFile: context.keyFile, ask: async () => (canAsk(context) ? askSecret() : null) }
@@ -19,7 +19,7 @@ export async function keyOptions(context: Context, exitCode?: number): Promise<K
   const earlier = known.get(context)
   if (earlier !== undefined) return earlier
   const { headlessKey } = await context.loadEngine()
-  const found = await headlessKey(context.dataDir, secretSources(context))
+  const found = await headlessKey(context.dataDir, secretInputs(context))
   if (!found.ok) throw new CommandError(found.error.message, exitCode)
   known.set(context, found.value)
   return found.value

@@ -4,7 +4,7 @@ import type { DeviceOptions } from '../../app/device/open-device.ts'
 import { folderKeys, keyBySecret } from '../../app/encryption/folder-key.ts'
 import { givenPassphrase } from './options.ts'
 
-export interface SecretSources {
+export interface SecretInputs {
   /** Its first line is the passphrase or the recovery code. */
   readonly keyFile?: string | undefined
   /** Resolves to null if nobody is there to type. */
@@ -18,15 +18,15 @@ interface KeyError {
 
 export type KeyOptions = Pick<DeviceOptions, 'key' | 'onConverting'>
 
-/** What opens the folder. One that is not encrypted needs nothing, and no source is touched. */
+/** What opens the folder. One that is not encrypted needs nothing, and nothing is read or asked. */
 export async function headlessKey(
   dataDir: string,
-  sources: SecretSources,
+  inputs: SecretInputs,
 ): Promise<Outcome<KeyOptions, KeyError>> {
   const keys = await folderKeys(dataDir)
   if (!keys.ok) return keys
   if (keys.value === null) return ok({})
-  const secret = await readSecret(sources)
+  const secret = await readSecret(inputs)
   if (!secret.ok) return secret
   const key = await keyBySecret(keys.value, secret.value)
   return key.ok ? ok({ key: key.value, onConverting: progressPrinter() }) : key
@@ -35,7 +35,7 @@ export async function headlessKey(
 export async function readSecret({
   keyFile,
   ask,
-}: SecretSources): Promise<Outcome<string, KeyError>> {
+}: SecretInputs): Promise<Outcome<string, KeyError>> {
   if (keyFile === undefined) {
     const typed = (await ask?.()) ?? null
     if (typed !== null) return ok(typed)

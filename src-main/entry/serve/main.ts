@@ -5,7 +5,7 @@ import { leavingDetail, quitWarning, unsentCount } from '../../core/cluster/quit
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import { systemClock } from '../../storage/host/system-clock.ts'
 import { removeApiFile, writeApiFile } from './api-file.ts'
-import { headlessKey, type SecretSources } from './headless-key.ts'
+import { headlessKey, type SecretInputs } from './headless-key.ts'
 import { importInbox } from './inbox.ts'
 import { deviceOptionsOf, type ServeOptions, timeLocaleOf } from './options.ts'
 import { keepMemorySmall } from './resident-memory.ts'
@@ -20,7 +20,7 @@ interface ServeMain {
   readonly options: ServeOptions
   /** The built window's folder. */
   readonly assets: string
-  readonly askSecret?: SecretSources['ask']
+  readonly askSecret?: SecretInputs['ask']
   /** Gets the page's address, with the token. Default: print the ready line. */
   readonly onReady?: (url: string) => void
 }

@@ -13,6 +13,7 @@ import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/fi
 import { originalPathOf } from '../../../src-shared/files/replacing.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { placeholderMetadata } from '../../core/attachments/bring-files.ts'
 import { DataFiles, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import {
   creationOf,
@@ -29,7 +30,6 @@ import {
   versionOfText,
 } from '../../core/attachments/data-notes/file-versions.ts'
 import { shownFiles } from '../../core/attachments/former-paths.ts'
-import { placeholderMetadata } from '../../core/attachments/migrate-files.ts'
 import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
 import { type ShownNote, withPendingCommands } from '../../logic/edits/shown-note.ts'
 import { headerBytes } from '../../storage/history-files/frames.ts'

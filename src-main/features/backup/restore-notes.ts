@@ -20,10 +20,10 @@ import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { restoredId } from '../../../src-shared/notes/restored-id.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
+import { type BroughtData, bringFiles } from '../../core/attachments/bring-files.ts'
 import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { DataIntake, type IntakeGroup } from '../../core/attachments/data-notes/data-intake.ts'
 import { shownFiles } from '../../core/attachments/former-paths.ts'
-import { type MigratedData, migrateFiles } from '../../core/attachments/migrate-files.ts'
 import { fileRespellingEdits } from '../../core/link-keeping/meanings.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
@@ -176,7 +176,7 @@ async function restoreData(
   const versions = () => files.versionsOf(data, intake.slice, isShared)
   const brought = { file, text, versions, origin: data.origin, createdAt: data.createdAt }
   const isSameNote = await intake.isSameNote(brought)
-  let now = isChosen && isSameNote ? null : await intake.migrate(brought, isChosen)
+  let now = isChosen && isSameNote ? null : await intake.takeIn(brought, isChosen)
   if (now === null && isNote) {
     const placed = intake.place(brought, id, { ...data, text })
     await restoreNote(member, member.writes(), placed.id, placed.note, hasDetails)
@@ -272,7 +272,7 @@ async function withFilesRestored(
   // The backup's state lacks the files that were only saved on its device.
   const unsynced = used.attachments.filter((file) => !state.files.has(fileKey(file)))
   const records = [...used.data.map(({ file }) => file).filter(isDataFile), ...unsynced]
-  const data = async (): Promise<MigratedData> => ({ arrived, isDone: () => false })
+  const data = async (): Promise<BroughtData> => ({ arrived, isDone: () => false })
   const stored: string[] = []
   try {
     for (const { path, hash } of files) {
@@ -281,7 +281,7 @@ async function withFilesRestored(
       stored.push(hash)
     }
     const from = { clusterId: identity.clusterId, state, pendingFiles: files }
-    const renamed = await migrateFiles(from, member, { index: 0, notes: [] }, data)
+    const renamed = await bringFiles(from, member, { index: 0, notes: [] }, data)
     if (renamed.size === 0) return shown.text
     const earlier = new FileNames([...records, ...shownFiles(state.files)])
     const kind = dataKindOf(shown.fields)

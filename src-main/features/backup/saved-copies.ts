@@ -3,8 +3,8 @@
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { pathBeside } from '../../../src-shared/files/replacing.ts'
+import { placeholderMetadata } from '../../core/attachments/bring-files.ts'
 import { formerContents } from '../../core/attachments/data-notes/file-versions.ts'
-import { placeholderMetadata } from '../../core/attachments/migrate-files.ts'
 import type { OpenedBackup } from './read.ts'
 
 export interface SavedFile {

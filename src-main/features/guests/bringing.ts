@@ -169,7 +169,7 @@ async function bringDataNote(document: Document, file: DataFile, to: GuestSide):
   // The host has brought the base along.
   const base = { ...versionOfText(pending.baseText), isShared: pending.base > 0 }
   const versions = async () => [first, base, versionOfText(text)]
-  return (await intake.migrate({ file, text, origin, createdAt, versions })) !== null
+  return (await intake.takeIn({ file, text, origin, createdAt, versions })) !== null
 }
 
 /** No other device holds these parcels, so they may be sealed anew. Revisions of the former log mean nothing in this one. */

@@ -174,7 +174,7 @@ export class Counterparts {
     return isSame ? { file: other, common } : null
   }
 
-  /** Whether an id proves it: a random one, one that an earlier migration has given, or a derived one with its creation. */
+  /** Whether an id proves it: a random one, one that an earlier join has given, or a derived one with its creation. */
   #isSameCreation(incoming: IncomingFile, { note }: FileRecord): boolean {
     if (note === undefined) return false
     if (note !== incoming.file.note) return this.#separateIdsOf(incoming).includes(note)

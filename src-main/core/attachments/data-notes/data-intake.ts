@@ -1,5 +1,5 @@
 /**
- * Migrates the canvases and view specs of another group or of a backup into this group. Either side may hold a file as an attachment or as a
+ * Brings the canvases and view specs of another group or of a backup into this group. Either side may hold a file as an attachment or as a
  * data note. If the group has a counterpart of an incoming file, the two are merged from their last common version [P9]. "Ours" is the
  * incoming side, and "theirs" the group's. README.md lists the cases.
  */
@@ -92,16 +92,16 @@ export class DataIntake {
     this.#counterparts = new Counterparts(group, rules, this.slice)
   }
 
-  /** Whether the group has the incoming note under its id. Ask for each note before the first is migrated. */
+  /** Whether the group has the incoming note under its id. Ask for each note before the first is brought. */
   isSameNote(incoming: IncomingFile): Promise<boolean> {
     return this.#counterparts.isSameNote(incoming)
   }
 
   /**
    * Merges or adds one file, and resolves to the group's file once that is durable here. With `overwrites`, the text becomes the next
-   * version without a merge. Returns null if the caller must migrate it like any other attachment, or as the note that `place` gives.
+   * version without a merge. Returns null if the caller must bring it like any other attachment, or as the note that `place` gives.
    */
-  async migrate(incoming: IncomingFile, overwrites = false): Promise<NamedFile | null> {
+  async takeIn(incoming: IncomingFile, overwrites = false): Promise<NamedFile | null> {
     const { file, text } = incoming
     const { machine, attachments } = this.#group
     const found = await this.#counterparts.find(incoming)

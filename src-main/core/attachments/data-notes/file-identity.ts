@@ -106,7 +106,7 @@ export function isFirstAt(file: Address, id: NoteId): boolean {
 
 /**
  * Like `noteIdsOf`, for a note that came from elsewhere and found its id or its path taken. These ids depend on how the note began, so a
- * repeated migration, a backup and a phone find it again. The formula must never change.
+ * repeated join, a backup and a phone find it again. The formula must never change.
  */
 export function separateIdsOf(
   { origin, createdAt }: { readonly origin: Origin; readonly createdAt: string },

@@ -1,6 +1,6 @@
 /**
  * A merge mark records that one save of a file has been merged into a data note. It is a short hash in one of the note's fields, and is
- * written together with the merge, so that a retry after a crash does not merge the save twice [P8].
+ * written together with the merge, so that a retry after a crash does not merge the save twice ([P8] in the README).
  */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
@@ -10,7 +10,7 @@ import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 /** Identifies one save of a file. These fields are the same in a pending replacement and in its committed record. */
 export type Save = Pick<FileRecord, 'client' | 'at' | 'hash'>
 
-const prefix = 'merged'
+const prefix = 'merged' // no other field of a note begins with it
 const version = '1'
 /** The most marks that a note keeps for each device. A mark is needed only until its save has left the file table or the queue. */
 export const mergeMarksMax = 16

@@ -1,7 +1,7 @@
 /**
  * Holds the carried names: pending additions of attachments that devices without a majority have passed to each other. They include this
  * device's own, once it has shared them. Each is saved in a durable queue, and proposed until the file table shows that some holder has
- * committed it [P6]. `carried/exchange.ts` does the passing.
+ * committed it ([P6] in the README). `carried/exchange.ts` does the passing.
  */
 import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
@@ -97,7 +97,7 @@ export class CarriedNames implements Store, Job {
     return this.#visible
   }
 
-  /** Returns `files` followed by the carried files. Those that collide get fallback names. */
+  /** Returns `files` followed by the carried files. Those that collide get fallback names, and the visible ones choose first. */
   combineWith(files: readonly NamedFile[]): readonly NamedFile[] {
     if (this.#held.size === 0) return files
     const all = [...files]
@@ -124,13 +124,13 @@ export class CarriedNames implements Store, Job {
     })
   }
 
-  /** Takes over the additions of a former membership with the same history. Its log may have gone further than this one. */
+  /** Takes over the additions of a former membership with the same history. `base`, the log index of an addition, may lie beyond this log. */
   adopt(additions: readonly Addition[]): Promise<void> {
     const applied = this.#ports.applied()
     return this.add(additions.map((each) => ({ ...each, base: Math.min(each.base, applied) })))
   }
 
-  /** A check at the next tick could be too late: another command may overwrite the addition's record. */
+  /** Retires what these records commit. The next tick could be too late: another command may overwrite them. */
   onApplied(changed: readonly FileRecord[]): void {
     if (this.#held.size === 0) return
     const hashes = new Set(changed.map(({ hash }) => hash))
@@ -159,7 +159,7 @@ export class CarriedNames implements Store, Job {
       const { addition, record } = held
       // Before `base`, the table may show a name as taken that has become free since.
       if (!isAffected(held) || addition.base > applied()) continue
-      const file = proposedNameOf(addition)
+      const file = proposedNameOf(addition) // null: it is committed
       if (file?.path === record.path) continue
       changed.push(record, file ?? record)
       if (file === null) {

@@ -1,4 +1,4 @@
-/** Keeps the pending renames, trashings and restorings of attachments in a durable queue, in the order in which they were made. */
+/** Keeps the pending renames, trashings and restorings of attachments in a durable queue, in the order in which they were made. Its time `at` identifies each. */
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { fileKey, type NamedFile } from '../../../../src-shared/files/file.ts'
 import { type FileChange, keysOf } from '../changes/change.ts'
@@ -12,7 +12,7 @@ export class ChangeQueue implements Store {
   /** By their numbers in the durable queue, oldest first. */
   readonly #changes = new Map<number, FileChange>()
   /** After a start: the numbers of the changes that are done, until this device has applied them again. */
-  readonly #replayed = new Set<number>()
+  readonly #awaitingReplay = new Set<number>()
   readonly #writeLock = new Lock()
   #lastTimestampMs = 0
 
@@ -24,7 +24,7 @@ export class ChangeQueue implements Store {
   async open(listing: readonly string[]): Promise<void> {
     await this.#stored.open(listing, (number, change) => {
       this.#hold(number, change)
-      if (change.doneAt !== undefined) this.#replayed.add(number)
+      if (change.doneAt !== undefined) this.#awaitingReplay.add(number)
     })
     this.#retireReplayed()
   }
@@ -43,7 +43,7 @@ export class ChangeQueue implements Store {
     for (const entry of this.#changes) if (entry[1].doneAt === undefined) yield entry
   }
 
-  /** Whether the last word of this device's user on this file is to restore it. */
+  /** Whether the last pending trashing or restoring of this file is a restoring that is not committed yet. */
   isRestoring(file: NamedFile): boolean {
     const last = this.pending.findLast(
       (change) =>
@@ -61,7 +61,7 @@ export class ChangeQueue implements Store {
     return this.#append({ ...change, at: new Date(ms).toISOString() })
   }
 
-  /** Takes over the changes of this device's former membership. Those that it has already are skipped. */
+  /** Takes over the changes of this device's former membership, also those that only its group has committed. */
   async adopt(changes: readonly FileChange[]): Promise<void> {
     const held = new Set(this.pending.map(({ at }) => at))
     for (const { doneAt: _, ...change } of changes) {
@@ -69,7 +69,7 @@ export class ChangeQueue implements Store {
     }
   }
 
-  /** Sets the contents that these changes accept. */
+  /** A change applies only while its file has one of these contents. */
   setHashes(changes: readonly FileChange[], hashes: readonly string[]): Promise<void> {
     const times = new Set(changes.map(({ at }) => at))
     return this.#writeLock.run(async () => {
@@ -102,7 +102,7 @@ export class ChangeQueue implements Store {
   }
 
   #retireReplayed(): void {
-    for (const number of this.#replayed) {
+    for (const number of this.#awaitingReplay) {
       const doneAt = this.#changes.get(number)?.doneAt ?? 0
       if (doneAt <= this.#ports.applied()) this.#retire(number, doneAt)
     }
@@ -110,7 +110,7 @@ export class ChangeQueue implements Store {
 
   #retire(number: number, doneAt: number): void {
     this.#changes.delete(number)
-    this.#replayed.delete(number)
+    this.#awaitingReplay.delete(number)
     this.#stored.retire(number, doneAt)
     this.#ports.updated({ kind: 'all' })
   }

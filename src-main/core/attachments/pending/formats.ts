@@ -1,4 +1,4 @@
-/** The codecs of the stores: how each kind of pending change lies in `names/`. See docs/formats.md. */
+/** Reads and writes the files in `names/`, one format for each kind of pending change. See docs/formats.md. */
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { type DeviceId, isDeviceId } from '../../../../src-shared/basics/ids.ts'
@@ -66,7 +66,7 @@ export const replacementFiles = jsonFormat<Replacement>('replace-', {
 
 const pathSchema = z.string().refine((path) => validatePath(path) === null)
 
-/** `names/change-NUMBER` holds one rename, trashing or restoring. */
+/** `names/change-NUMBER` holds one rename, trashing or restoring. `FileChange` explains the fields. */
 export const changeFiles = jsonFormat<FileChange>('change-', {
   version: 1,
   schema: z.object({
@@ -110,7 +110,7 @@ export const batchFiles = jsonFormat<readonly Addition[]>('carried-', {
 const trashItemSchema = z.object({ source: z.string(), path: z.string(), hash: z.string() })
 export type TrashItem = z.infer<typeof trashItemSchema>
 
-/** One list of the files that go to the trash once their names are committed. */
+/** `names/brought-trash.json` lists what a join has brought from Trash. It goes back there once its names are committed. */
 export const pendingTrashFile = listFile('brought-trash.json', trashItemSchema)
 
 /** Those of the formats that have a version. */

@@ -7,7 +7,7 @@ import { newPassphrase, type PassphraseFlags, scriptedPassphrase } from '../back
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { connectIfRunning, connectToRunning } from '../connection.ts'
 import type { Encryption, KeyOptions } from '../engine/entry.ts'
-import { keyOptions, secretSources } from '../folder-key.ts'
+import { keyOptions, secretInputs } from '../folder-key.ts'
 import { formatCount } from '../printable.ts'
 import { ask, canAsk } from '../prompt.ts'
 
@@ -149,7 +149,7 @@ async function refuseIfRunning(context: Context): Promise<void> {
 }
 
 async function givenSecret(context: Context): Promise<string> {
-  const secret = await (await context.loadEngine()).readSecret(secretSources(context))
+  const secret = await (await context.loadEngine()).readSecret(secretInputs(context))
   if (!secret.ok) throw new CommandError(secret.error.message)
   return secret.value
 }

@@ -8,7 +8,7 @@ import { prepareRestore } from '../backup-choice.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { connectIfRunning } from '../connection.ts'
 import { findDesktopApp } from '../desktop-app.ts'
-import { secretSources } from '../folder-key.ts'
+import { secretInputs } from '../folder-key.ts'
 import { openBrowser } from '../open-browser.ts'
 import { quoteTitle } from '../printable.ts'
 
@@ -141,7 +141,7 @@ async function runDevice(
   }
   const { serveMain } = await context.loadEngine()
   const assets = join(context.dist, 'renderer')
-  await serveMain({ options, assets, onReady, askSecret: secretSources(context).ask })
+  await serveMain({ options, assets, onReady, askSecret: secretInputs(context).ask })
   return new Promise(() => undefined)
 }
 

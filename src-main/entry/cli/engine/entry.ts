@@ -7,7 +7,7 @@ export {
   headlessKey,
   type KeyOptions,
   readSecret,
-  type SecretSources,
+  type SecretInputs,
 } from '../../serve/headless-key.ts'
 export { writeToInbox } from '../../serve/inbox.ts'
 export { serveMain } from '../../serve/main.ts'

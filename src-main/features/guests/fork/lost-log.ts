@@ -2,7 +2,7 @@
 import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { type FileRecord, fileKey, toNamedFile } from '../../../../src-shared/files/file.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { migrateFiles } from '../../../core/attachments/migrate-files.ts'
+import { bringFiles } from '../../../core/attachments/bring-files.ts'
 import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
@@ -166,7 +166,7 @@ export class LostLog {
       pendingFiles: files.map(toNamedFile),
     }
     const noData = { arrived: new Map(), isDone: () => false }
-    return migrateFiles(last, this.#to, { index: 0, notes: [] }, async () => noData)
+    return bringFiles(last, this.#to, { index: 0, notes: [] }, async () => noData)
   }
 }
 

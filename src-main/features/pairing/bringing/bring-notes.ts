@@ -2,7 +2,7 @@
 import { dataKindIn } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import { migrateFiles } from '../../../core/attachments/migrate-files.ts'
+import { bringFiles } from '../../../core/attachments/bring-files.ts'
 import { markLog } from '../../../core/cluster/forks/log-marks.ts'
 import { contradictsSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { Ancestor } from '../../../core/data-dir/parent-file.ts'
@@ -48,7 +48,7 @@ export async function bringNotes(
   const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
   const data = new DataNotes(join, all)
   const since = { ...split, notes, newNotes }
-  const files = await migrateFiles(from, to, since, (lacking) => data.bring(lacking))
+  const files = await bringFiles(from, to, since, (lacking) => data.bring(lacking))
 
   const idOf = (id: NoteId): NoteId =>
     data.separated.get(id)?.newId ?? (isPurged(id) ? revivedId(id, to.selfId) : id)

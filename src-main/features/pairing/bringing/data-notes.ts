@@ -12,6 +12,7 @@ import {
 } from '../../../../src-shared/files/file.ts'
 import { originalPathOf } from '../../../../src-shared/files/replacing.ts'
 import { fieldsWithDefaults, toStoredFields } from '../../../../src-shared/notes/fields.ts'
+import { type BroughtData, placeholderMetadata } from '../../../core/attachments/bring-files.ts'
 import type { IncomingFile } from '../../../core/attachments/data-notes/counterparts.ts'
 import { type DataFile, DataFiles } from '../../../core/attachments/data-notes/data-files.ts'
 import { DataIntake } from '../../../core/attachments/data-notes/data-intake.ts'
@@ -22,7 +23,6 @@ import {
   type VersionPorts,
 } from '../../../core/attachments/data-notes/file-versions.ts'
 import { isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
-import { type MigratedData, placeholderMetadata } from '../../../core/attachments/migrate-files.ts'
 import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { historyOf } from '../../../storage/history-files/note-history.ts'
@@ -71,7 +71,7 @@ export class DataNotes {
   }
 
   /** Brings the data notes, and the canvases and view specs among `attachments`, which are all files that the group may lack. */
-  async bring(attachments: readonly NamedFile[]): Promise<MigratedData> {
+  async bring(attachments: readonly NamedFile[]): Promise<BroughtData> {
     const records = [...this.#files.records()]
     const shared = new Set<DataFile>()
     for (const file of records) {
@@ -111,7 +111,7 @@ export class DataNotes {
     }
     if (this.#isDeletedInGroup(file, ours)) return void this.remaining.delete(id)
     const incoming = this.#incomingOf(file)
-    const arrived = await this.#intake.migrate(incoming)
+    const arrived = await this.#intake.takeIn(incoming)
     if (arrived === null) return this.#place(incoming, ours)
     this.remaining.delete(id)
     this.#arrived.set(addressOf(file), arrived)
@@ -162,7 +162,7 @@ export class DataNotes {
       : { ...this.#versionPorts, records: () => [] }
     const versions = async () => attachmentVersions(versionPorts, [file])
     const incoming = { file, text, origin: originOf(file), createdAt: file.at, versions }
-    const arrived = await this.#intake.migrate(incoming)
+    const arrived = await this.#intake.takeIn(incoming)
     if (arrived !== null) this.#arrived.set(addressOf(file), arrived)
     return arrived !== null
   }

@@ -1,4 +1,4 @@
-/** Reads the facts about a note from the two memberships. Writes nothing. */
+/** Reads what `plan.ts` needs to know about a note from the two memberships; `facts.ts` explains each fact. Writes nothing. */
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
 import { sideOf } from '../../../core/notes/diverged/note-side.ts'
@@ -19,7 +19,7 @@ export interface Join extends Relation {
 
 type Depth = 'with-history' | 'without-history'
 
-/** All facts that take time to read. The group goes on meanwhile, so call `theirsOf` afterwards, in the turn of the plan's first write. */
+/** All facts that take time to read. The group goes on meanwhile, so call `theirsOf` afterwards, with no `await` before the first write. */
 export async function readFacts(join: Join, shown: OldNote): Promise<Omit<JoinFacts, 'theirs'>> {
   const { from, to, histories, isSameGroup, split, parentIndex } = join
   const { id } = shown
@@ -58,9 +58,9 @@ export function theirsOf({ selfId, machine, documents }: NewGroup, id: NoteId): 
 /** Whether the group has had every committed change of our note. */
 export function groupContains({ from, to, split, isSameGroup }: Join, id: NoteId): boolean {
   const mine = loadedNote(from.state, id)
-  if (mine === undefined) return isSameGroup
+  if (mine === undefined) return isSameGroup // only the same group can know its unsent creation
   if (mine.index > split.index) return false
-  // A damaged state has another text after the same log.
+  // The logs agree that far. The texts may still differ, if our state was damaged.
   const theirs = loadedNote(to.machine.state, id)
   return theirs === undefined || (textAt(theirs, mine.rev) ?? mine.body) === mine.body
 }

@@ -14,7 +14,7 @@ import { historyOf, type NoteHistory, textAt } from '../../../storage/history-fi
 import type { Ours } from './facts.ts'
 
 export interface LocalVersion {
-  /** Its number in the old group. */
+  /** Its revision in the old group; an unsent version has the one that it would get there. */
   readonly rev: number
   readonly at: string
   /** Null: this device. */
@@ -28,7 +28,7 @@ export interface LocalVersion {
 export interface LocalNote {
   /** Oldest first. The last one has the shown note's text. */
   readonly versions: readonly LocalVersion[]
-  /** The versions before this revision wait for their deletion. */
+  /** The user has deleted the versions before this revision, but that is not committed yet. */
   readonly keptRev: number
   /** A title that was overwritten, and waits for its review. */
   readonly lostTitle: string | null
@@ -60,7 +60,7 @@ export function localNote(ours: Ours): LocalNote {
     creator === undefined ? null : namedAuthor(ours, { deviceId: creator }),
   )
   const authors = new Authors()
-  for (const { command } of applied) authors.of(command)
+  for (const { command } of applied) authors.of(command) // it remembers whom earlier commands named
   for (const command of unsent) {
     const author = namedAuthor(ours, authors.of(command))
     if (command.kind !== 'note.change') continue
@@ -76,7 +76,7 @@ export function localNote(ours: Ours): LocalNote {
   }
 }
 
-/** Adds the device's name. Null for this device, under any of its ids. */
+/** Adds the device's name. Null for this device, which is known by its name because its id changes with each group. */
 function namedAuthor({ members, selfId }: Ours, author: Author): LocalVersion['author'] {
   const { deviceId } = author
   // Phones are not members, so they have no name here. A placeholder is enough, because a window names a phone by its id.
@@ -86,11 +86,11 @@ function namedAuthor({ members, selfId }: Ours, author: Author): LocalVersion['a
   return isUnnamed ? null : { deviceId, deviceName }
 }
 
-/** The versions without those that wait for their deletion. There is at least one. */
+/** The versions from `keptRev` on. There is at least one. */
 export function keptVersions({ versions, keptRev }: LocalNote): readonly LocalVersion[] {
   const at = versions.findIndex(({ rev }) => rev >= keptRev)
   if (at <= 0) return versions
-  const { conflict: _withoutSides, ...first } = versions[at] as LocalVersion
+  const { conflict: _lacksItsVersions, ...first } = versions[at] as LocalVersion
   const changes = diffVersions('', textOfVersions(versions.slice(0, at + 1)))
   return [{ ...first, changes }, ...versions.slice(at + 1)]
 }

@@ -26,7 +26,7 @@ export interface Target {
   readonly client: DeviceId
 }
 
-/** Creates a note that the group does not have. Null if a version is too large for one command. */
+/** Creates a note that the group does not have. Null if a command is invalid, as for a version that is too large. */
 export function replayWhole(target: Target, ours: Ours): PendingNote | null {
   const { shown } = ours
   const local = localNote(ours)
@@ -71,7 +71,7 @@ interface GroupNote {
   readonly common: CommonVersion
 }
 
-/** Adds our versions after `common`, and then `metadata`, to the group's note. Null if a version is too large for one command. */
+/** Adds our versions after `common`, and then `metadata`, to the group's note. Null if a command is invalid, as for a version that is too large. */
 export function replaySince(
   target: Target,
   local: readonly LocalVersion[],
@@ -80,7 +80,7 @@ export function replaySince(
 ): PendingNote | null {
   const { note, history, common } = group
   const text = textOfVersions(local)
-  // Such versions leave no trace in the text, so only their times tell whether the group has them.
+  // Edits that were undone again leave no trace in the text, so only their times tell whether the group has them.
   const isTakenBack =
     text === common.text &&
     ![...history.known.values()].some(({ version }) => version.at === local.at(-1)?.at)
@@ -89,8 +89,8 @@ export function replaySince(
   const offset = common.rev - (local[common.count - 1] as LocalVersion).rev
   const shared = common.isMerged ? [] : local.slice(0, common.count)
   for (const { rev } of shared) revs.set(rev, rev + offset)
-  const isBehind = later.length > 0 && common.text !== note.body
-  const { versions, conflict } = isBehind
+  const haveBothChanged = later.length > 0 && common.text !== note.body
+  const { versions, conflict } = haveBothChanged
     ? mergeVersions(target, later, group, isTakenBack)
     : { versions: later }
   const start = { rev: note.rev, revs, author: null, at: note.updatedAt }
@@ -98,6 +98,7 @@ export function replaySince(
   const last = changes.findLastIndex(({ kind }) => kind === 'note.change')
   if (conflict && last >= 0) changes[last] = { ...(changes[last] as ChangeNote), receipt: conflict }
   const steps = [...changes, ...metadata.map((command) => ({ ...command, ...target }))]
+  // Older versions must not set the note's date back.
   const at = [note.updatedAt, ...steps.filter(setsUpdatedAt).map(({ at }) => at)].sort().at(-1)
   if (at !== undefined && at !== (steps.findLast(setsUpdatedAt)?.at ?? at)) {
     steps.push({ kind: 'note.dates', ...target, seq: 0, at, updatedAt: at })
@@ -128,7 +129,7 @@ function mergeVersions(
   })
   const start = { base: common.rev, baseText: common.text, sentCount: 0 }
   const pending = { noteId: target.noteId, ...start, commands }
-  // The group's recent changes do not lead from a merged version to its text, so the two are compared instead.
+  // If the group has our common version only as part of a merge, its recent changes do not start there. So the texts are compared.
   const recent = common.isMerged ? [] : note.recent
   const result = openDocument({ ...target, note: { ...note, recent }, pending, version: 0 })
   if (result.text === note.body && !isTakenBack) return { versions: [] }
@@ -192,6 +193,7 @@ function withConflictRecord(change: ChangeNote, old: MergedFrom, revs: Start['re
   return validateCommand(command) === null ? command : change
 }
 
+/** Numbers the commands, whose `seq` is 0 until here. */
 function queueOf(
   { noteId, client }: Target,
   note: Note | null,

@@ -1,5 +1,5 @@
 /**
- * Adds the attachments of a former membership or of a backup (`from`) to the current group (`to`). Only names are migrated, because the
+ * Adds the attachments of a former membership or of a backup (`from`) to the current group (`to`). Only names are brought, because the
  * bytes are on this device already.
  */
 
@@ -23,9 +23,9 @@ import { isFormerData } from './data-notes/file-versions.ts'
 import { FormerPaths, shownFiles } from './former-paths.ts'
 import type { PendingItems } from './pending/pending-changes.ts'
 
-/** The result of migrating the canvases and view specs, which happens before the other files. */
-export interface MigratedData {
-  /** Maps the old address of each migrated canvas or view spec to its file in the new group. */
+/** The result of bringing the canvases and view specs, which happens before the other files. */
+export interface BroughtData {
+  /** Maps the old address of each brought canvas or view spec to its file in the new group. */
   readonly arrived: ReadonlyMap<string, NamedFile>
   /** Whether nothing is left to do for this attachment. */
   isDone(file: NamedFile): boolean
@@ -54,17 +54,17 @@ interface Divergence {
 }
 
 /** A file whose name is taken gets its fallback name. Resolves to the files that have another address now, by their former one. */
-export async function migrateFiles(
+export async function bringFiles(
   last: FilesFrom,
   to: FilesTo,
   since: Divergence,
-  migrateData: (files: readonly NamedFile[]) => Promise<MigratedData>,
+  bringData: (files: readonly NamedFile[]) => Promise<BroughtData>,
 ): Promise<ReadonlyMap<string, NamedFile>> {
   const { naming, pending } = to.attachments
-  const from = await migrateCarried(last, to, since)
+  const from = await bringCarried(last, to, since)
   const all = selectFiles(from, to, since)
   // Canvases and view specs go first. Once their former contents are added, those would look like versions that the new group has had.
-  const data = await migrateData(all)
+  const data = await bringData(all)
   const isFound = (address: string, file: NamedFile): boolean => {
     const found = to.attachments.at(address)
     return found !== null && fileKey(found) === fileKey(file)
@@ -130,9 +130,9 @@ function followNames(change: FileChange, renamed: ReadonlyMap<string, NamedFile>
 
 /**
  * In a group with the same history, carried additions keep their identity, because another holder may commit them too. For any other group
- * they become this device's own pending files. Returns what is left to migrate.
+ * they become this device's own pending files. Returns what is left to bring.
  */
-async function migrateCarried(from: FilesFrom, to: FilesTo, since: Divergence): Promise<FilesFrom> {
+async function bringCarried(from: FilesFrom, to: FilesTo, since: Divergence): Promise<FilesFrom> {
   const { carriedFiles = [] } = from
   if (from.clusterId !== to.identity.clusterId && since.index === 0) {
     return {
@@ -157,7 +157,7 @@ function createCounterpartTest(
   return (file) => {
     if (counterparts.has(file)) return true
     // One side's paths may begin with the top folder of a zip. Links in new notes would not find such a file, so the files that they link
-    // to are migrated anyway.
+    // to are brought anyway.
     if (newNotes === undefined || !counterparts.hasApartFromTop(file)) return false
     const pending = from.pendingFiles.map((each) => ({ ...each, ...placeholderMetadata }))
     linked ??= new Set(
