@@ -112,7 +112,10 @@ test.each(combinations)(
       'Behind.canvas': 'b',
       'Undone.canvas': 'a',
       'Other.canvas': 'x',
-      'Other-2.canvas': 'y',
+      // An attachment gets the suffix that every device would choose.
+      [ours === 'attachment' && theirs === 'attachment'
+        ? 'Other-26ea40210f.canvas'
+        : 'Other-2.canvas']: 'y',
       'New.canvas': 'n',
       [imported]: 'cxy',
     }
@@ -173,7 +176,7 @@ test('two canvases that were made as notes stay two, and links and cards keep th
   await settledCanvases(away)
   expect(await textOf(away, id)).toBe('![[Trip-2.canvas]]')
   expect(nodeValues(await fileText(away, 'Trip.canvas'), 'file')).toEqual(['map.png'])
-  expect(nodeValues(await fileText(away, 'Trip-2.canvas'), 'file')).toEqual(['map-2.png'])
+  expect(nodeValues(await fileText(away, 'Trip-2.canvas'), 'file')).toEqual(['map-f15de772b8.png'])
 })
 
 test.each<Form>(['note', 'attachment'])(

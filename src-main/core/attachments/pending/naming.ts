@@ -212,7 +212,7 @@ export class Naming implements Store {
     return fallbackNameOf(file, (tried) => !['free', 'has'].includes(this.statusOf(tried)))
   }
 
-  /** Trashes, restores or purges a name in the table. False if that did not commit, or the name now has different content. */
+  /** Trashes, restores or purges a name in the table. False if that has not committed in time, or the name has other content now. */
   async mark(file: NamedFile, as: FileRecord['state']): Promise<boolean> {
     const { conditions, state, mayPropose } = this.#ports
     const record = () => {
