@@ -526,7 +526,13 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/app/threads': { ...deviceModule('app'), modules: below('app') },
   'src-main/entry/operations': deviceModule('operations', 'hono', '@hono/node-server'),
   'src-main/entry/collections': {
-    modules: [...basics, 'src-shared/ipc', 'src-main/storage/disk', 'src-main/storage/host'],
+    modules: [
+      ...basics,
+      'src-shared/ipc',
+      'src-main/storage/disk',
+      'src-main/storage/host',
+      'src-main/storage/sealed/top-names.ts',
+    ],
     packages: ['node:*'],
   },
   'src-main/entry/serve': {

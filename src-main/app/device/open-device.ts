@@ -268,7 +268,7 @@ export async function openLocked(parts: {
     vault,
     caution: options.caution ?? null,
     folder: { ...data, onTurned: options.onEncryptionTurned },
-    startsLocked: data.keys !== null && options.key?.isFromKeyring === true,
+    startsLocked: data.keys !== null && options.key?.startsLocked === true,
     workFactor: options.workFactor,
     startProcess,
     importing: { start: startProcess, ...options.importing },

@@ -16,10 +16,11 @@ import {
   sealFolder,
   unsealFolder,
 } from '../../storage/sealed/conversion.ts'
-import { mendKeys, sealedDir } from '../../storage/sealed/key-files.ts'
+import { mendKeys } from '../../storage/sealed/key-files.ts'
 import type { OpenKeys } from '../../storage/sealed/keys.ts'
 import { sealedNames } from '../../storage/sealed/sealed-names.ts'
 import { measureConversion } from '../../storage/sealed/survey.ts'
+import { sealedDir } from '../../storage/sealed/top-names.ts'
 import type { DeviceOpenError } from '../device/open-errors.ts'
 import { openEnvelopes } from './inbox-files.ts'
 

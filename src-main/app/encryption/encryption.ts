@@ -150,7 +150,7 @@ export class Encryption {
       if (!isStored) return failWith('stopped', notStored(cause))
     }
     this.#open = open
-    if (open.keys.state !== 'sealed') onTurned?.({ dataKey: open.dataKey, isFromKeyring: false })
+    if (open.keys.state !== 'sealed') onTurned?.({ dataKey: open.dataKey, startsLocked: false })
     return ok(null)
   }
 

@@ -21,7 +21,7 @@ import { type DeviceOpenError, unusable } from '../device/open-errors.ts'
 export interface FolderKey {
   readonly dataKey: Uint8Array
   /** Nobody has shown a secret, so the device starts locked. */
-  readonly isFromKeyring: boolean
+  readonly startsLocked: boolean
 }
 
 export const wrongSecret = userError(
@@ -52,7 +52,7 @@ export async function keyBySecret(
 ): Promise<Outcome<FolderKey, typeof wrongSecret | DeviceOpenError>> {
   for (const kind of ['recovery-code', 'passphrase'] as const) {
     const open = await unlock(keyPorts(systemRandom), keys, { kind, text: secret })
-    if (open.ok) return ok({ dataKey: open.value.dataKey, isFromKeyring: false })
+    if (open.ok) return ok({ dataKey: open.value.dataKey, startsLocked: false })
     if (open.error.kind === 'state-forged') return fail(keysChanged)
   }
   return fail(wrongSecret)
@@ -62,7 +62,7 @@ export async function keyBySecret(
 export async function keyByVault(keys: Keys, vault: Vault): Promise<FolderKey | null> {
   if (keys.keyring === undefined) return null
   const dataKey = await vault.open(Buffer.from(keys.keyring.wrapped, 'base64'), keys.keyring.vault)
-  return dataKey && isStateProven({ keys, dataKey }) ? { dataKey, isFromKeyring: true } : null
+  return dataKey && isStateProven({ keys, dataKey }) ? { dataKey, startsLocked: true } : null
 }
 
 /** Null: the folder is not encrypted, whatever `key` is. */

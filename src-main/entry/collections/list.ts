@@ -1,9 +1,11 @@
 /** The list of this user's collections. It is read without zod and at once, because the app and every command start with it. */
+
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { isAbsolute, join, relative, resolve } from 'node:path'
 import { isFields } from '../../../src-shared/basics/json.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { decodeJsonFile, formatIndented, type JsonFile } from '../../storage/disk/json-file.ts'
+import { keyFileNames, sealedDir } from '../../storage/sealed/top-names.ts'
 import { t } from './translate.ts'
 
 export interface Collection {
@@ -100,12 +102,12 @@ const usedFolderSigns = ['identity', 'wal', 'switch.json']
 
 /** Also while it is being converted. */
 export function isEncryptedFolder(dataDir: string): boolean {
-  return ['keys.json', 'keys-copy.json'].some((name) => existsSync(join(dataDir, name)))
+  return keyFileNames.some((name) => existsSync(join(dataDir, name)))
 }
 
 /** Whether the file or directory is there, plain or encrypted. Its name must have no id or hash. */
 export function hasStored(dataDir: string, name: string): boolean {
-  return [name, join('sealed', name)].some((path) => existsSync(join(dataDir, path)))
+  return [name, join(sealedDir, name)].some((path) => existsSync(join(dataDir, path)))
 }
 
 /** A new collection has only its inbox. The empty mount point of a drive that is not connected has none of these. */

@@ -10,9 +10,8 @@ import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { noteLink } from '../../../src-shared/ipc/note-link.ts'
-import { hasKeys } from '../../app/encryption/has-keys.ts'
 import { invitationFile } from '../../core/data-dir/layout.ts'
-import { hasNotes, isMissing, missingFolder } from '../collections/list.ts'
+import { hasNotes, isEncryptedFolder, isMissing, missingFolder } from '../collections/list.ts'
 import { type ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { appExecutable } from './app-executable.ts'
 import { argumentsOfSibling, backgroundFlag } from './arguments.ts'
@@ -65,7 +64,7 @@ export async function reachCollection(dataDir: string): Promise<Outcome<ApiClien
     const api = await findRunningDevice(dataDir, signal)
     if (api !== null) return (await isLocked(api)) ? fail(unlockFirst()) : ok(api)
     // It would start locked, or wait for its passphrase.
-    if (hasKeys(dataDir)) return fail(unlockFirst())
+    if (isEncryptedFolder(dataDir)) return fail(unlockFirst())
     const started = isStarted ? ok(null) : await startCollection(dataDir, [backgroundFlag])
     if (!started.ok) return started
     await wait(retryMs)

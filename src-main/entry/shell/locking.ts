@@ -210,7 +210,7 @@ async function storedKey(keys: Keys, keyFile?: string): Promise<FolderKey | stri
   const unusable = t('The key file {path} doesn’t open these notes.', { path: keyFile })
   try {
     const key = await keyBySecret(keys, givenPassphrase(keyFile, {}) ?? '')
-    return key.ok ? { ...key.value, isFromKeyring: true } : unusable
+    return key.ok ? { ...key.value, startsLocked: true } : unusable
   } catch (error) {
     return `${unusable} ${errorText(error)}`
   }

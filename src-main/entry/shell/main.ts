@@ -6,8 +6,7 @@ import { app, dialog, Menu } from 'electron'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import type { FolderKey } from '../../app/encryption/folder-key.ts'
-import { hasKeys } from '../../app/encryption/has-keys.ts'
-import { findCollection, readCollections } from '../collections/list.ts'
+import { findCollection, isEncryptedFolder, readCollections } from '../collections/list.ts'
 import { setCollectionsTranslator } from '../collections/translate.ts'
 import type { ServeOptions } from '../serve/options.ts'
 import { argumentsFor, optionValue, parseStartRequest, textToAdd } from './arguments.ts'
@@ -184,7 +183,7 @@ function run(
         return null
       }
       if (settings.isNewer) await reportNewerSettings()
-      const isEncrypted = hasKeys(notes)
+      const isEncrypted = isEncryptedFolder(notes)
       chooseStoragePlace(notes, isEncrypted)
       desktop = new DesktopApp({ settings, notes, built, failed: onFailure })
       const key = isEncrypted ? await desktop.findKey(options.keyFile) : undefined

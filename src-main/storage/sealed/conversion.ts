@@ -13,9 +13,10 @@ import {
   syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
-import { removeKeys, sealedDir, storeKeys } from './key-files.ts'
+import { removeKeys, storeKeys } from './key-files.ts'
 import { type OpenKeys, withState } from './keys.ts'
 import { SealedDisk } from './sealed-disk.ts'
+import { sealedDir } from './top-names.ts'
 
 const copiedBytes = 1024 * 1024
 /** Files are copied until they reach one of these, and then removed together. That saves two syncs for each. */

@@ -12,7 +12,6 @@ import {
   removeJsonFile,
   writeJsonFile,
 } from '../disk/json-file.ts'
-import { keyFileNames } from './key-file-names.ts'
 import {
   isStateProven,
   type KeyPorts,
@@ -22,9 +21,7 @@ import {
   type Secret,
   unwrapKey,
 } from './keys.ts'
-
-/** The sealed disk's root. */
-export const sealedDir = 'sealed'
+import { keyFileNames, sealedDir } from './top-names.ts'
 
 /** Without it, a flipped bit would pass for a wrong passphrase, and the copy would never be read. */
 function checksumOf(keys: Keys): number {

@@ -4,7 +4,7 @@ import { diskUnder } from '../disk/disk-under.ts'
 import { isMissing } from '../disk/durable.ts'
 import { batchBytesMax, type Conversion } from './conversion.ts'
 import { frameContentBytesMax, overheadBytes } from './frame.ts'
-import { sealedDir } from './key-files.ts'
+import { sealedDir } from './top-names.ts'
 
 /** What a file system rounds a file or a directory up to. */
 const blockBytes = 4_096

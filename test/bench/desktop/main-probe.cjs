@@ -20,10 +20,24 @@ function threadMs() {
 
 report('entered')
 app.once('ready', () => report('ready'))
-app.once('session-created', (session) =>
+app.on('session-created', (session) =>
   session.registerPreloadScript({ type: 'frame', filePath: join(__dirname, 'page-probe.cjs') }),
 )
-app.once('browser-window-created', (_event, window) => {
+const secret = process.env.QUIRE_BENCH_SECRET
+app.once('browser-window-created', secret ? unlock : follow)
+
+/** The first window of an encrypted collection asks for its secret. */
+function unlock(_event, { webContents }) {
+  app.once('browser-window-created', follow)
+  webContents.ipc.on('bench', async (_message, name) => {
+    if (name !== 'asked') return
+    await webContents.insertText(secret)
+    report('asked')
+    webContents.sendInputEvent({ type: 'char', keyCode: 'Enter' })
+  })
+}
+
+function follow(_event, window) {
   report('window')
   const { webContents } = window
   const shown = new Promise((resolve) => {
@@ -38,7 +52,7 @@ app.once('browser-window-created', (_event, window) => {
     report('usage', { cpuMs: 1_000 * seconds.reduce((sum, each) => sum + each) })
     webContents.sendInputEvent({ type: 'char', keyCode: '§' })
   })
-})
+}
 
 // A block is the processor time that the thread has used between two turns of this timer. It includes Chromium's own work.
 let usedMs = threadMs()

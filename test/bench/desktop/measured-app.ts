@@ -9,8 +9,17 @@ import { HeadlessDevice } from '../../support/headless-device.ts'
 import { untilIdle } from '../speed/usage.ts'
 import { importVault, vaultFiles, vaultZip } from '../speed/vault.ts'
 
-/** The steps of a start. `editor`: list and editor are there. `first-key`: the key that was typed at that moment is in the text. */
-type Step = 'entered' | 'ready' | 'window' | 'shown' | 'scripts' | 'list' | 'editor' | 'first-key'
+/** The steps of a start. `asked`: the lock window has got the recovery code. `editor`: list and editor are there. `first-key`: the key that was typed at that moment is in the text. */
+type Step =
+  | 'asked'
+  | 'entered'
+  | 'ready'
+  | 'window'
+  | 'shown'
+  | 'scripts'
+  | 'list'
+  | 'editor'
+  | 'first-key'
 
 /** A line of the probes. `at` is the wall time; for a block, that of its end. */
 type Report = { readonly at: number } & (
@@ -27,11 +36,14 @@ export class MeasuredApp {
   readonly #machine: Machine
   readonly #began = Date.now()
 
-  /** Starts the built project in this folder. */
-  constructor(machine: Machine, project = root) {
+  /** Starts the built project in this folder. `secret` opens encrypted notes. */
+  constructor(machine: Machine, project = root, secret = '') {
     const probe = join(import.meta.dirname, 'main-probe.cjs')
     this.#machine = machine
-    this.app = machine.start([], { command: [runtime ?? '', '-r', probe, project] })
+    this.app = machine.start([], {
+      command: [runtime ?? '', '-r', probe, project],
+      env: { QUIRE_BENCH_SECRET: secret },
+    })
   }
 
   /** Waits for a step, and returns its time since the process began, in ms. */

@@ -11,6 +11,7 @@ const awaited = new Map([
   ['list', () => document.querySelector('.note-row')],
   ['editor', () => document.querySelector('.note-row') && editor()],
 ])
+addEventListener('focusin', ({ target }) => target.type === 'password' && report('asked'))
 const observer = new MutationObserver(() => {
   for (const [name, find] of awaited) if (find() && awaited.delete(name)) report(name)
   if (awaited.size > 0) return

@@ -2,7 +2,8 @@
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Machine } from '../../entry/shell/support/machine.ts'
-import { inTurns, type Named, noteCounts, projects, timesOf } from '../speed/turns.ts'
+import { encryptFolder } from '../../support/encrypted-folder.ts'
+import { commandLine, inTurns, type Named, noteCounts, projects, timesOf } from '../speed/turns.ts'
 import { cpuMsOf, quiet, residentMiB } from '../speed/usage.ts'
 import { fillWithNotes, MeasuredApp } from './measured-app.ts'
 
@@ -17,20 +18,29 @@ interface Contender {
   readonly project: string
   /** An earlier release may drop the key that is typed as its editor appears. */
   readonly takesFirstKey: boolean
+  /** Of encrypted notes. It needs no derivation. */
+  recoveryCode?: string
 }
 
 export async function measureStarts(print: (line: object) => void): Promise<void> {
   for (const notes of noteCounts([1, 5_000])) {
+    const encrypted = commandLine.values.encrypted && { encrypted: projects().quire }
     const contenders: Record<string, Contender> = {}
     try {
-      for (const [name, project] of Object.entries({ least: leastApp, ...projects() })) {
-        const contender = {
+      for (const [name, project] of Object.entries({
+        least: leastApp,
+        ...projects(),
+        ...encrypted,
+      })) {
+        const contender: Contender = {
           machine: await Machine.create(),
           project,
           takesFirstKey: !name.startsWith('against'),
         }
         contenders[name] = contender
         if (project !== leastApp) await fillWithNotes(contender.machine, notes, project)
+        if (name === 'encrypted')
+          contender.recoveryCode = (await encryptFolder(contender.machine.notes)).recoveryCode
         for (let turn = 0; turn < warmUps; turn++) await warmUp(contender)
       }
       const medians = await inTurns(contenders, measureStart)
@@ -42,8 +52,8 @@ export async function measureStarts(print: (line: object) => void): Promise<void
 }
 
 /** The first start opens the top note, and has no cursor to restore. */
-async function warmUp({ machine, project }: Contender): Promise<void> {
-  const measured = new MeasuredApp(machine, project)
+async function warmUp({ machine, project, recoveryCode }: Contender): Promise<void> {
+  const measured = new MeasuredApp(machine, project, recoveryCode)
   await measured.reached('editor')
   await wait(putOffMs)
   await quiet([measured.pid])
@@ -51,8 +61,8 @@ async function warmUp({ machine, project }: Contender): Promise<void> {
 }
 
 async function measureStart(contender: Contender): Promise<Named<number>> {
-  const { machine, project, takesFirstKey } = contender
-  const measured = new MeasuredApp(machine, project)
+  const { machine, project, takesFirstKey, recoveryCode } = contender
+  const measured = new MeasuredApp(machine, project, recoveryCode)
   try {
     const firstKey = takesFirstKey ? { firstKeyMs: await measured.reached('first-key') } : {}
     const editorMs = await measured.reached('editor')
@@ -66,6 +76,7 @@ async function measureStart(contender: Contender): Promise<Named<number>> {
       windowMs,
       scriptsMs: await measured.reached('scripts'),
       usableMs: Math.max(shownMs, editorMs),
+      ...(recoveryCode && { askedMs: await measured.reached('asked') }),
       ...firstKey,
       usableCpuMs: measured.startCpuMs(),
       longestBlockMs: measured.longestBlockMs(windowMs),
