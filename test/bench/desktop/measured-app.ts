@@ -1,6 +1,7 @@
 /** An Electron app on a test's machine, with the two probes in it. Nothing asks the app anything, and no debugger is attached. */
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
+import { readText } from '../../../src-main/entry/launch/read-text.ts'
 import type { App } from '../../entry/shell/support/app.ts'
 import type { Machine } from '../../entry/shell/support/machine.ts'
 import { root, runtime } from '../../entry/shell/support/runtime.ts'
@@ -75,8 +76,9 @@ export class MeasuredApp {
 
   /** Of all the app's processes, with shared pages counted once. */
   memoryMiB(): number {
+    // A helper process may end meanwhile.
     const sizeOf = (pid: number) =>
-      Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))?.[1] ?? 0)
+      Number(/^Pss:\s+(\d+)/m.exec(readText(`/proc/${pid}/smaps_rollup`) ?? '')?.[1] ?? 0)
     return this.#machine.processes().reduce((sum, pid) => sum + sizeOf(pid), 0) / 1024
   }
 
