@@ -74,7 +74,9 @@ export async function notePage(note: NoteText, title: string, ports: PagePorts):
     image.alt = alt
     if (width !== null) image.width = width
     try {
-      image.src = (await ports.pictureUrl(file)) ?? 'data:,'
+      const address = file.isTrashed ? null : await ports.pictureUrl(file)
+      if (address === null) throw new Error(`${file.path} is deleted or cannot be read`)
+      image.src = address
       await image.decode()
       return image
     } catch {

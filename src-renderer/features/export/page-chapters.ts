@@ -1,6 +1,7 @@
 /** A whole note that is embedded on a line of its own is a chapter: its title is a heading, and begins a sheet of paper. */
 
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
+import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { withoutTitleLine } from '../../editor/title/title-display.ts'
 import { element } from '../../markdown/element.ts'
 
@@ -60,15 +61,29 @@ export function linesOf(paragraph: Node): readonly (readonly ChildNode[])[] {
   return lines
 }
 
-/** The level-1 heading that the note begins with, which is made of its first line if that is its title. */
+/**
+ * The level-1 heading that the note begins with. It is made of its first line if that is its title, or of its name if no line is. Null
+ * for a snippet: a title line alone, or a single block without one.
+ */
 function chapterHeading(embed: Element, { text, title }: WholeNote): Element | null {
   const first = embed.firstElementChild
   if (first === null) return null
   const hasMore = Array.from(embed.children).some((each) => each !== first && !isBlank(each))
   if (first.tagName === 'H1') return hasMore ? first : null
   const body = text.slice(frontMatterOf(text)?.end ?? 0)
-  if (first.tagName !== 'P' || withoutTitleLine(body, title) === body) return null
+  if (withoutTitleLine(body, title) === body) {
+    const hasOwnName = title !== '' && title !== derivedTitle(body)
+    return hasMore && hasOwnName ? headingOfName(first, title) : null
+  }
+  if (first.tagName !== 'P') return null
   return hasMore || !linesOf(first).slice(1).flat().every(isBlank) ? headingOfLine(first) : null
+}
+
+function headingOfName(firstBlock: Element, name: string): HTMLElement {
+  const heading = element('h1', '', name)
+  heading.dir = 'auto'
+  firstBlock.before(heading)
+  return heading
 }
 
 /** Turns the first line of a paragraph into a level-1 heading. */

@@ -1,8 +1,9 @@
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { notePage, type PagePorts } from '../../../src-renderer/features/export/note-page.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { embeddedText } from '../../../src-shared/links/embedded-text.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { cases } from '../../support/volume.ts'
 import { provideDom } from '../markdown/dom.ts'
 
@@ -16,23 +17,27 @@ const notes: Readonly<Record<string, string>> = {
   Lower: '## Lower\n\nWords',
   Named: 'It begins with prose.\n\nAnd goes on.',
   Line: 'Line\n\n%%a comment%%\n',
+  Outlined: '---\nkind: chapter\n---\n## Setup\n\nWords',
+  Snippet: 'One paragraph\nof two lines.\n\n%%a comment%%\n\n[^1]: Spare',
+  Milk: '- [ ] Milk\n\nIts title comes from that task.',
   Part: 'Part\n![[One]]\n![[Two]]',
 }
 
+const ports: PagePorts = {
+  findFile: async () => null,
+  findNote: async (_, link) => {
+    const whole = notes[link.path]
+    const part = whole === undefined ? null : embeddedText(whole, link)
+    return part === null ? null : { id: link.path as NoteId, text: part, title: link.path }
+  },
+  embedderOf: () => undefined,
+  printView: undefined,
+  paintDrawing: undefined,
+  fileAt: async () => null,
+  pictureUrl: async () => null,
+}
+
 async function pageOf(text: string): Promise<HTMLElement> {
-  const ports: PagePorts = {
-    findFile: async () => null,
-    findNote: async (_, link) => {
-      const whole = notes[link.path]
-      const part = whole === undefined ? null : embeddedText(whole, link)
-      return part === null ? null : { id: link.path as NoteId, text: part, title: link.path }
-    },
-    embedderOf: () => undefined,
-    printView: undefined,
-    paintDrawing: undefined,
-    fileAt: async () => null,
-    pictureUrl: async () => null,
-  }
   return (await notePage({ id: 'thesis' as NoteId, text }, 'Thesis', ports)).element
 }
 
@@ -45,7 +50,9 @@ test.each([
   ['---\nby: Ada\n---\n%%draft%%\n\n![[Marked]]', ['Marked'], []],
   ['Abstract\n\n# Results\n\n![[One]]', ['Results', 'One'], ['Results']],
   ['Abstract\n\n![[Part]]', ['Part', 'One', 'Two', 'Section'], ['Part', 'Two']],
-  ['Abstract\n\n![[Line]]\n![[Named]]\n![[Lower]]\n![[One#^block]]', [], []],
+  ['Abstract\n\n![[Line]]\n![[Snippet]]\n![[Milk]]\n![[Lower]]\n![[One#^block]]', [], []],
+  ['Abstract\n\n![[Named]]\n![[Outlined]]', ['Named', 'Outlined'], ['Named', 'Outlined']],
+  ['See ![[Named]]\n\n> ![[Named]]\n\n![[Outlined#Setup]]', [], []],
   ['Abstract\n\n![[Two#Section]]', ['Section'], []],
   [
     'See ![[One]]\n\n![[One]] too\n\n> ![[Part]]\n\n- ![[One]]\n\nA[^1]\n\n[^1]: ![[One]]',
@@ -64,6 +71,11 @@ test('a chapter’s title is moved, not copied', async () => {
     'One',
     'First words',
   ])
+})
+
+test('a chapter without a title line begins with its note’s name, and keeps its text', async () => {
+  const page = await pageOf('Thesis\n\n![[Named]]')
+  expect(textsOf(page, '.page-embed > *')).toEqual(['Named', 'It begins with prose.', 'And goes on.'])
 })
 
 const link = (page: number, label = `Gal 2009, p. ${page}`, file = 'a') =>
@@ -114,4 +126,29 @@ test.each([
   ['| A |\n| - |\n| ![[a.png\\|300]] |', 'a.png'],
 ])('the absent picture %j shows %j', async (text, name) => {
   expect(textsOf(await pageOf(text), 'a')).toEqual([name])
+})
+
+test('a picture in Trash is left out and listed, in a note and in a view', async () => {
+  const images = Object.getPrototypeOf(document.createElement('img'))
+  images.decode = async () => {}
+  onTestFinished(() => void delete images.decode)
+  const fileAt = async (path: string) =>
+    ({ path, type: 'image/png', isHere: true, isTrashed: path !== 'kept.png' }) as FileInfo
+  const text = '![[kept.png]] ![[deleted.png]]\n\n```base\nviews: []\n```'
+  const { element, missing } = await notePage({ id: 'thesis' as NoteId, text }, 'Thesis', {
+    ...ports,
+    fileAt,
+    findFile: (_, written) => fileAt(written.slice(2, -2)),
+    pictureUrl: async ({ path }) => path,
+    printView: async (_source, _note, pictureAt) => {
+      const view = document.createElement('div')
+      view.append((await pictureAt('cover.png')) ?? '')
+      return view
+    },
+  })
+  expect(Array.from(element.querySelectorAll('img'), (each) => each.getAttribute('src'))).toEqual([
+    'kept.png',
+  ])
+  expect(textsOf(element, 'a')).toEqual(['deleted.png'])
+  expect(missing.toSorted()).toEqual(['cover.png', 'deleted.png'])
 })
