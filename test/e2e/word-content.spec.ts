@@ -151,7 +151,7 @@ test('every footnote is kept: repeated, nested, in a heading or a cell, and unci
     '[^2]: A [link](https://example.org/) ![',
     '[^4]: Outer^a^ ^a^ Inner^↑^',
     '[^5]: Table x \\| y 1 \\| 2',
-    '^spare^ Uncited',
+    '^•^ Uncited',
   ])
     expect(read).toContain(part)
   await expect(remarks(page, 'Tables')).toHaveText(['x | y'])

@@ -132,7 +132,8 @@ export function FileTile({ file, versions }: FileTileProps) {
 }
 
 function infoOf({ size, holders, members, isChangePending }: ListedFile): string {
-  if (isChangePending) return `${formatSize(size)} · ${t('Change saved here')}`
+  // A tile has no room for both this and the size.
+  if (isChangePending) return t('Change saved here')
   if (members <= 1 || holders >= members) return formatSize(size)
   const onSome = t('On {synced} of {total} devices', { synced: holders, total: members })
   return `${formatSize(size)} · ${onSome}`

@@ -3,7 +3,7 @@ import { element } from '../../../markdown/element.ts'
 
 const referenceSelector = '[role="doc-noteref"]'
 
-/** A footnote's own footnotes become lettered paragraphs of it. Those that nothing refers to stay at the end, under their labels. */
+/** A footnote's own footnotes become lettered paragraphs of it. Those that nothing refers to stay at the end, behind a bullet as on paper. */
 export function adaptFootnotes(page: HTMLElement): void {
   const list = page.querySelector(':scope > .rendered-footnotes')
   if (list === null) return
@@ -39,7 +39,8 @@ export function adaptFootnotes(page: HTMLElement): void {
     page.append(Object.assign(withOwnFootnotes(item), { id: item.id, role: 'doc-footnote' }))
   for (const item of items) {
     if (cited.has(item) || included.has(item)) continue
-    page.append(labeled(withOwnFootnotes(item), item.getAttribute('data-label') ?? ''))
+    const mark = item.classList.contains('is-uncited') ? '•' : item.getAttribute('data-label')
+    page.append(labeled(withOwnFootnotes(item), mark ?? ''))
   }
 }
 
