@@ -239,8 +239,13 @@ export class Repairs {
       before && alias ? { folder: before.folder, name: alias, since: before.since } : undefined,
     )
     if (byAlias !== null) return byAlias
-    const path = pathTo(to, link, place)
-    if (noteInLink(path) === null && reaching(to, link, place)(path))
+    // Another import's file at the same path can hide an attachment. Then only a path that it had before reaches it.
+    const formerPaths = 'id' in to || to.note !== undefined ? [] : (to.formerPaths ?? [])
+    const reaches = reaching(to, link, place)
+    const path = [pathTo(to, link, place), ...formerPaths].find(
+      (each) => noteInLink(each) === null && reaches(each),
+    )
+    if (path !== undefined)
       return { kind: 'respelled', edit: pathEdit(link, path, to), by: cause?.by }
     // Its number is another note's former name.
     const [numbered] = 'id' in to ? numberedName(to, place.names) : []

@@ -1,8 +1,11 @@
 /** [E39] Links keep their targets between devices, and on a phone. */
 import { expect, test } from 'vitest'
+import { hashOf } from '../../sim/alone/desk.ts'
 import type { Computer } from '../../sim/clashes/computer.ts'
 import {
   create,
+  idWith,
+  importFolder,
   openedBy,
   reportsOn,
   rest,
@@ -91,4 +94,40 @@ test('the phone reports in its host’s Activity, also after a time apart and a 
     await phone.start()
     await rest(cast)
     expect(await reportsOn(host)).toEqual([[agenda, 'Plan']])
+  }))
+
+test('a renamed picture whose new path another import has too is linked by its former path, until it has its own', () =>
+  withGroup(2, async (cast, laptop, nas) => {
+    await importFolder(laptop, 'th', {
+      'Thesis/Chapter.md': 'Results ![[figure.png]]',
+      'Thesis/figure.png': 'Red',
+    })
+    const linker = await create(laptop, 'Linker', 'See')
+    await rest(cast)
+    const rename = (from: string, to: string) =>
+      laptop.call('files/rename', { path: `th/Thesis/${from}`, to: `Thesis/${to}`, queue: true })
+
+    cast.world.apart.add(nas.machine)
+    await cast.world.run(10 * roundMs)
+    await rename('figure.png', 'chart.png')
+    await laptop.typeIn(linker, (text) => `${text} ![[chart.png]]`)
+    expect(await openedBy(laptop, linker)).toEqual([hashOf('Red')])
+    await importFolder(nas, 'nv', {
+      'Thesis/Other.md': 'Theirs ![[chart.png]]',
+      'Thesis/chart.png': 'Green',
+    })
+    cast.world.apart.delete(nas.machine)
+    await rest(cast)
+
+    expect(await reportsOn(laptop)).toEqual([])
+    for (const on of [laptop, nas]) {
+      expect(await on.textOf(linker)).toBe('See ![[Thesis/figure.png]]')
+      expect(await openedBy(on, linker)).toEqual([hashOf('Red')])
+      expect(await openedBy(on, await idWith(on, 'Results'))).toEqual([hashOf('Red')])
+      expect(await openedBy(on, await idWith(on, 'Theirs'))).toEqual([hashOf('Green')])
+    }
+
+    await rename('chart.png', 'red.png')
+    await rest(cast)
+    expect(await laptop.textOf(linker)).toBe('See ![[Thesis/red.png]]')
   }))
