@@ -44,7 +44,11 @@ export class SealedDisk implements Disk {
   read(name: string, from: number, to: number, into?: Uint8Array): Promise<Uint8Array> {
     // An empty read only asks whether the file is there.
     if (isPlain(name) || from >= to) return this.#disk.read(this.#names.seal(name), from, to, into)
-    return this.#inTurn(name, async (slot) => (await this.#open(slot, name)).read(from, to, into))
+    return this.#inTurn(name, async (slot) => {
+      const bytes = await (await this.#open(slot, name)).read(from, to, into)
+      // As other disks give it: the `slice` of a `Buffer` is no copy.
+      return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
+    })
   }
 
   write(name: string, at: number, bytes: Uint8Array): Promise<number> {

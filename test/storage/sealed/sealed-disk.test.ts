@@ -79,7 +79,7 @@ test('calls for one file run in the order in which they were made', async () => 
     disk.write('log', 4 * at, Buffer.from(text)),
   )
   const [read] = await Promise.all([disk.read('log', 0, 99), ...writes])
-  expect(String(read)).toBe('one two six ')
+  expect(Buffer.from(read).toString()).toBe('one two six ')
 })
 
 test('[LK3] a frame counts only in its own place and file', async () => {
@@ -143,7 +143,7 @@ test('the frames of a limited number of files are remembered', async () => {
     const { raw, disk } = await logOf('one ')
     for (let at = 0; at < others; at++) await disk.write(`other-${at}`, 0, Buffer.from('a'))
     const before = raw.calls
-    expect(String(await disk.read('log', 0, 9))).toBe('one ')
+    expect(Buffer.from(await disk.read('log', 0, 9)).toString()).toBe('one ')
     return raw.calls - before
   }
   expect([await readsAfter(indexedFilesMax - 1), await readsAfter(indexedFilesMax)]).toEqual([1, 2])
@@ -171,4 +171,13 @@ test('a truncation within a frame also repeats one whose sync had failed', async
   raw.fault = () => null
   await sealed(raw).truncate('log', 2)
   expect(await textOf(sealed(raw.crash(() => false)), 'log')).toBe('mi')
+})
+
+test('a slice of what was read is a copy, as on a plain disk', async () => {
+  const disk = sealed(new LyingDisk())
+  await writeAll(disk, 'log', 0, Buffer.from('milk honey'))
+  const into = new Uint8Array(5)
+  const kept = (await disk.read('log', 0, 4, into)).slice()
+  await disk.read('log', 5, 10, into)
+  expect(Buffer.from(kept).toString()).toBe('milk')
 })
