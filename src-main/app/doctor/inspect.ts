@@ -1,19 +1,13 @@
 import { batchFiles } from '../../core/attachments/pending/formats.ts'
 import { readSettings, settingsFile } from '../../core/data-dir/device-settings.ts'
 import {
-  activityDir,
-  assistantsDir,
-  backupKeysDir,
-  backupSettingsFile,
-  draftsDir,
   inboxDir,
   intentFile,
   invitationFile,
   joiningDir,
   membershipDirs,
-  mirrorDir,
-  phonesDir,
 } from '../../core/data-dir/layout.ts'
+import { isOwnName } from '../../core/data-dir/own-names.ts'
 import { staleFilesIn } from '../../core/data-dir/stale-files.ts'
 import { lossMessage, unsentMissing } from '../../core/data-dir/unsent-mark.ts'
 import { namesDir } from '../../core/notes/stored-list.ts'
@@ -30,6 +24,7 @@ import { NewerHistory, readHistory } from '../../storage/history-files/history-f
 import { type OutboxError, openOutbox } from '../../storage/outbox/outbox.ts'
 import { listLogs } from '../../storage/outbox/outbox-files.ts'
 import { commandCount } from '../../storage/outbox/update.ts'
+import { keyFileNames, sealedDir } from '../../storage/sealed/top-names.ts'
 import { scan } from '../../storage/store/scan.ts'
 import {
   type Examination,
@@ -249,7 +244,8 @@ async function activityFindings(disk: Disk): Promise<JournalFinding[]> {
 /** Never damage: it is a cache. */
 async function attachmentTextFindings(disk: Disk): Promise<JournalFinding[]> {
   const { unusableTexts } = await import('../../features/attachment-text/text-check.ts')
-  const message = 'This cached text of a PDF is unusable. Quire reads the PDF again.'
+  const message =
+    'This cached text of a PDF is unusable here, as after a crash or if the desktop app wrote it. Quire reads the PDF again when it needs to.'
   return (await unusableTexts(disk)).map((file) => note(file, message))
 }
 
@@ -257,29 +253,8 @@ const activityNewer = 'A newer version of Quire wrote it. This one does not add 
 const activityDamaged =
   'Some of its lines cannot be read, and are missing from Activity. The notes are not affected.'
 
-const known = [
-  `${activityDir}/`,
-  ...membershipDirs.map((dir) => `${dir}/`),
-  'logs/',
-  'files/',
-  'old/',
-  `${joiningDir}/`,
-  `${inboxDir}/`,
-  `${mirrorDir}/`,
-  `${draftsDir}/`,
-  `${phonesDir}/`,
-  `${assistantsDir}/`,
-  'set-aside/',
-  settingsFile.path,
-  backupSettingsFile,
-  `${backupKeysDir}/`,
-  'auto-lock.json',
-  'keys.json',
-  'keys-copy.json',
-  'sealed/',
-  'lock',
-  'lock.guard',
-]
+/** Besides those that encryption converts. */
+const known = [`${inboxDir}/`, `${sealedDir}/`, ...keyFileNames, 'lock', 'lock.guard']
 
 const removedAtStop = ['api.json', 'channel.json']
 const uncleanStop = 'It was left by a process that did not stop cleanly.'
@@ -288,7 +263,9 @@ const unused = 'Quire does not use this file.'
 async function topFindings(disk: Disk): Promise<JournalFinding[]> {
   const names = await disk.names('')
   const staleFiles = await staleFilesIn(disk)
-  const unknown = names.filter((name) => !known.includes(name) && !staleFiles.includes(name))
+  const unknown = names.filter(
+    (name) => !known.includes(name) && !isOwnName(name) && !staleFiles.includes(name),
+  )
   return [
     ...staleFiles.map((file) => repairable(file, interrupted)),
     ...unknown.map((name) => note(name, removedAtStop.includes(name) ? uncleanStop : unused)),
