@@ -127,3 +127,16 @@ test('keys and clicks count as activity, with one report for many', async ({ pag
   expect(reports).toBeGreaterThan(0)
   expect(reports).toBeLessThan(' are ripe'.length)
 })
+
+test('the right passphrase is taken while a wrong one is still checked', async ({ page }) => {
+  await device.call('POST', '/v1/lock')
+  await page.goto(device.ready.open)
+  await expectLocked(page)
+  device.signal('SIGSTOP')
+  for (const secret of ['a slip', testPassphrase]) {
+    await field(page).fill(secret)
+    await page.keyboard.press('Enter')
+  }
+  device.signal('SIGCONT')
+  await expect(text(page)).toContainText('Quinces')
+})

@@ -39,17 +39,20 @@ function Frame({ title, children }: { readonly title: string; readonly children?
 function SecretForm({ view, unlock }: LockScreenProps & { readonly view: Asking }) {
   const field = useRef<HTMLInputElement>(null)
   const [problem, setProblem] = useState(view.problem)
-  const [isChecking, setChecking] = useState(false)
+  const [checked, setChecked] = useState<readonly string[]>([])
   useLayoutEffect(() => field.current?.focus(), [])
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault()
     const secret = field.current?.value ?? ''
-    if (isChecking || secret === '') return field.current?.focus()
-    setChecking(true)
+    if (checked.includes(secret) || secret === '') return field.current?.focus()
+    setChecked((others) => [...others, secret])
     setProblem(null)
-    setProblem(await unlock(secret))
-    setChecking(false)
-    field.current?.select()
+    const refusal = await unlock(secret)
+    setChecked((all) => all.filter((each) => each !== secret))
+    // The user may have noticed a slip, and typed again.
+    if (field.current?.value !== secret) return
+    setProblem(refusal)
+    field.current.select()
   }
   const { collection: name } = view
   return (
@@ -75,7 +78,7 @@ function SecretForm({ view, unlock }: LockScreenProps & { readonly view: Asking 
           {problem}
         </p>
         <Button type="submit" variant="main">
-          {isChecking ? t('Unlocking…') : t('Unlock')}
+          {checked.length > 0 ? t('Unlocking…') : t('Unlock')}
         </Button>
       </form>
       <Forgotten folder={view.folder} />
