@@ -13,8 +13,8 @@ function value(outcome) {
   return outcome.value
 }
 
-/** Encrypts a data folder in which no device runs. It may be empty. `key` is for `openDevice`. */
-export async function encryptFolder(dataDir: string, passphrase = testPassphrase) {
+/** Writes the keys and converts nothing, as if Quire had been killed then. Returns the recovery code. */
+export async function beginEncrypting(dataDir: string, passphrase = testPassphrase) {
   const turnOn = async (data) => {
     const encryption = new Encryption({
       ...data,
@@ -27,7 +27,12 @@ export async function encryptFolder(dataDir: string, passphrase = testPassphrase
     value(await encryption.turnOn(recoveryCode))
     return recoveryCode
   }
-  const recoveryCode = value(await withClosedFolder(dataDir, {}, turnOn))
+  return value(await withClosedFolder(dataDir, {}, turnOn))
+}
+
+/** Encrypts a data folder in which no device runs. It may be empty. `key` is for `openDevice`. */
+export async function encryptFolder(dataDir: string, passphrase = testPassphrase) {
+  const recoveryCode = await beginEncrypting(dataDir, passphrase)
   const key = await keyOf(dataDir, recoveryCode)
   value(await withClosedFolder(dataDir, { key }, async () => null))
   return { recoveryCode, key }

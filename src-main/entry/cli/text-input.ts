@@ -61,7 +61,7 @@ async function saveEncrypted(
   const text = typeof content === 'string' ? content : fromUtf8(content)
   if (text === null) return null
   try {
-    await (await context.loadEngine()).writeToInbox(context.dataDir, text)
+    await (await context.loadEngine()).leaveInInbox(context.dataDir, text)
     return 'the encrypted inbox, and becomes a new note when Quire next starts.'
   } catch {
     return null

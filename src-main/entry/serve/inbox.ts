@@ -28,6 +28,13 @@ export async function writeToInbox(
   return join(notes, name)
 }
 
+/** The same, for a text that nobody waits for. Returns the id that its note will have. */
+export async function leaveInInbox(notes: string, text: string): Promise<NoteId> {
+  const id = newNoteId(systemRandom)
+  await writeToInbox(notes, text, id)
+  return id
+}
+
 /** Runs `quire add` and returns its message. `isAppRunning`: whether the desktop app is running and will read the inbox. */
 export async function addFromTerminal(
   notes: string,

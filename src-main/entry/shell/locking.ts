@@ -82,7 +82,8 @@ export class Locking {
     const keys = await folderKeys(this.#ports.notes)
     if (!keys.ok || keys.value === null) return undefined
     const stored = await storedKey(keys.value, keyFile)
-    if (stored === null || typeof stored === 'string') return this.#askForKey(keys.value, stored)
+    if (stored === null || typeof stored === 'string')
+      return this.#askForKey(keys.value, stored ?? conversionWarning(keys.value))
     this.#window.setView(this.#askingView())
     return stored
   }
@@ -191,6 +192,11 @@ export class Locking {
     this.#window.setView({ kind: 'opening' })
     void windows.waitUntilShown().then(() => this.#isLocked || this.#window.close())
   }
+}
+
+function conversionWarning({ state }: Keys): string | null {
+  if (state === 'sealed') return null
+  return t('Converting your notes was interrupted, so some are readable. Unlock them to finish it.')
 }
 
 /** After idleness the user may be typing in another app. */

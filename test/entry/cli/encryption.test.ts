@@ -1,9 +1,12 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
+import { withClosedFolder } from '../../../src-main/app/encryption/closed-folder.ts'
+import { windowStorageName } from '../../../src-main/core/data-dir/layout.ts'
+import { writeAtomically } from '../../../src-main/storage/disk/durable.ts'
 import { filesOf, withWords } from '../../app/encryption/folders.ts'
 import { Household } from '../../app/support/devices.ts'
-import { encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
+import { beginEncrypting, encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
 import { HeadlessDevice } from '../../support/headless-device.ts'
 import { previousRelease, releaseOrSkip, releases } from '../../support/releases.ts'
 import { isScaledDown } from '../../support/volume.ts'
@@ -77,7 +80,7 @@ test('without the right secret, a command says so and changes no byte', async ()
   const before = filesOf(dir)
   for (const [line, code] of [
     ['list', 1],
-    ['add Milk', 1],
+    ['add Milk --tag shop', 1],
     ['doctor', 3],
     ['encryption off', 1],
     ['device recover', 1],
@@ -91,13 +94,34 @@ test('without the right secret, a command says so and changes no byte', async ()
 
 test('piped text that could not be saved waits encrypted, and becomes a note', async () => {
   const { dir, run } = await encryptedPlace()
-  expect((await run('add', { stdin: 'A quokka' })).stderr).toMatch(/encrypted inbox/)
+  expect((await run('append wombat', { stdin: 'A quokka' })).stderr).toMatch(/encrypted inbox/)
   expect(withWords(dir)).toEqual([])
   expect((await run('list --key-file key')).stdout).toContain('A quokka')
 })
 
+test('a text is added without the secret, and nothing of it is readable', async () => {
+  const { dir, run } = await encryptedPlace()
+  const added = await run('add A quokka')
+  expect(added).toMatchObject({ code: 0, stderr: expect.stringMatching(/next opened/) })
+  expect(withWords(dir)).toEqual([])
+  expect((await run(`show ${added.stdout.trim()} --key-file key`)).stdout).toContain('A quokka')
+})
+
+test('the status tells of a conversion that is unfinished, until a command with the secret ends it', async () => {
+  const { dir, run } = await place()
+  await run('add A wombat')
+  await beginEncrypting(dir)
+  expect((await run('encryption status')).stdout).toMatch(/unfinished, so some notes are readable/)
+  expect(JSON.parse((await run('encryption status --json')).stdout).isConverting).toBe(true)
+  await run('list --key-file key')
+  expect((await run('encryption status')).stdout).toBe('Encrypted.\n')
+})
+
 test('the doctor checks and exports an encrypted folder, and finds damage in it', async () => {
-  const { cwd, dir, run } = await encryptedPlace()
+  const { cwd, dir, key, run } = await encryptedPlace()
+  await withClosedFolder(dir, { key }, ({ disk }) =>
+    writeAtomically(disk, windowStorageName, Buffer.from('{}')),
+  )
   const sound = await run('doctor --key-file key --export rescued.zip')
   expect([sound.code, sound.stdout]).toEqual([0, expect.stringContaining('Exported 1 note')])
   expect(sound.stdout).not.toMatch(/does not use/)

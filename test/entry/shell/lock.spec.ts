@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { changeCollections } from '../../../src-main/entry/collections/changes.ts'
-import { encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
+import { beginEncrypting, encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
 import { HeadlessDevice } from '../../support/headless-device.ts'
 import {
   canMount,
@@ -14,6 +14,7 @@ import {
 import { needsPrograms, test } from './support/fixture.ts'
 import {
   addNotes,
+  contentsOf,
   keyFileOption,
   lockPage,
   lockWindow,
@@ -107,6 +108,18 @@ test('the API locks and unlocks the windows, an open question closes, and closin
   await machine.display.keys('alt+F4')
   expect(await shell.app.ended).toBe(0)
   await openUnlocked(machine, 'Diary')
+})
+
+test('after an interrupted conversion the lock window says that notes are readable, and unlocking finishes it', async ({
+  machine,
+}) => {
+  await addNotes(machine.notes, ['Quinces'])
+  await beginEncrypting(machine.notes)
+  const { app } = Shell.start(machine)
+  await expect((await lockPage(app)).getByText(/so some are readable/)).toBeVisible()
+  await unlock(machine, app)
+  await expect.poll(() => windowTitles(machine)).toEqual(['Quinces · Quire'])
+  expect(Object.values(contentsOf(machine.notes)).join()).not.toContain('Quinces')
 })
 
 test('[LK9] a window whose text cannot be saved is hidden, and saves it after unlocking', async ({

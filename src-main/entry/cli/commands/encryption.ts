@@ -26,8 +26,10 @@ const status: Command = {
     const api = await connectIfRunning(context)
     const stopped = { isEncrypted: isEncryptedFolder(context.dataDir), isLocked: false }
     const found = api === null ? stopped : await api.call('GET /v1/lock')
-    const line = found.isLocked ? 'Encrypted, and locked.' : 'Encrypted.'
-    context.out.result(found, [found.isEncrypted ? line : 'Not encrypted.'])
+    const isConverting = await isBeingConverted(context)
+    context.out.result({ ...found, isConverting }, [
+      isConverting ? unfinished : statusLine(found.isEncrypted, found.isLocked),
+    ])
   },
 }
 
@@ -137,6 +139,21 @@ export const unlock: Command = {
     const secret = await givenSecret(context)
     context.out.result(await api.call('POST /v1/unlock', {}, { secret }), ['Unlocked.'])
   },
+}
+
+const unfinished =
+  'A conversion is unfinished, so some notes are readable. Opening them with the passphrase finishes it.'
+
+function statusLine(isEncrypted: boolean, isLocked: boolean): string {
+  if (!isEncrypted) return 'Not encrypted.'
+  return isLocked ? 'Encrypted, and locked.' : 'Encrypted.'
+}
+
+async function isBeingConverted({ dataDir, loadEngine }: Context): Promise<boolean> {
+  if (!isEncryptedFolder(dataDir)) return false
+  const keys = await (await loadEngine()).folderKeys(dataDir)
+  if (!keys.ok) throw new CommandError(keys.error.message)
+  return keys.value !== null && keys.value.state !== 'sealed'
 }
 
 function notEncrypted(): CommandError {

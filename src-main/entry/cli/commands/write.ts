@@ -1,7 +1,7 @@
 import { isDate } from '../../../../src-shared/time/local-time.ts'
-import { hasNotes } from '../../collections/list.ts'
+import { hasNotes, isEncryptedFolder } from '../../collections/list.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
-import { type Connection, withDevice } from '../connection.ts'
+import { type Connection, connectIfRunning, withDevice } from '../connection.ts'
 import { findEditor } from '../editor.ts'
 import { displayId, findWritableNote, readNote, syncNotice, type Written } from '../notes.ts'
 import { formatTime, quoteTitle } from '../printable.ts'
@@ -25,6 +25,8 @@ export const add: Command<{ title?: string; tag?: string[]; notebook?: string }>
     const tags = tag?.map((each) => each.replace(/^#/, '')).filter(Boolean)
     // An unset shell variable means that there is none.
     const note = { body, tags, title: title?.trim() || null, notebook: notebook || null }
+    const isOnlyText = !tags?.length && note.title === null && note.notebook === null
+    if (isOnlyText && (await needsSecret(context))) return addToInbox(context, body)
     await write(context, { words, text: body, verb: 'Added', mayCreate: true }, ({ api, wait }) =>
       api.call('POST /v1/notes', { wait }, note),
     )
@@ -82,6 +84,19 @@ export const today: Command<{ date?: string; edit?: boolean; raw?: boolean }> = 
       context.out.notice(`${quoteTitle(note.title)} is empty. Add to it with: quire today TEXT`)
     }
   },
+}
+
+async function needsSecret(context: Context): Promise<boolean> {
+  if (!isEncryptedFolder(context.dataDir) || context.keyFile !== undefined) return false
+  return (await connectIfRunning(context)) === null
+}
+
+/** Anyone may add a note, as while Quire is locked. */
+async function addToInbox(context: Context, text: string): Promise<void> {
+  const { out } = context
+  const id = await (await context.loadEngine()).leaveInInbox(context.dataDir, text)
+  out.result({ id, title: '', committed: false }, out.isTerminal ? [] : [id])
+  out.notice('Saved. It becomes a note when these notes are next opened.')
 }
 
 /** The user's day, which differs from the device's if a service runs in UTC. */

@@ -3,13 +3,14 @@ import type { checkDirectory as CheckDirectory } from './doctor.ts'
 
 export { backupsMeantBy } from '../../../app/device/open-device.ts'
 export type { Encryption } from '../../../app/encryption/encryption.ts'
+export { folderKeys } from '../../../app/encryption/folder-key.ts'
 export {
   headlessKey,
   type KeyOptions,
   readSecret,
   type SecretInputs,
 } from '../../serve/headless-key.ts'
-export { writeToInbox } from '../../serve/inbox.ts'
+export { leaveInInbox } from '../../serve/inbox.ts'
 export { serveMain } from '../../serve/main.ts'
 export { openOffline } from './offline.ts'
 export { recoverStopped } from './recover.ts'
