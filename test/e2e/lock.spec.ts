@@ -115,6 +115,27 @@ test('[LK9] a page with unconfirmed typing goes on where it was after an unlock 
   await expect.poll(body).toBe('Diary\nQuinces are ripe')
 })
 
+test('the focus returns to the editor, also if it was lost before the lock screen came', async ({
+  page,
+}) => {
+  const release = await holdCalls(page, ['notes/push'])
+  await openNote(page)
+  await page.keyboard.type(' are')
+  // A hidden window gets no focus events.
+  await page.evaluate(() => addEventListener('focusin', (event) => event.stopPropagation(), true))
+  await page.route(/lock-cover/, async (route) => {
+    await expect(text(page)).not.toBeFocused()
+    await route.continue()
+  })
+  await device.call('POST', '/v1/lock')
+  await expectLocked(page)
+  release('notes/push')
+  await unlock(page)
+  await expect(text(page)).toBeFocused()
+  await page.keyboard.type(' ripe')
+  await expect.poll(body).toBe('Diary\nQuinces are ripe')
+})
+
 test('keys and clicks count as activity, with one report for many', async ({ page }) => {
   const calls: string[] = []
   page.on('websocket', (socket) =>

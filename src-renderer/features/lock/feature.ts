@@ -83,10 +83,12 @@ function coverWhileLocked(services: Services): void {
 async function coverPage(services: Services, hasShownNotes: boolean): Promise<() => void> {
   const { bridge, unconfirmed } = services
   for (const player of document.querySelectorAll<HTMLMediaElement>('audio, video')) player.pause()
+  // What is hidden loses the focus with the next frame, maybe before the cover can note it.
+  const focused = document.activeElement
   const loading = import('./lock-cover.tsx')
   const mayForget = hasShownNotes && bridge.shell === 'browser'
   if (!mayForget || (await unconfirmed.handOver()) !== null)
-    return (await loading).showCover(bridge)
+    return (await loading).showCover(bridge, focused)
   location.reload()
   return () => undefined
 }

@@ -16,8 +16,8 @@ const view: LockView = {
 /** The window listens for these, and must not take the secret for a shortcut or a note. */
 const keptEvents = ['keydown', 'paste', 'copy', 'dragover', 'drop']
 
-/** A modal dialog, because only that lies above the page's own. Returns a function that removes it. */
-export function showCover(bridge: WindowBridge): () => void {
+/** A modal dialog, because only that lies above the page's own. Returns a function that removes it, and gives `focused` the focus back. */
+export function showCover(bridge: WindowBridge, focused: Element | null): () => void {
   const dialog = document.body.appendChild(document.createElement('dialog'))
   const listening = new AbortController()
   const { signal } = listening
@@ -43,5 +43,6 @@ export function showCover(bridge: WindowBridge): () => void {
     root.unmount()
     dialog.close()
     dialog.remove()
+    if (focused instanceof HTMLElement) focused.focus({ preventScroll: true })
   }
 }

@@ -151,6 +151,7 @@ test('[LK9] a window whose text cannot be saved is hidden, and saves it after un
     await unlock(machine, shell.app)
     await expect.poll(() => windowTitles(machine)).toEqual(['Diary · Quire'])
     await display.focus(await display.window('Diary · Quire'))
+    await expect(page.locator('.cm-content')).toBeFocused()
     await display.type(' today')
     await expect.poll(() => shell.app.texts()).toEqual([`Diary\n${long}Pick them today`])
     expect(await shell.quit()).toBe(0)
