@@ -85,7 +85,9 @@ export class App {
     })
     for (const context of browser.contexts()) {
       context.setDefaultTimeout(hangMs)
-      context.on('weberror', (thrown) => this.pageErrors.push(String(thrown.error().stack)))
+      context.on('weberror', (thrown) =>
+        this.pageErrors.push(thrown.error().stack || String(thrown.error())),
+      )
     }
     return browser
   }

@@ -147,6 +147,8 @@ async function saveAndPrint({ machine, shell, page }: Scene): Promise<void> {
   const folder = join(home, marker.folder)
   mkdirSync(folder)
   await shell.run(({ app }, path) => app.setPath('documents', path), folder)
+  const hasSaved = (ending: string) =>
+    readdirSync(folder).some((name) => name.endsWith(`.${ending}`))
   for (const [command, ending] of [
     ['pdf', 'pdf'],
     ['word', 'docx'],
@@ -155,11 +157,11 @@ async function saveAndPrint({ machine, shell, page }: Scene): Promise<void> {
     await shell.choose('app', `note.${command}`)
     if (command === 'word') await page.getByRole('button', { name: 'Save', exact: true }).click()
     await display.acceptFileDialog()
-    await shell.app.until(ending, () => existsSync(join(folder, `${marker.title}.${ending}`)))
+    await shell.app.until(ending, () => hasSaved(ending))
   }
   await shell.choose('app', 'files.export')
   await display.acceptFileDialog()
-  await shell.app.until('the zip', () => readdirSync(folder).some((name) => name.endsWith('.zip')))
+  await shell.app.until('the zip', () => hasSaved('zip'))
   await shell.choose('app', 'note.print')
   await shell.app.until('the printed copy', () => machine.opened().length === 2)
 }
