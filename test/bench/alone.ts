@@ -17,7 +17,9 @@ const parts = {
 }
 
 export async function benchAlone(print: (line: object) => void): Promise<void> {
-  const chosen = chosenParts(parts)
-  const hosts = await buildsBeside('8b723e2')
-  for (const measure of chosen) print(await measure(hosts))
+  for (const measure of chosenParts(parts)) {
+    // 0.6.0 refuses to change an attachment while it is alone.
+    const release = measure === measureFileChanges ? '39c0134' : '8b723e2'
+    print(await measure(await buildsBeside(release)))
+  }
 }
