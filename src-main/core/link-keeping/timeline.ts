@@ -29,7 +29,7 @@ export class Timeline {
   readonly #ports: Ports
   readonly #names: NameTable
   readonly #byKey = new Map<string, NameChange[]>()
-  /** The moves and the returns from Trash, which concern the note's own links. */
+  /** The returns from Trash and the changes of a note that has moved, which concern the note's own links. */
   readonly #moves = new Map<NoteId, NameChange[]>()
   readonly #nameless = new Map<NoteNames, NoteNames>()
   /** By the first of `earlier`. */
@@ -42,13 +42,16 @@ export class Timeline {
     // A half-typed first line is no name yet.
     const held = [...index.heldNames.keys()].flatMap((id) => index.names.get(id) ?? [])
     this.#names = index.names.with(held.map((note) => ({ ...note, title: note.name })))
+    // A note that has moved back stands where it stood before its first move, which must be undone too.
+    const moved = new Set(
+      changes.flatMap((change) =>
+        change.kind === 'note' && isMove(change.before, index.get(change.id)) ? change.id : [],
+      ),
+    )
     for (const change of changes) {
       for (const key of keysOfChange(index, change)) pushTo(this.#byKey, key, change)
-      if (
-        change.kind === 'note' &&
-        (change.before?.trashed || isMove(change.before, index.get(change.id)))
-      )
-        pushTo(this.#moves, change.id, change)
+      if (change.kind !== 'note' || change.before === null) continue
+      if (change.before.trashed || moved.has(change.id)) pushTo(this.#moves, change.id, change)
     }
   }
 

@@ -10,8 +10,12 @@ import { Dice } from '../../sim/editing/dice.ts'
 import { seedRange } from '../../support/volume.ts'
 import '../../../src-main/logic/evaluator/renamed-names.ts'
 
-/** A rename gave way to a namesake from the same device, whose edits had become parcels. */
-const foundSeeds = [9131]
+const foundSeeds = [
+  // A rename gave way to a namesake from the same device, whose edits had become parcels.
+  9131,
+  // After a start, a note that had moved away and back was taken to have been away all along.
+  1492501004,
+]
 const actionsPerStory = 24
 
 const titles = ['Untitled', 'Plan', 'Budget']
