@@ -123,7 +123,7 @@ function sharesScene({ text, ours, theirs }: Texted): boolean {
   )
 }
 
-/** Both changes reach or add a repeating task's line, and one does more than reword it. */
+/** Both changes reach or add a repeating task's line, and one does more than reword it. Two times would mix to `1514:30`. */
 function sharesRepeatingTask({ text, ours, theirs }: Texted): boolean {
   const reachesRule = ({ from, to, insert }: Edit) =>
     mayRepeat(insert) ||
@@ -131,7 +131,7 @@ function sharesRepeatingTask({ text, ours, theirs }: Texted): boolean {
   const sides = [ours, theirs]
   if (!sides.every((side) => editsOf(side).some(reachesRule))) return false
   const statesIn = (whole: string) =>
-    JSON.stringify(occurrencesIn(whole).map((line) => stateOf(line.text)))
+    JSON.stringify(occurrencesIn(whole).map((line) => [stateOf(line.text), line.time]))
   const before = statesIn(text)
   return sides.some((side) => statesIn(splice(text, side)) !== before)
 }

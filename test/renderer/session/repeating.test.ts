@@ -37,6 +37,13 @@ test('a window reports two rewordings of a checked task', async () => {
   expect(conflicts).toEqual([{ base: dose(5), ours: dose(50) }])
 })
 
+test('two times that are set at once stay whole, and are reported', async () => {
+  const at = (time: string) => `- [ ] Pills ⏰ ${time} 🔁 every day 📅 2027-03-01\n`
+  const { text, conflicts } = await crossing(at('21:00'), [[at('15:30')], [at('14:30')]])
+  expect(text).toBe(at('15:30') + at('14:30'))
+  expect(conflicts).toHaveLength(1)
+})
+
 test.each([
   ['an earlier done date', check(dose(5)), dose(5)],
   ['a rewording', check(dose(15), 2), dose(15)],
