@@ -35,7 +35,7 @@ test('[I6] only a change of a note in Quire changes its path, and no path change
       for (const { path, note } of placed) {
         if (note.id !== id || kind === 'edit the file') expect(path).toBe(files.get(note.id).path)
         expect(owners.get(path.toLowerCase())?.noteId ?? note.id).toBe(note.id)
-        owners.set(path.toLowerCase(), { path, noteId: note.id, title: null })
+        owners.set(path.toLowerCase(), { path, noteId: note.id, title: null, isFormer: true })
       }
       files = new Map(
         placed.map(({ path, note }) => [note.id, { path, noteId: note.id, title: note.title }]),
