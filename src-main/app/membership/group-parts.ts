@@ -70,7 +70,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     leaderNamesCopies: () => {
       const version =
         self.leaderId === selfId ? options.version : roster.versionOf(self.leaderId ?? '')
-      return version !== null && namesCopies({ version })
+      return version === null ? null : namesCopies({ version })
     },
     left: listeners.left,
     wall: () => clock.wall(),

@@ -20,8 +20,8 @@ export interface GroupPorts extends GroupAccess {
   proposeEntry(entry: Uint8Array): Outcome<unknown, unknown>
   /** The log says that this member is removed. */
   isRemoved(): boolean
-  /** Whether the leader's release can record that a copy is the cause of a removal. */
-  leaderNamesCopies(): boolean
+  /** Whether the leader's release can record that a copy is the cause of a removal. Null: no leader is connected. */
+  leaderNamesCopies(): boolean | null
   /** Called when the leader confirms this member's removal. */
   left(): void
   wall(): string
@@ -89,7 +89,10 @@ export class Group {
 
   /** Removes another member because a copy of its files has turned up [E12]. */
   async retire(id: DeviceId): ChangeResult {
-    if (!this.#ports.leaderNamesCopies()) return this.remove(id, null)
+    const { conditions, leaderNamesCopies } = this.#ports
+    if (!(await conditions.until(() => leaderNamesCopies() !== null, transferMs)))
+      return failWith('not-now', tooFewOnline)
+    if (leaderNamesCopies() === false) return this.remove(id, null)
     const response = await this.#requestFromLeader('group/remove', { id, isCopied: true })
     return this.#whenApplied(response, () => !this.#isMember(id))
   }
