@@ -105,9 +105,9 @@ export class Restorer {
     const past = this.#ports.past()
     const collection = await past.at({ index })
     if (!collection.ok) return collection
-    const { steps, errors } = await this.#writeInBatches([...new Set(ids)], async (id) => {
+    const { steps, errors } = await this.#writeInBatches([...new Set(ids)], async (id, writes) => {
       const plan = await planRestore(past, this.#ports, collection.value, scope, id)
-      return plan === null ? ok(null) : this.#restoreNote(plan, replacesWaiting)
+      return plan === null ? ok(null) : this.#restoreNote(writes, plan, replacesWaiting)
     })
     const [error = null] = errors
     if (steps.length === 0 && error !== null) return fail(error)
@@ -128,25 +128,37 @@ export class Restorer {
         ),
       )
     }
-    const [error] = (await this.#writeInBatches(steps, (step) => this.#undoNote(step))).errors
+    const { errors } = await this.#writeInBatches(steps, (step, writes) =>
+      this.#undoNote(writes, step),
+    )
+    const [error] = errors
     return error === undefined ? ok(null) : fail(error)
   }
 
-  async #writeInBatches<Item>(items: readonly Item[], write: (item: Item) => Promise<NoteOutcome>) {
+  /** All count as one write, because the links in the texts were written for the names that come back with them. */
+  async #writeInBatches<Item>(
+    items: readonly Item[],
+    write: (item: Item, writes: Writes) => Promise<NoteOutcome>,
+  ) {
+    const writes = this.#ports.writes()
     const steps: NoteRestoration[] = []
     const errors: ApiError[] = []
-    for (let from = 0; from < items.length; from += batchSize) {
-      for (const result of await Promise.all(items.slice(from, from + batchSize).map(write))) {
-        // A note that was deleted permanently meanwhile stays deleted.
-        if (!result.ok && result.error !== noSuchNote) errors.push(result.error)
-        if (result.ok && result.value !== null) steps.push(result.value)
+    await writes.inBatch(async () => {
+      for (let from = 0; from < items.length; from += batchSize) {
+        const batch = items.slice(from, from + batchSize)
+        for (const result of await Promise.all(batch.map((item) => write(item, writes)))) {
+          // A note that was deleted permanently meanwhile stays deleted.
+          if (!result.ok && result.error !== noSuchNote) errors.push(result.error)
+          if (result.ok && result.value !== null) steps.push(result.value)
+        }
+        await this.#ports.offload.pause()
       }
-      await this.#ports.offload.pause()
-    }
+    })
     return { steps, errors }
   }
 
   async #restoreNote(
+    writes: Writes,
     { change, target, isAlone }: RestorePlan,
     replacesWaiting: boolean,
   ): Promise<NoteOutcome> {
@@ -162,10 +174,10 @@ export class Restorer {
         ? fail(unsyncedEditsError)
         : replace(document, at)
     }
-    return this.#write(change.id, editText, (now) => ({ ...now, ...target }), isAlone)
+    return this.#write(writes, change.id, editText, (now) => ({ ...now, ...target }), isAlone)
   }
 
-  #undoNote({ id, before, after, rev }: NoteRestoration): Promise<NoteOutcome> {
+  #undoNote(writes: Writes, { id, before, after, rev }: NoteRestoration): Promise<NoteOutcome> {
     const change = { before: before.text, after: after.text }
     const merge = offloadEdit(this.#ports.offload, (document) =>
       ok(planUndo(document, change, rev)),
@@ -175,16 +187,16 @@ export class Restorer {
       const isDeleted = document.note !== null && rev < oldestShownRev(document.note, document)
       return isDeleted ? fail(versionDeleted) : merge(document, at)
     }
-    return this.#write(id, editText, (now) => revertContent(now, before, after))
+    return this.#write(writes, id, editText, (now) => revertContent(now, before, after))
   }
 
   async #write(
+    writes: Writes,
     id: NoteId,
     editText: Edit,
     targetOf: (now: Content) => Content,
     isAlone = false,
   ): Promise<NoteOutcome> {
-    const writes = this.#ports.writes()
     const made: { step?: NoteRestoration } = {}
     const edit: Edit = (document, at) => {
       const now = contentIn(document)
