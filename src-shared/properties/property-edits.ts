@@ -97,13 +97,15 @@ export function setText(all: Properties, property: Property, text: string, style
   if (value.kind !== 'scalar' || value.scalar.style !== 'block' || style === 'double') {
     return writeValue(all, property, scalarSource(text, style))
   }
-  const [header = '', ...old] = all.source.slice(valueSpan.from, valueSpan.to).split(/\r\n?|\n/)
+  // What follows the header of an empty block would become part of the new text.
+  const span = { from: valueSpan.from, to: lineEnd(all.source, valueSpan.to) }
+  const [header = '', ...old] = all.source.slice(span.from, span.to).split(/\r\n?|\n/)
   const indent = /^ +/.exec(old.find((line) => line.trim() !== '') ?? '')?.[0]
   const deeper = indent ?? `${indentOf(all, property.nameSpan.from)}  `
   // A folded block needs an empty line for each line break.
   const lines = (header.startsWith('>') ? text.replace(/\n+/g, '$&\n') : text).split('\n')
   const block = [header, ...lines.map((line) => (line === '' ? '' : deeper + line))]
-  return replace(all, valueSpan, block.join(all.lineEnd))
+  return replace(all, span, block.join(all.lineEnd))
 }
 
 function blockItems(all: Properties, { nameSpan }: Property, texts: readonly string[]): string {

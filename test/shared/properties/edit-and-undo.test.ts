@@ -37,6 +37,8 @@ test.each([
   ['a: True', set(false), 'a: false'],
   ['a: # why\n  - x', set('y'), 'a: y # why'],
   ['a: >-\n  x\n  y', set(1), 'a: 1'],
+  ['a: > ', set('x'), 'a: > \n  x'],
+  ['a: | # why', set('x'), 'a: | # why\n  x'],
   ['a: 1 # why\n# next\nb: 2', { kind: 'remove' } as const, '# next\nb: 2'],
 ])('%j with %j becomes %j, and the undo gives back the bytes', (before, change, after) => {
   const { text, undo } = changed(note(before), 'a', change)
