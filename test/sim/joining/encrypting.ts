@@ -50,5 +50,16 @@ export function encryptMachines(world: JoiningWorld) {
     return opened.value
   }
 
+  world.decrypted = async (original) => {
+    const disk = original.copy()
+    const keys = (await readKeys(disk)).value
+    if (!keys) return disk
+    const open = withState({ keys, dataKey: dataKeys.get(keys.recipient) }, 'unsealing')
+    await storeKeys(disk, open.keys)
+    const opened = await openEncrypted(disk, open, { random: seededRandom(1) })
+    if (!opened.ok) throw new Error(opened.error.message)
+    return disk
+  }
+
   return { counts, scanAll: () => Promise.all(world.machines.map(scan)) }
 }

@@ -46,6 +46,8 @@ export class JoiningWorld {
   optionsOf: (machine: Machine) => Partial<DeviceOptions> = () => ({})
   /** Opens the machine's folder at each start. Null: it is plain. */
   openData: ((machine: Machine) => Promise<DataDisk>) | null = null
+  /** Gives a copy of a disk on which the words can be read. Null: all disks are plain. */
+  decrypted: ((disk: Machine['disk']) => Promise<Machine['disk']>) | null = null
   /** How much longer than usual the next flush of the named machine or phone takes. */
   extraFlushUs: (name: string) => number = () => 0
   /** How far the date of the named machine or phone is off. */
@@ -296,8 +298,10 @@ export class JoiningWorld {
     )
     const isOn = (disk: typeof left, { text }: Word) =>
       [...(disk?.files().values() ?? [])].some((file) => file.includes(text))
+    const gone = this.decrypted ? await this.decrypted(machine.disk) : machine.disk
+    const kept = this.decrypted && left ? await this.decrypted(left) : left
     for (const word of this.words) {
-      if (isOn(machine.disk, word) && !isOn(left, word)) {
+      if (isOn(gone, word) && !isOn(kept, word)) {
         const first = this.#lostWith.get(word) ?? machine
         this.#lostWith.set(word, first)
         if (first !== machine) word.isForgiven = true
