@@ -43,6 +43,8 @@ async function work(disk: WatchedDisk, seed: number, expected: Expected, wrap): 
       const done = next === null ? outbox.put(nothingOf(id)) : outbox.put(next)
       // Acknowledged: nothing before it may come back.
       return done.then(() => {
+        // A second removal writes nothing, and so does not make the first one durable.
+        if (next === null && before === undefined) return
         const last = mayStay ? position - 1 : position
         for (let at = 0; at < last; at++) states[at] = states[last] ?? null
       })
