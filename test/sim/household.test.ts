@@ -12,7 +12,7 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['a server names its public address', 17, ['fourth devices', 'changes of address']],
   ['the desktop at work adds a server through a tunnel', 45, ['codes through the tunnel']],
   ['a fourth device is bought, and a computer dies', 23, ['fourth devices', 'deaths']],
-  ['notes are deleted, and a group is recovered', 1009, ['purges', 'restores', 'recoveries']],
+  ['notes are deleted, and a group is recovered', 1001, ['purges', 'restores', 'recoveries']],
   ['notes are deleted, and a backup forks the group', 1005, ['purges', 'restores', 'forks']],
   ['a desktop never learns of a commit that the carrier forgets', 18, ['last moments', 'forks']],
   ['the same desktop then loses its vote, and meets no majority', 12, ['last moments', 'forks']],

@@ -60,10 +60,14 @@ async function withLaterEdits() {
 
 const merged = 'Take 5 mg\n\n- tea\n- milk\n- tea\n\nCall Bob\n'
 
-async function forked() {
-  const { home, backup } = await withLaterEdits()
+async function fork(home: Home, backup) {
   await home.replace(await goBack(home, backup), 'Ann', 'Bob')
   await home.replace(home.guest.current, '- tea\n', '- tea\n- milk\n')
+}
+
+async function forked() {
+  const { home, backup } = await withLaterEdits()
+  await fork(home, backup)
   return { home, backup }
 }
 
@@ -83,7 +87,10 @@ test.each([
 ])(
   'the host’s folder is put back, and its log is %s: both say so, and what only the phone has is merged in [V20] [V21]',
   async (_, entries) => {
-    const { home } = await forked()
+    const { home, backup } = await withLaterEdits()
+    await growLog(home, 1)
+    await home.sync()
+    await fork(home, backup)
     await growLog(home, entries)
     const { index, term } = home.guest.current.replica.logEnd
     expect((await home.computer()).replica.logEnd).toEqual({ index: index + entries - 1, term })
