@@ -5,7 +5,7 @@ import { baseLengthMax } from '../../src-shared/ipc/views.ts'
 import { noteLinksMax, noteTagsMax, noteTasksMax } from '../../src-shared/markdown/limits.ts'
 import { bodyBytesMax } from '../../src-shared/notes/replicated/limits.ts'
 import { until } from '../support/headless-device.ts'
-import { scaledList } from '../support/volume.ts'
+import { seedRange } from '../support/volume.ts'
 import { filled, startSmallDevice, tour } from './huge-notes.ts'
 
 const heapMiB = 512
@@ -64,7 +64,11 @@ const shapes = {
   HTML: () => filled(length, () => '<b><img src=a>\n', '<div>\n'),
 }
 
-test.each(scaledList(Object.keys(shapes)))('8 MiB of %s', { timeout }, async (name) => {
+/** Each takes minutes, so the seed chooses one. `RUNS=17` tries all. */
+const names = Object.keys(shapes)
+const chosen = new Set(seedRange(1).map((seed) => names[seed % names.length]))
+
+test.each([...chosen])('8 MiB of %s', { timeout }, async (name) => {
   await tour(shapes[name](), heapMiB)
 })
 
