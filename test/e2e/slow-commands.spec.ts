@@ -154,6 +154,8 @@ const notMoving: readonly RegExp[] = [
   /^sidebar\.collapse$/,
   // A browser has none of these.
   /^collections\./,
+  // Only an encrypted device has it: see lock.spec.ts.
+  /^app\.lock$/,
 ]
 
 /** The notes and the fields that have a letter of the marker, each with its text. */

@@ -6,6 +6,7 @@ import { embedderOf } from '../../editor/media/embedded-files.ts'
 import { drawingPainter } from '../../editor/preview/drawings.ts'
 import { viewPrinter } from '../../editor/preview/view-fence.ts'
 import { titleOf } from '../../notes/browse.ts'
+import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { isInPdf } from '../../workspace/command-needs.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -28,18 +29,18 @@ export function commands(services: Services): CommandTable {
         : t('{count, plural, one {# note} other {# notes}}', { count })
     return exportNotes(services, ids, title)
   }
-  /** Runs `use` with the open note as it is now, once its module has loaded. */
-  const withNote = <Module>(
+  /** Runs `use` with the open note as it is now, once its module has loaded. False: that failed. */
+  const withNote = async <Module>(
     load: () => Promise<Module>,
     use: (module: Module, note: NoteText, title: string, ports: PaperPorts) => unknown,
-  ): void => {
+  ): Promise<boolean> => {
     const session = workspace.editors.session.get()
     const note = router.current()
-    if (session === null || note === undefined) return
+    if (session === null || note === undefined) return false
     const shown = { id: note.id, text: session.state.doc.toString() }
     const page = activePage(workspace.get())
     const view = page.kind === 'note' ? page.view : undefined
-    Promise.all([load(), note.dataKind && bridge.call('files/of-note', { id: note.id })])
+    return Promise.all([load(), note.dataKind && bridge.call('files/of-note', { id: note.id })])
       .then(([module, data]) =>
         use(module, { ...shown, file: data?.file, view }, note.title || t('Untitled'), {
           bridge,
@@ -49,17 +50,23 @@ export function commands(services: Services): CommandTable {
           printView: session.state.facet(viewPrinter),
         }),
       )
-      .catch((error) => notices.notify(errorMessage(error)))
+      .then(() => true)
+      .catch((error) => {
+        notices.notify(errorMessage(error))
+        return false
+      })
   }
   const onPaper = (format: PaperFormat) => (): void =>
-    withNote(
+    void withNote(
       () => import('./paper.ts'),
       ({ putOnPaper }, note, title, ports) => putOnPaper(note, title, format, ports),
     )
   const asWord = (): void =>
-    withNote(
-      () => import('./word/word-dialog.tsx'),
-      ({ wordDialog }, note, title, ports) => dialogs.open(wordDialog({ note, title, ports })),
+    keysWaitFor(
+      withNote(
+        () => import('./word/word-dialog.tsx'),
+        ({ wordDialog }, note, title, ports) => dialogs.open(wordDialog({ note, title, ports })),
+      ),
     )
   return {
     'files.export': () => void exportNotes(services, null),
