@@ -18,7 +18,7 @@ test('Settings composes and copies the lines for a client, by keyboard', async (
   await command(page, 'Mirror')
   await expect(page.getByText('Mirroring is off')).toBeVisible()
   expect(loaded.join()).not.toMatch(/assistants-page|changes-dialog/)
-  await page.keyboard.press('ArrowDown')
+  for (const _ of ['Encryption', 'Assistants']) await page.keyboard.press('ArrowDown')
   const lines = page.locator('.assistants pre')
   const shown = async () => JSON.parse(await lines.innerText()).mcpServers.quire
   const reading = ['mcp', `--data-dir=${device.dataDir}`]
