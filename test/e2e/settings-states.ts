@@ -9,6 +9,7 @@ const pages = [
   'shortcuts',
   'backups',
   'mirror',
+  'encryption',
   'assistants',
 ] as const
 

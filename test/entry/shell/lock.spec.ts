@@ -50,7 +50,11 @@ test('the shortcut saves the typing and leaves only the lock window, and unlocki
   const { ids } = await withEncryptedNotes(machine, 'Plums', 'Quinces', 'Diary')
   machine.addTray()
   const { shell, window, api, page } = await openUnlocked(machine, 'Diary')
-  await page.evaluate((id) => globalThis.quire.openNote(id), ids[0])
+  await page.evaluate((id) => {
+    // As the command does. Otherwise both windows would store their tabs.
+    localStorage.setItem('quire.expected-window', id)
+    return globalThis.quire.openNote(id)
+  }, ids[0])
   const extra = await display.window('Plums · Quire')
   await display.xdotool('windowmove', '--sync', extra.id, 300, 90)
   const place = await display.bounds(extra)
