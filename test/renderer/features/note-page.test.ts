@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { notePage, type PagePorts } from '../../../src-renderer/features/export/note-page.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { embeddedText } from '../../../src-shared/links/embedded-text.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { embeddedText } from '../../../src-shared/links/embedded-text.ts'
 import { cases } from '../../support/volume.ts'
 import { provideDom } from '../markdown/dom.ts'
 
@@ -75,7 +75,11 @@ test('a chapter’s title is moved, not copied', async () => {
 
 test('a chapter without a title line begins with its note’s name, and keeps its text', async () => {
   const page = await pageOf('Thesis\n\n![[Named]]')
-  expect(textsOf(page, '.page-embed > *')).toEqual(['Named', 'It begins with prose.', 'And goes on.'])
+  expect(textsOf(page, '.page-embed > *')).toEqual([
+    'Named',
+    'It begins with prose.',
+    'And goes on.',
+  ])
 })
 
 const link = (page: number, label = `Gal 2009, p. ${page}`, file = 'a') =>
