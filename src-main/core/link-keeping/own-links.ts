@@ -56,8 +56,9 @@ export class OwnLinks {
   add(id: NoteId, before: string, step: number, kind: Write['kind']): void {
     const writes = this.#writes.get(id) ?? []
     const last = writes.at(-1)
-    // Only a change of names between two edits makes it necessary to tell them apart.
-    const isAlike = last?.kind === kind && kind !== 'resumed'
+    // Only a change of names between two edits makes it necessary to tell them apart. A batch may yet make one at its own step.
+    const beginsBatch = this.openSteps.has(step) && last?.step !== step
+    const isAlike = last?.kind === kind && kind !== 'resumed' && !beginsBatch
     if (isAlike && last.step >= this.#changedStep && step > this.#changedStep) return
     this.#writes.set(id, [...writes, { before, step, kind }])
   }
