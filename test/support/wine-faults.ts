@@ -6,6 +6,10 @@ const faults = [
     title: 'another path to the same directory does not get around the lock',
     fault: 'cannot make a junction',
   },
+  {
+    title: 'the copy keeps its files while the original is edited and installed anew',
+    fault: 'cannot make a junction',
+  },
 ]
 
 beforeEach(({ task, skip }) => {
