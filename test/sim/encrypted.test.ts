@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { expectedAtLeast, newSeeds } from '../support/volume.ts'
+import { expectedAtLeast, seedRange } from '../support/volume.ts'
 import { encryptMachines } from './joining/encrypting.ts'
 import { playJoining } from './joining/run.ts'
 import { JoiningWorld } from './joining/world.ts'
@@ -7,7 +7,7 @@ import { JoiningWorld } from './joining/world.ts'
 test('[LK6] [LK7] devices that are converted amid joins and power cuts lose no word, and show none', {
   timeout: 3_600_000,
 }, async () => {
-  const seeds = newSeeds(30)
+  const seeds = seedRange(30)
   const totals = { conversions: 0, scans: 0 }
   for (const seed of seeds) {
     const world = new JoiningWorld(seed)
