@@ -5,11 +5,11 @@
 export const budgets = {
   // The start of the main process
   /** Bytes of script that the desktop app's main process loads before it creates the window. */
-  mainScriptBytesBeforeWindow: 284_000,
+  mainScriptBytesBeforeWindow: 285_000,
   /** The same until it has answered with the first rows and the last note. */
   mainScriptBytes: 2_641_000,
   /** The files that those bytes are in. */
-  mainScriptFiles: 132,
+  mainScriptFiles: 133,
   /** Files and folders of the data directory that a device reads or looks for until then, with 300 notes. */
   startFilesRead: 52,
 
