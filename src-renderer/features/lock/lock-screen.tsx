@@ -39,16 +39,16 @@ function Frame({ title, children }: { readonly title: string; readonly children?
 function SecretForm({ view, unlock }: LockScreenProps & { readonly view: Asking }) {
   const field = useRef<HTMLInputElement>(null)
   const [problem, setProblem] = useState(view.problem)
-  const [checked, setChecked] = useState<readonly string[]>([])
+  const [checking, setChecking] = useState<readonly string[]>([])
   useLayoutEffect(() => field.current?.focus(), [])
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault()
     const secret = field.current?.value ?? ''
-    if (checked.includes(secret) || secret === '') return field.current?.focus()
-    setChecked((others) => [...others, secret])
+    if (checking.includes(secret) || secret === '') return field.current?.focus()
+    setChecking((others) => [...others, secret])
     setProblem(null)
     const refusal = await unlock(secret)
-    setChecked((all) => all.filter((each) => each !== secret))
+    setChecking((all) => all.filter((each) => each !== secret))
     // The user may have noticed a slip, and typed again.
     if (field.current?.value !== secret) return
     setProblem(refusal)
@@ -78,7 +78,7 @@ function SecretForm({ view, unlock }: LockScreenProps & { readonly view: Asking 
           {problem}
         </p>
         <Button type="submit" variant="main">
-          {checked.length > 0 ? t('Unlocking…') : t('Unlock')}
+          {checking.length > 0 ? t('Unlocking…') : t('Unlock')}
         </Button>
       </form>
       <Forgotten folder={view.folder} />
