@@ -44,6 +44,7 @@ const hardSeeds = Object.entries({
   'a link is committed between two changes of a device that its author has not met yet': 70135,
   'a move is taken back after a link’s former spelling has passed to another note': 70106,
   'the mirror places a namesake between a save and its scan': 1901827255,
+  'a third device moves a namesake, and a link that it has not met yet was renamed': 7722,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

@@ -7,7 +7,7 @@ import { textAt, versionsOf } from '../../storage/history-files/note-history.ts'
 import { filesOf } from '../attachments/linked-files.ts'
 import { pairLinks, type Site, sitesIn } from './anchors.ts'
 import type { KeptLinks, KeptSite } from './kept-links.ts'
-import type { NameChange, Target } from './meanings-file.ts'
+import type { NameChange, NoteNameChange, Target } from './meanings-file.ts'
 import { inferredChange, keysOfChange, losesName, nameKeyOf, sharesName } from './name-changes.ts'
 import { noteAt } from './past-notes.ts'
 import type { KeepingPorts } from './ports.ts'
@@ -131,20 +131,29 @@ export class Comparison {
         isKnown &&= present !== null
         if (present === null || present.has(site)) later.push(change)
       }
-      // A link that this device knew when it made the changes meant what it did then, whatever other devices have named since.
+      // A link meant what it did when this device made the changes, whatever other devices have named since. If this device did not know
+      // it then, the moment before the first one was committed counts.
       const [first] = later
       if (first !== undefined && (await presentAt(first.seen))?.has(site))
         later.unshift(...(await this.#changesSince(first, placed)))
+      else if (first !== undefined && first.index !== null) {
+        const since = await this.#changesSince({ step: first.step, seen: first.index - 1 }, placed)
+        const own = new Set(later.flatMap((change) => (change.kind === 'note' ? change.id : [])))
+        later.unshift(...since.filter((change) => !own.has(change.id)))
+      }
       const found = this.#compare(id, site, later)
       if (found !== null) redirected.push(isKnown ? found : { site, target: null })
     }
     return redirected
   }
 
-  /** What the log has done to the notes that may concern the link, since this device made the change. */
-  async #changesSince({ seen, step }: NameChange, { id, link }: PlacedLink): Promise<NameChange[]> {
+  /** What the log has done to the notes that may concern the link, after the index `seen`. */
+  async #changesSince(
+    { seen, step }: Pick<NameChange, 'seen' | 'step'>,
+    { id, link }: PlacedLink,
+  ): Promise<NoteNameChange[]> {
     const { notes } = this.#ports.machine.state
-    const changes: NameChange[] = []
+    const changes: NoteNameChange[] = []
     for (const each of new Set([
       ...(this.#changedSince(seen).get(nameKeyOf(link.path)) ?? []),
       id,
