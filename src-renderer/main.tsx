@@ -8,10 +8,9 @@ import { applyLanguage } from './ui/language.ts'
 async function start(): Promise<boolean> {
   const kept = window.quire?.keptStorage
   if (kept) await (await import('./bridge/kept-storage.ts')).keepStorage(kept)
-  const locale = window.quire?.lockWindow?.locale
-  await applyLanguage(locale ? [locale] : navigator.languages)
-  const { startPage } = await import('./start.tsx')
-  await startPage()
+  await applyLanguage()
+  const { startWindow } = await import('./start.tsx')
+  await startWindow()
   return true
 }
 

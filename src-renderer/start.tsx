@@ -21,7 +21,7 @@ import { resumeWriting } from './app/resume-writing.ts'
 import { followSystemBack } from './app/system-back.ts'
 import { takesKeys } from './app/takes-keys.ts'
 import { guardUndelivered } from './app/undelivered-keys.tsx'
-import { lockWindowShell, openBridge, type WindowBridge } from './bridge/bridge.ts'
+import { openBridge, type WindowBridge } from './bridge/bridge.ts'
 import { createCommands } from './commands/commands.ts'
 import { notInBrowser, notOnPhone } from './commands/phone-commands.ts'
 import { editorExtensions } from './editor/editor-setup.ts'
@@ -56,18 +56,8 @@ export async function startPhone(start: PhoneStart): Promise<void> {
   await boot(start, startWindow)
 }
 
-/** The desktop app's lock window is imported from here for the same reason. */
-export async function startPage(): Promise<void> {
-  const shell = lockWindowShell()
-  if (shell === null) return startWindow()
-  applyAppearance()
-  const [lock] = await Promise.all([import('./features/lock/lock-window.tsx'), facesLoaded()])
-  const container = document.getElementById('page')
-  if (container !== null) await lock.showLockWindow(shell, container)
-}
-
 /** A phone brings its own bridge, and features that no other shell loads. */
-async function startWindow(
+export async function startWindow(
   bridge: WindowBridge = openBridge(),
   shellFeatures: (services: Services) => readonly Feature[] = () => [],
 ): Promise<void> {

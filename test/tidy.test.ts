@@ -669,6 +669,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: ['vite', '@electron/get', '@resvg/resvg-js', '@shockpkg/icon-encoder', 'node:*'],
   },
   'src-renderer/main.tsx': { modules: ['src-renderer'], packages: [] },
+  'src-renderer/lock-main.ts': { modules: ['src-renderer'], packages: ['@fontsource-variable/*'] },
   'src-renderer/phone-main.ts': { modules: ['src-renderer'], packages: [] },
   'src-renderer/start.tsx': {
     modules: ['src-renderer'],

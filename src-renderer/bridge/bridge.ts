@@ -16,7 +16,6 @@ import type { DesktopCollections } from '../../src-shared/ipc/collections.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
 import type {
   DesktopBridge,
-  DesktopLockWindow,
   DesktopMenus,
   DesktopPreferences,
   DesktopReminders,
@@ -26,7 +25,7 @@ import type {
   Unconfirmed,
 } from '../../src-shared/ipc/desktop.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
-import { lockPage, noteHash } from '../../src-shared/ipc/note-address.ts'
+import { noteHash } from '../../src-shared/ipc/note-address.ts'
 import { createService } from '../ui/service.ts'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
@@ -120,11 +119,6 @@ declare global {
 
 export function openBridge(): WindowBridge {
   return window.quire === undefined ? browserBridge() : desktopBridge(window.quire)
-}
-
-/** Null: this page is not the desktop app's lock window. */
-export function lockWindowShell(): DesktopLockWindow | null {
-  return location.hash === lockPage ? (window.quire?.lockWindow ?? null) : null
 }
 
 function desktopBridge(desktop: DesktopBridge): WindowBridge {

@@ -2,8 +2,6 @@ import { isNoteId, type NoteId } from '../basics/ids.ts'
 
 /** The fragment of a window's URL selects what it shows: a note, or (this value) an empty page. */
 export const freshPage = '#new'
-/** The desktop app's lock window. */
-export const lockPage = '#lock'
 
 /** `offset`: where the cursor goes. */
 export function noteHash(id: NoteId | null, offset?: number): string {

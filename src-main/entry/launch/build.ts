@@ -95,6 +95,11 @@ async function build(into: string): Promise<void> {
     build: { outDir: join(into, 'renderer'), emptyOutDir: true, license },
   })
   await vite({
+    configFile: join(root, 'src-renderer/lock.config.ts'),
+    logLevel: 'warn',
+    build: { outDir: join(into, 'renderer'), emptyOutDir: false },
+  })
+  await vite({
     configFile: false,
     logLevel: 'warn',
     publicDir: false,

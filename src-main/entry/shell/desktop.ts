@@ -53,7 +53,7 @@ export class DesktopApp {
   readonly #windows: Windows
   readonly #preferences: Preferences
   readonly #collections: Collections
-  readonly #pageServed: Promise<void>
+  readonly #nextScript: () => Promise<void>
   #tray: TrayIcon | null = null
   #reminders: Reminders | null = null
   /** Null: the notes are not encrypted. */
@@ -79,7 +79,7 @@ export class DesktopApp {
     const link = new Promise<DeviceLink>((resolve) => {
       this.#linked = resolve
     })
-    this.#pageServed = prepareSession(join(built, 'renderer'), async (request) =>
+    this.#nextScript = prepareSession(join(built, 'renderer'), async (request) =>
       (await link).serveFile(request),
     )
     this.#windows = new Windows({
@@ -193,8 +193,12 @@ export class DesktopApp {
   /** Opens the windows, which stay hidden until the device is attached. */
   async openFirst(request: StartRequest): Promise<void> {
     await this.#openWindows(request)
-    // Chromium needs many turns of this thread until the page asks for its scripts. Other work in between would hold it up.
-    if (this.#windows.all.length > 0) await Promise.race([this.#pageServed, wait(pageMsMax)])
+    if (this.#windows.all.length > 0) await this.#letPageStart()
+  }
+
+  /** Chromium needs many turns of this thread until a new page asks for its scripts. Other work in between would hold it up. */
+  #letPageStart(): Promise<void> {
+    return Promise.race([this.#nextScript(), wait(pageMsMax)])
   }
 
   /** Shows the windows before their device is there, so that a question about it has one. */

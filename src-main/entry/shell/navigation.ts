@@ -1,6 +1,6 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { withoutAttachments } from '../../../src-shared/basics/mail-address.ts'
-import { freshPage, lockPage, noteHash, noteInHash } from '../../../src-shared/ipc/note-address.ts'
+import { freshPage, noteHash, noteInHash } from '../../../src-shared/ipc/note-address.ts'
 import { windowOrigin } from './channels.ts'
 
 /** The URL that opens this note; with null, the page restores its last note. */
@@ -9,7 +9,7 @@ export function addressOf(note: NoteId | null, offset?: number): string {
 }
 
 export const quickNoteAddress = `${windowOrigin}/${freshPage}`
-export const lockAddress = `${windowOrigin}/${lockPage}`
+export const lockAddress = `${windowOrigin}/lock.html`
 
 /** The note that a window with this address shows; null: none. */
 export function noteAt(address: string): NoteId | null {

@@ -20,18 +20,17 @@ export function registerScheme(): void {
 }
 
 /**
- * Installs the scheme handlers and denies all permissions except `permitted`. Call after the app is ready. Resolves when the first
- * script has been served.
+ * Installs the scheme handlers and denies all permissions except `permitted`. Call after the app is ready. Returns a way to wait until
+ * the next script has been served.
  */
-export function prepareSession(assets: string, serveFile: FileServer): Promise<void> {
+export function prepareSession(assets: string, serveFile: FileServer): () => Promise<void> {
   const pages = pageSession()
+  const waiting: (() => void)[] = []
   pages.protocol.handle(fileScheme, serveFile)
   // `protocol.handle` would load Node's `fetch` and stream each file through it, which delays the first screen.
-  const served = new Promise<void>((resolve) => {
-    pages.protocol.registerBufferProtocol(windowScheme, ({ url }, respond) => {
-      respond(assetResponse(assets, url))
-      if (url.endsWith('.js')) resolve()
-    })
+  pages.protocol.registerBufferProtocol(windowScheme, ({ url }, respond) => {
+    respond(assetResponse(assets, url))
+    if (url.endsWith('.js')) for (const resolve of waiting.splice(0)) resolve()
   })
   pages.setPermissionRequestHandler((_contents, permission, decide, { requestingUrl }) =>
     decide(permitted.includes(permission) && requestingUrl.startsWith(`${windowOrigin}/`)),
@@ -41,7 +40,7 @@ export function prepareSession(assets: string, serveFile: FileServer): Promise<v
       permitted.includes(permission) && origin.replace(/\/$/, '') === windowOrigin,
   )
   pages.setDevicePermissionHandler(() => false)
-  return served
+  return () => new Promise((resolve) => waiting.push(resolve))
 }
 
 const notFound: ProtocolResponse = { statusCode: 404, data: Buffer.from('nothing here') }
@@ -51,7 +50,7 @@ function assetResponse(assets: string, url: string): ProtocolResponse {
   const type = assetType(name ?? '')
   if (name === null || type === undefined || !existsSync(join(assets, name))) return notFound
   const data = readFileSync(join(assets, name))
-  if (name !== 'index.html')
+  if (!name.endsWith('.html'))
     return { data, headers: { 'content-type': type, ...workerHeaders(name) } }
   const { body, headers } = pageOf(data.toString('utf8'), "'none'", `${fileScheme}:`)
   return { data: Buffer.from(body), headers }

@@ -1,0 +1,21 @@
+import { fileURLToPath } from 'node:url'
+import react from '@vitejs/plugin-react'
+import { defineConfig } from 'vite'
+
+const here = fileURLToPath(new URL('.', import.meta.url))
+
+/** The lock window's page. In one build with the notes' window, it would share that one's large script, or split it. */
+export default defineConfig({
+  root: here,
+  base: './',
+  publicDir: false,
+  plugins: [react()],
+  build: {
+    target: 'chrome140',
+    assetsDir: 'lock',
+    assetsInlineLimit: 0,
+    modulePreload: { polyfill: false },
+    reportCompressedSize: false,
+    rolldownOptions: { input: `${here}lock.html` },
+  },
+})
