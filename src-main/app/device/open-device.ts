@@ -14,7 +14,7 @@ import {
   writeSettings,
 } from '../../core/data-dir/device-settings.ts'
 import { archiveMembership, logsDir, settleLayout } from '../../core/data-dir/layout.ts'
-import { newerFile } from '../../core/data-dir/recover.ts'
+import { newerFile } from '../../core/data-dir/recover-errors.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
 import { type StartProcess, startNodeProcess } from '../../core/subprocess/parent.ts'
 import type { RestoreOptions } from '../../features/backup/restore.ts'

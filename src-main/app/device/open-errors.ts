@@ -2,7 +2,7 @@
 
 import { causeOf, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { newerFile } from '../../core/data-dir/recover.ts'
+import { newerFile } from '../../core/data-dir/recover-errors.ts'
 import type { IdentityError } from '../../network/identity/identity.ts'
 
 /**

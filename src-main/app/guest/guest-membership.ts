@@ -5,7 +5,7 @@
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
-import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'
 import type { NetworkEvents } from '../../network/transport/network.ts'

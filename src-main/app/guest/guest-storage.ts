@@ -1,7 +1,7 @@
 import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { removeFiles } from '../../core/data-dir/layout.ts'
-import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import {
   type FileBudget,
   fileBudget,

@@ -3,7 +3,7 @@ import { type DeviceId, type NoteId, newDeviceId } from '../../../src-shared/bas
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { GuestBadge } from '../../../src-shared/ipc/guest.ts'
 import { removeFiles } from '../../core/data-dir/layout.ts'
-import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import { badgeOf } from '../../features/guests/badge.ts'
 import {
   carryingRequests,

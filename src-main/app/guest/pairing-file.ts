@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
-import { newerFile, type RecoverError } from '../../core/data-dir/recover.ts'
+import { newerFile, type RecoverError } from '../../core/data-dir/recover-errors.ts'
 import { pairingSchema } from '../../features/guests/link-protocol.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { type JsonFile, readJsonFile } from '../../storage/disk/json-file.ts'

@@ -6,7 +6,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import { writeHostAddress } from '../../core/cluster/discovery/lasting-addresses.ts'
 import { forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { ancestorsOf, readParent, writeParent } from '../../core/data-dir/parent-file.ts'
-import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import { bringNotes } from '../../features/pairing/bringing/bring-notes.ts'
 import {
   isQueued,

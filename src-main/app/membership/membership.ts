@@ -1,7 +1,7 @@
 /** One membership: this device in one group. Its parts are created layer by layer; the layers call upward through listeners. */
 
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
-import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import type { Eraser } from '../../core/erasing/eraser.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'

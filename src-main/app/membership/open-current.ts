@@ -3,7 +3,7 @@
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { RecoverError } from '../../core/data-dir/recover.ts'
+import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { CurrentMembership } from './current-membership.ts'
 import { resumeJoin } from './join.ts'

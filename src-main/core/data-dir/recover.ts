@@ -3,8 +3,8 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
-import { type Text, type Translatable, userError } from '../../../src-shared/i18n/fields.ts'
-import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { userError } from '../../../src-shared/i18n/fields.ts'
+import type { Message } from '../../../src-shared/i18n/message.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 import { copyEntries } from '../../consensus/raft/log/copy-entries.ts'
@@ -13,12 +13,7 @@ import type { Journal, Log, Recovered } from '../../consensus/replica/ports.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { advices } from '../../storage/framing/errors.ts'
-import {
-  type Outbox,
-  type OutboxError,
-  type OutboxOpened,
-  openOutbox,
-} from '../../storage/outbox/outbox.ts'
+import { type Outbox, type OutboxOpened, openOutbox } from '../../storage/outbox/outbox.ts'
 import { NoteStore } from '../../storage/store/note-store.ts'
 import { StateFile } from '../../storage/store/state-file.ts'
 import { nothingRecovered } from '../../storage/wal/recovered.ts'
@@ -33,6 +28,7 @@ import { readInformed } from '../cluster/unmet-members.ts'
 import { hourMs, Uptime } from '../cluster/uptime.ts'
 import { SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
 import { closedJournal, loadReadOnly } from '../state/read-only-log.ts'
+import { fileError, logError, newerFile, outboxError, type RecoverError } from './recover-errors.ts'
 import { openWithState } from './restore-state.ts'
 import { forgetUnsentMark, lossMessage, unsentMissing } from './unsent-mark.ts'
 
@@ -65,13 +61,6 @@ export interface Recovery {
   readonly notices: readonly string[]
   /** Message for the user about outbox edits that cannot be read; null if none are missing. */
   readonly loss: Message | null
-}
-
-/** `damaged`, `newer`: see the message; nothing was changed. `disk`: an I/O error. */
-export interface RecoverError extends Translatable<'message'> {
-  readonly kind: 'damaged' | 'newer' | 'disk'
-  /** Which file, what was found, what to do: for a person. */
-  readonly message: string
 }
 
 /** Default: the production limits. */
@@ -237,30 +226,6 @@ async function closing(
 ): Promise<Outcome<never, RecoverError>> {
   await journal.close()
   return fail(error)
-}
-
-function outboxError(error: OutboxError): RecoverError {
-  if (error.kind === 'newer') return newerFile(error.file)
-  return userError('disk', fileError(`outbox: ${error.file}`, error.message))
-}
-
-function logError(file: string, cause: string, advice: Text): Message {
-  return message('start.log', 'Couldn’t open {file}: {cause} {advice}', { file, cause, advice })
-}
-
-function fileError(file: string, cause: string): Message {
-  return message('start.file', 'Couldn’t open {file}: {cause}.', { file, cause })
-}
-
-export function newerFile(file: string): RecoverError {
-  return userError(
-    'newer',
-    message(
-      'start.newer',
-      '{file} was written by a newer version of Quire. Update Quire on this device.',
-      { file },
-    ),
-  )
 }
 
 function describeNotice(notice: OutboxOpened['notices'][number]): string {

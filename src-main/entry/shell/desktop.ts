@@ -10,7 +10,6 @@ import type { DeviceLink } from './device-link.ts'
 import { Flushing, lossQuestion } from './flushing.ts'
 import { serveIpc, servePreferences, windowName } from './ipc.ts'
 import { canMinimize, isTrayVisible } from './linux-session.ts'
-import { loadDeviceCode } from './load-device.ts'
 import type { Locking } from './locking.ts'
 import { isOpenedAtLogin } from './login-item.ts'
 import type { OpeningPorts } from './opening.ts'
@@ -153,7 +152,7 @@ export class DesktopApp {
   }
 
   async #loadLocking(): Promise<Locking> {
-    const { Locking } = await (await loadDeviceCode()).loadLocking()
+    const { Locking } = await import('./locking.ts')
     const { built, notes, failed } = this.#ports
     this.#locking ??= new Locking({
       preload: join(built, 'preload.cjs'),

@@ -15,10 +15,10 @@ const parts: readonly (() => Promise<unknown>)[] = [
 
 export async function loadDeviceCode() {
   for (const load of parts) await inOwnTurn(load)
-  const { openWithRetry, loadLocking } = await inOwnTurn(() => import('./opening.ts'))
+  const { openWithRetry, loadConversion } = await inOwnTurn(() => import('./opening.ts'))
   const { DeviceLink } = await inOwnTurn(() => import('./device-link.ts'))
   await nextTurn()
-  return { openWithRetry, loadLocking, DeviceLink }
+  return { openWithRetry, loadConversion, DeviceLink }
 }
 
 async function inOwnTurn<T>(load: () => Promise<T>): Promise<T> {

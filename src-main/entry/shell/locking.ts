@@ -5,7 +5,6 @@ import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { LockView } from '../../../src-shared/ipc/desktop.ts'
 import type { ConversionProgress } from '../../../src-shared/ipc/encryption.ts'
 import type { Device } from '../../app/device/open-device.ts'
-import { convertFolder } from '../../app/encryption/closed-folder.ts'
 import type { DeviceLock } from '../../app/encryption/device-lock.ts'
 import {
   type FolderKey,
@@ -17,6 +16,7 @@ import { givenPassphrase } from '../serve/options.ts'
 import { askChoice } from './ask-choice.ts'
 import type { Flushing } from './flushing.ts'
 import { keyRing } from './key-ring.ts'
+import { loadDeviceCode } from './load-device.ts'
 import { type Appearance, LockWindow, type LockWindowPorts } from './lock-window.ts'
 import { ownName, quitLabel } from './own-collection.ts'
 import { conversionQuestion } from './problem.ts'
@@ -142,6 +142,7 @@ export class Locking {
   async convert(key: FolderKey): Promise<boolean> {
     const { notes } = this.#ports
     const onConverting = (progress: ConversionProgress): void => this.showProgress(progress)
+    const { convertFolder } = await (await loadDeviceCode()).loadConversion()
     const converted = await convertFolder(notes, { key, onConverting })
     if (converted.ok) return true
     const { error } = converted

@@ -28,7 +28,7 @@ export interface OpeningPorts
 }
 
 /** Imported from here, it takes no modules out of the files that every start loads. */
-export const loadLocking = () => import('./locking.ts')
+export const loadConversion = () => import('../../app/encryption/closed-folder.ts')
 
 /**
  * Opens the device. Shows each failure and retries until it succeeds or the user quits (null). 'again': the retry needs a new
