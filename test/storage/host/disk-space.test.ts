@@ -13,7 +13,8 @@ test('blocks are counted in frsize', async () => {
   expect(await measureSpace('/data')).toEqual({ free: 4_096_000, total: 494_384_795_648 })
 })
 
-test.skipIf(process.platform !== 'linux')('where Node lacks frsize, Linux is asked', async () => {
+test('where Node lacks frsize, Linux is asked', async ({ skip }) => {
+  skip(process.platform !== 'linux', 'it needs Linux')
   const { bsize: realUnit } = await promises.statfs(tmpdir())
   vi.spyOn(promises, 'statfs').mockResolvedValue(bindMount)
   expect((await measureSpace(tmpdir())).free).toBe(1_000 * realUnit)
