@@ -6,7 +6,7 @@ import { numberUntilFree, portableFileName } from '../../../src-shared/files/cho
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FolderUse, SettingsFile } from './desktop-settings.ts'
 import { storagePlace } from './page-session.ts'
-import { type Question, showQuestion } from './question.ts'
+import { notice, type Question, showQuestion } from './question.ts'
 import { mayProposeTitles, mayUseFiles } from './while-locked.ts'
 
 export interface DialogOwner {
@@ -39,7 +39,14 @@ export async function askWhereToSave(
       filters: format === undefined ? [] : [{ name: format.name, extensions: [format.ending] }],
       properties: ['createDirectory'],
     })
-    if (canceled || filePath === '' || !mayUseFiles()) return null
+    if (canceled || filePath === '') return null
+    // A lock takes the window away, also if Quire has been unlocked since.
+    if (!mayUseFiles() || window.isDestroyed()) {
+      await showQuestion(
+        notice(t('The file wasn’t saved'), t('Its window was locked or closed. Save it again.')),
+      )
+      return null
+    }
     const path = withEnding(filePath, format?.ending)
     // On Linux a portal asks before it replaces a file, and GTK does not, even when told to. Electron does not say which it used.
     const wasAsked = process.platform !== 'linux' && path === filePath

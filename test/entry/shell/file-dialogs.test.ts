@@ -76,6 +76,10 @@ test.each([
 
 test('a dialog that is answered while Quire is locked writes and chooses nothing', async () => {
   const before = readdirSync(documents)
+  const shown = vi
+    .spyOn(dialog, 'showMessageBox')
+    .mockClear()
+    .mockResolvedValueOnce({ response: 0 })
   vi.spyOn(dialog, 'showOpenDialog').mockResolvedValueOnce({ filePaths: [documents] })
   const answers = Promise.all([saveHtml(owner, 'Diary', '<p>Diary</p>'), askForFolder(owner)])
   refuseWhileLocked(true)
@@ -84,6 +88,21 @@ test('a dialog that is answered while Quire is locked writes and chooses nothing
     null,
   ])
   expect(readdirSync(documents)).toEqual(before)
+  expect(shown.mock.lastCall.at(-1).message).toBe('The file wasn’t saved')
+})
+
+test('a dialog that is answered after its window has gone says that nothing was saved', async () => {
+  const before = readdirSync(documents)
+  const shown = vi
+    .spyOn(dialog, 'showMessageBox')
+    .mockClear()
+    .mockResolvedValueOnce({ response: 0 })
+  const gone = new BrowserWindow({})
+  const answer = saveHtml({ ...owner, contents: gone.webContents }, 'Diary', '<p>Diary</p>')
+  gone.destroy()
+  expect(await answer).toEqual({ ok: true, value: null })
+  expect(readdirSync(documents)).toEqual(before)
+  expect(shown.mock.lastCall.at(-1).message).toBe('The file wasn’t saved')
 })
 
 test('an encrypted collection proposes no title in a dialog that would outlast the lock', async () => {

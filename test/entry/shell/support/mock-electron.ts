@@ -90,6 +90,7 @@ export class BrowserWindow {
   }
 
   isVisible = (): boolean => true
+  isDestroyed = (): boolean => !windows.has(this)
   isMinimized = (): boolean => this.#isMinimized
   destroy = (): void => void windows.delete(this)
   minimize(): void {
