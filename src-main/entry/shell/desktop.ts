@@ -10,6 +10,7 @@ import type { DeviceLink } from './device-link.ts'
 import { Flushing, lossQuestion } from './flushing.ts'
 import { serveIpc, servePreferences, windowName } from './ipc.ts'
 import { canMinimize, isTrayVisible } from './linux-session.ts'
+import { loadDeviceCode } from './load-device.ts'
 import type { Locking } from './locking.ts'
 import { isOpenedAtLogin } from './login-item.ts'
 import type { OpeningPorts } from './opening.ts'
@@ -136,7 +137,10 @@ export class DesktopApp {
 
   /** For an encrypted folder, before `openFirst`. It may wait for the user. */
   async findKey(keyFile: string | undefined): Promise<FolderKey | undefined> {
-    return (await this.#loadLocking()).findKey(keyFile)
+    const locking = await this.#loadLocking()
+    // The device's code loads while the user types.
+    void this.#letPageStart().then(loadDeviceCode)
+    return locking.findKey(keyFile)
   }
 
   /** Shows the lock window, if the start waits there. */

@@ -74,8 +74,8 @@ export class Locking {
   }
 
   /**
-   * Keeps all other windows closed until the device is attached and unlocked. Undefined: the folder has no readable keys, which
-   * opening it reports.
+   * Keeps all other windows closed until the user has given a secret. Undefined: the folder has no readable keys, which opening it
+   * reports.
    */
   async findKey(keyFile: string | undefined): Promise<FolderKey | undefined> {
     this.#cover()
@@ -97,6 +97,8 @@ export class Locking {
         if (!key.ok) return errorText(key.error)
         this.#trySecret = (again) => this.#unlockDevice(again)
         this.#window.setView({ kind: 'opening' })
+        // As at any start, the notes' windows load beside the device, and stay hidden until it is attached.
+        this.#ports.windows.divert(null)
         resolve(key.value)
         return null
       }
