@@ -45,6 +45,8 @@ const hardSeeds = Object.entries({
   'a move is taken back after a link’s former spelling has passed to another note': 70106,
   'the mirror places a namesake between a save and its scan': 1901827255,
   'a third device moves a namesake, and a link that it has not met yet was renamed': 7722,
+  'a note is created and renamed apart, while a link is written for its first name': 910105,
+  'a reported link and its neighbor of one spelling are rewritten differently': 910031,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

@@ -208,10 +208,14 @@ export class LinkKeeper implements NoteObserver {
   async linkIn(ids: readonly NoteId[], mark: string): Promise<string | undefined> {
     const { links } = this.#memory
     for (const id of ids) {
-      const sites = await links.sitesOf(id)
+      const sites = links.recognize(id, await links.sitesOf(id))
       const isRewrite = links.rewritesOf(id)
-      const site =
-        sites.find((each) => each.mark === mark) ?? sites.find((each) => isRewrite(mark, each.mark))
+      const alike = [
+        ...sites.filter((each) => each.mark === mark),
+        ...sites.filter((each) => isRewrite(mark, each.mark)),
+      ]
+      // Two links of one spelling may have been rewritten differently since.
+      const site = alike.find(({ kept }) => kept?.isReported) ?? alike[0]
       if (site !== undefined) return deepCopy(site.link.path)
     }
     return undefined

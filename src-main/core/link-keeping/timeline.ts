@@ -48,8 +48,18 @@ export class Timeline {
         change.kind === 'note' && isMove(change.before, index.get(change.id)) ? change.id : [],
       ),
     )
+    // A note's changes concern the same links: a name that it had only in between is undone by a change that does not mention it.
+    const noteKeys = new Map<NoteId, readonly string[]>()
     for (const change of changes) {
-      for (const key of keysOfChange(index, change)) pushTo(this.#byKey, key, change)
+      if (change.kind === 'note')
+        noteKeys.set(change.id, [
+          ...(noteKeys.get(change.id) ?? []),
+          ...keysOfChange(index, change),
+        ])
+    }
+    for (const change of changes) {
+      const keys = change.kind === 'note' ? noteKeys.get(change.id) : keysOfChange(index, change)
+      for (const key of new Set(keys)) pushTo(this.#byKey, key, change)
       if (change.kind !== 'note' || change.before === null) continue
       if (change.before.trashed || moved.has(change.id)) pushTo(this.#moves, change.id, change)
     }
