@@ -1,4 +1,5 @@
 /** [I18] What the new links in the files of one scan mean in the folder. Quire's names may differ, so the link keeper is told. */
+import { pushTo } from '../../../src-shared/basics/collections.ts'
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
@@ -28,7 +29,7 @@ interface SavedTexts {
   readonly modifiedAt: string
 }
 
-/** A file that the mirror has placed up to this long after a save was unknown to its author. An older date may be that of a copy's original. */
+/** A save's author has not seen what the mirror placed or removed up to this long after it. An older date may be that of a copy's original. */
 export const unseenMsMax = 60_000
 
 export class SavedLinks {
@@ -37,6 +38,7 @@ export class SavedLinks {
   #newPaths: ReadonlySet<string> = new Set()
   #newNames: ReadonlySet<string> = new Set()
   #files: PathIndex<string> | null = null
+  #removed: ReadonlyMap<string, readonly string[]> | null = null
 
   constructor(session: Session) {
     this.#session = session
@@ -49,6 +51,7 @@ export class SavedLinks {
     this.#newPaths = new Set(added.map(([path]) => path))
     this.#newNames = new Set([...this.#newPaths].map(nameOf))
     this.#files = null
+    this.#removed = null
   }
 
   /** Call when the note has the save, and before the save is recorded, so that a crash repeats it. */
@@ -66,7 +69,9 @@ export class SavedLinks {
       if (found === null) return []
       const meaning = this.#moved.get(found) ?? meaningAt(this.#session, found)
       if (meaning !== undefined) return { ...site, meaning }
-      return this.#newPaths.has(found) ? { ...site, awaited: found } : []
+      if (this.#newPaths.has(found)) return { ...site, awaited: found }
+      const removed = this.#session.records.pasts.get(found)?.at(-1)?.noteId
+      return removed ? { ...site, meaning: removed } : []
     })
     if (links.length > 0) await this.#session.notes.declareLinks(id, links)
   }
@@ -85,18 +90,35 @@ export class SavedLinks {
 
   /** The file that it found at the time of the save, or else now. */
   #findSeen(link: Written, from: string, modifiedAt: string): string | null {
-    const isUnseen = (path: string): boolean => {
-      const laterMs = (this.#session.records.placedAt.get(path) ?? 0) - Date.parse(modifiedAt)
+    const { records } = this.#session
+    const isAfterSave = (at = 0): boolean => {
+      const laterMs = at - Date.parse(modifiedAt)
       return laterMs > 0 && laterMs <= unseenMsMax
     }
+    const isUnseen = (path: string): boolean => isAfterSave(records.placedAt.get(path))
+    this.#removed ??= removedByName(records)
+    const removed = spellingsOf(link)
+      .flatMap((path) => this.#removed?.get(nameOf(path)) ?? [])
+      .filter((path) => isAfterSave(records.pasts.get(path)?.at(-1)?.until))
     const found = this.#find(link, from)
-    if (found === null || !isUnseen(found)) return found
-    return findIn(indexOf(this.#paths().filter((path) => !isUnseen(path))), link, from) ?? found
+    if (removed.length === 0 && (found === null || !isUnseen(found))) return found
+    const seen = [...this.#paths().filter((path) => !isUnseen(path)), ...removed]
+    return findIn(indexOf(seen), link, from) ?? found
   }
 
   #paths(): readonly string[] {
     return [...new Set([...this.#session.records.contents.keys(), ...this.#newPaths])]
   }
+}
+
+/** The paths from which the mirror has removed a note's file, by their names. */
+function removedByName({ contents, pasts }: Records): ReadonlyMap<string, readonly string[]> {
+  const removed = new Map<string, string[]>()
+  for (const [path, past] of pasts) {
+    const last = past.at(-1)
+    if (last?.isRemoved && last.noteId && !contents.has(path)) pushTo(removed, nameOf(path), path)
+  }
+  return removed
 }
 
 function indexOf(paths: readonly string[]): PathIndex<string> {
