@@ -47,6 +47,9 @@ const hardSeeds = Object.entries({
   'a third device moves a namesake, and a link that it has not met yet was renamed': 7722,
   'a note is created and renamed apart, while a link is written for its first name': 910105,
   'a reported link and its neighbor of one spelling are rewritten differently': 910031,
+  'a report does not name another reported link that was rewritten to the same name': 920172,
+  'a picture joins with a former name that another picture has': 920204,
+  'the mirror removes a link’s target between a save and its scan': 920049,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

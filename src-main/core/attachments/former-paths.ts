@@ -19,8 +19,8 @@ import { copyKindOf } from '../../../src-shared/files/replacing.ts'
 /** A marker's path continues with `NUMBER/DEPTH/FROM/TO/marker`, where DEPTH counts the parts of FROM. The 1 is the format's version. */
 const markerFolder = '.quire-renames/1/'
 
-interface Rename {
-  readonly marker: FileRecord
+interface Rename<File = FileRecord> {
+  readonly marker: File
   /** Orders the renames. It is higher than that of every rename that the renaming device knew. */
   readonly number: number
   readonly from: NamedFile
@@ -153,11 +153,16 @@ export class FormerPaths {
   }
 }
 
+/** The name by which this record lets links find its content: a marker gives it a former path. */
+export function nameGivenBy(file: NamedFile): NamedFile {
+  return (isRenameMarker(file) ? parseMarker(file)?.from : undefined) ?? file
+}
+
 function isLive(record: FileRecord): boolean {
   return record.state !== 'purged'
 }
 
-function parseMarker(marker: FileRecord): Rename | null {
+function parseMarker<File extends NamedFile>(marker: File): Rename<File> | null {
   const [number, depth, ...names] = marker.path.slice(markerFolder.length).split('/')
   const from = names.slice(0, Number(depth)).join('/')
   const to = names.slice(Number(depth), -1).join('/')

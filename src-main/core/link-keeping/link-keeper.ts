@@ -210,12 +210,13 @@ export class LinkKeeper implements NoteObserver {
     for (const id of ids) {
       const sites = links.recognize(id, await links.sitesOf(id))
       const isRewrite = links.rewritesOf(id)
+      const related = sites.filter((each) => isRewrite(mark, each.mark))
       const alike = [
         ...sites.filter((each) => each.mark === mark),
-        ...sites.filter((each) => isRewrite(mark, each.mark)),
+        ...related.filter((each) => !isRewrite(each.mark, mark)),
       ]
       // Two links of one spelling may have been rewritten differently since.
-      const site = alike.find(({ kept }) => kept?.isReported) ?? alike[0]
+      const site = alike.find(({ kept }) => kept?.isReported) ?? alike[0] ?? related[0]
       if (site !== undefined) return deepCopy(site.link.path)
     }
     return undefined

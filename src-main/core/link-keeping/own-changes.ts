@@ -6,6 +6,7 @@ import type { FileNames } from '../../../src-shared/files/links.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
+import { nameGivenBy } from '../attachments/former-paths.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
 import type { NameChange, NamedNote, NoteNameChange } from './meanings-file.ts'
 import type { Memory, Progress } from './memory.ts'
@@ -116,7 +117,7 @@ export class OwnChanges {
   /** These files are about to get their names, or to lose them. */
   addFiles(files: readonly NamedFile[], names: FileNames, step: number): readonly Progress[] {
     const at = this.#ports.clock.wall()
-    return files.map(({ path, hash }) => {
+    return files.map(nameGivenBy).map(({ path, hash }) => {
       const name = fileNameOf(path)
       const namesakes = names.withName(name).map((file) => file.beforeChanges ?? file)
       const before = namesakes
