@@ -50,6 +50,8 @@ const hardSeeds = Object.entries({
   'a report does not name another reported link that was rewritten to the same name': 920172,
   'a picture joins with a former name that another picture has': 920204,
   'the mirror removes a link’s target between a save and its scan': 920049,
+  'a note moves while its relative link waits for a note in Trash': 940148,
+  'a notebook is renamed while a link waits for one of its notes in Trash': 930011,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

@@ -9,7 +9,7 @@ import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKey, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
-import { deepCopy, type TextInfo } from '../../../src-shared/links/note-links.ts'
+import { deepCopy, type TextInfo, unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, type TextNames } from '../../../src-shared/links/text-names.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -167,6 +167,12 @@ export class LinkIndex implements NoteObserver {
     return (
       this.#linkers.size > 0 && [...this.#keysOf(targets)].some((key) => this.#linkers.has(key))
     )
+  }
+
+  /** Whether one of the note's links, as last read, would find a note in the trash from this place. Errs towards true. */
+  mayLinkToTrash(from: NoteNames): boolean {
+    const links = this.#notes.get(from.id)?.text?.links
+    return links?.some((link) => this.trashedNames.resolve(from, unpackLink(link)) !== null) ?? true
   }
 
   /** Whether another note, also in the trash, may have one of these names. Answers at once, and errs towards true. */

@@ -103,6 +103,7 @@ export class Comparison {
       return namesakes.some(({ hash }) => hash !== change.hash)
     }
     const now = index.get(change.id) ?? null
+    if (now?.trashed && isMove(change.before, now)) return true
     return losesName(change.before, now) || sharesName(index, change.before, now)
   }
 
@@ -194,8 +195,11 @@ export class Comparison {
     const target = targetOf(timeline.firstMeaning(placed, undone))
     const wasDead = timeline.meaning(placed, undone) === undefined
     const awaited = wasDead ? timeline.trashedMeaning(placed, undone) : undefined
-    if (awaited !== undefined)
-      return now === undefined || now === awaited ? null : { site, target: null }
+    if (awaited !== undefined && now !== undefined)
+      return now === awaited ? null : { site, target: null }
+    // After a move, the link may no longer find its note when that returns.
+    if (typeof awaited === 'string')
+      return timeline.awaits(placed, awaited) ? null : { site, target: awaited }
     if (target === null || opens(this.#ports, now, target)) return null
     if (now === undefined && timeline.awaits(placed, target)) return null
     // In Trash, a link may have been left on another note that is there too. Only the device that moved that one knows.

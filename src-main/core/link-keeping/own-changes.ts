@@ -226,6 +226,8 @@ export class OwnChanges {
     const isLinked = index.mayBeLinked([before, after].flatMap((note) => note?.names ?? []))
     const isMoved = isMove(before, after ?? undefined)
     if (isMoved && after?.trashed === true) return true
+    // A rename's job repairs only the links that open something.
+    if (isMoved && before !== null && index.mayLinkToTrash(before.names)) return true
     // A rename's job records the former names, and repairs the note's own links.
     if (runner.running === null && (isMoved || isLinked) && losesName(before, after)) return true
     return (isLinked || after?.names.dataKind !== undefined) && sharesName(index, before, after)
