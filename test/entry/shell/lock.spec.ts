@@ -142,6 +142,7 @@ test('[LK9] a window whose text cannot be saved is hidden, and saves it after un
     await page.keyboard.insertText(`\n${long}`)
     await expect(page.getByText('Not saved yet: the disk is full')).toBeVisible()
     await display.type('Pick them')
+    await expect(page.locator('.cm-content')).toContainText('Pick them')
     await api.call('POST /v1/lock')
     await lockWindow(machine, shell.app)
     await expect(page.locator('.cm-content')).toBeHidden()
