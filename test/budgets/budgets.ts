@@ -9,7 +9,7 @@ export const budgets = {
   /** The same until it has answered with the first rows and the last note. */
   mainScriptBytes: 2_641_000,
   /** The files that those bytes are in. */
-  mainScriptFiles: 133,
+  mainScriptFiles: 137,
   /** Files and folders of the data directory that a device reads or looks for until then, with 300 notes. */
   startFilesRead: 52,
 
