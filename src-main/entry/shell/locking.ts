@@ -97,8 +97,8 @@ export class Locking {
         if (!key.ok) return errorText(key.error)
         this.#trySecret = (again) => this.#unlockDevice(again)
         this.#window.setView({ kind: 'opening' })
-        // As at any start, the notes' windows load beside the device, and stay hidden until it is attached.
-        this.#ports.windows.divert(null)
+        // As at any start, the notes' windows load beside the device. A maximized one would hide a conversion's progress.
+        if (keys.state === 'sealed') this.#ports.windows.divert(null)
         resolve(key.value)
         return null
       }
