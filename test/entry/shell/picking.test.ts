@@ -29,7 +29,7 @@ const { dialog, clipboard, app } = vi.hoisted(() => ({
   app: { getPath: vi.fn() },
 }))
 vi.mock('electron', () => {
-  const window = { isVisible: () => true, isMinimized: () => false }
+  const window = { isVisible: () => true, isMinimized: () => false, isDestroyed: () => false }
   return { dialog, clipboard, app, BrowserWindow: { fromWebContents: () => window } }
 })
 
