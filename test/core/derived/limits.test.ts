@@ -6,6 +6,9 @@ import { deriveText } from '../../../src-main/core/derived/derive-text.ts'
 import { sitesIn } from '../../../src-main/core/link-keeping/anchors.ts'
 import {
   editsPerChangeMax,
+  joinedEditsMax,
+  joinedGapMax,
+  separateEditsMax,
   withTextEdits,
 } from '../../../src-main/core/notes/writes/replacements.ts'
 import { openDocument } from '../../../src-main/logic/edits/opening.ts'
@@ -121,4 +124,50 @@ test('more edits than one change set holds are all made', () => {
   }))
   const edited = withTextEdits(document, edits, '2027-01-01T00:00:00.000Z')
   expect(edited.value.text === text.replaceAll('b', 'cd')).toBe(true)
+})
+
+/** Replaces each `b`, and says how many replacements the pending commands hold. */
+function withEachReplaced(text: string, insertOf: (at: number) => string = () => 'c') {
+  const log = new Log()
+  log.apply(create({ body: text }))
+  const document = openDocument({ noteId, client: '1', note: log.note, pending: null, version: 0 })
+  const edits = Array.from(text.matchAll(/b/g), ({ index }, at) => ({
+    from: index,
+    to: index + 1,
+    insert: insertOf(at),
+  }))
+  const { value } = withTextEdits(document, edits, '2027-01-01T00:00:00.000Z')
+  expect(value.text === applyEdits(text, edits)).toBe(true)
+  return value.pending.commands.flatMap(({ changes = [] }) => changes.filter(Array.isArray)).length
+}
+
+test('beyond `separateEditsMax`, edits that are near each other are joined', () => {
+  const full = 'b '.repeat(separateEditsMax)
+  const runs = separateEditsMax / joinedEditsMax
+  expect(withEachReplaced(full)).toBe(separateEditsMax)
+  expect(withEachReplaced(`${full}b${' '.repeat(joinedGapMax)}b`)).toBe(runs + 1)
+  expect(withEachReplaced(`${full}b${' '.repeat(joinedGapMax + 1)}b`)).toBe(runs + 2)
+})
+
+test('joined edits may insert more than one change holds', () => {
+  const text = 'b '.repeat(separateEditsMax + 1)
+  expect(withEachReplaced(text, () => '→'.repeat(30))).toBeLessThan(separateEditsMax)
+})
+
+test('joined edits give the same text as separate ones', () => {
+  const gaps = fc.constantFrom(
+    '',
+    ' ',
+    '😀\n',
+    ' '.repeat(joinedGapMax),
+    'a'.repeat(joinedGapMax + 1),
+  )
+  const inserts = fc.constantFrom('', 'b', 'cd', '😀', '\n')
+  const some = (each) => fc.array(each, { minLength: 1, maxLength: 7 })
+  const property = fc.property(some(gaps), some(inserts), (between, inserted) => {
+    const line = between.map((gap) => `b${gap}`).join('')
+    const text = line.repeat(Math.ceil((separateEditsMax + 1) / between.length))
+    withEachReplaced(text, (at) => inserted[at % inserted.length])
+  })
+  fc.assert(property, { ...cases(3), endOnFailure: true })
 })
