@@ -31,6 +31,8 @@ export const inlineMarksMax = 512
 const chunkMarks = 64
 /** In UTF-16 units. The nodes of a longer text or paragraph are packed, which costs time and saves memory. */
 export const unpackedLengthMax = 128 * 1024
+/** In UTF-16 units. In such a paragraph, a chunk also ends at a space after this much without a mark: tags and addresses need none. */
+export const unmarkedLengthMax = 2_048
 
 /** `parseMarkdown`, or a function that remembers its result. */
 export type Parse = (text: string) => Tree
@@ -101,6 +103,7 @@ function normalize(text: string): string {
 }
 
 const marks = /[\\*_~=[\]()<>`$%&^\n]/g
+const marksOrSpaces = new RegExp(`${marks.source}| `, 'g')
 
 /** Where the chunk that begins at `from` ends. */
 function chunkEnd(text: string, from: number): number {
@@ -108,10 +111,15 @@ function chunkEnd(text: string, from: number): number {
   let open = 0
   let isCode = false
   let lastOpening = from
-  marks.lastIndex = from
-  for (let mark = marks.exec(text), previous = from; mark !== null; mark = marks.exec(text)) {
+  const pattern = text.length > unpackedLengthMax ? marksOrSpaces : marks
+  pattern.lastIndex = from
+  for (let mark = pattern.exec(text), previous = from; mark !== null; mark = pattern.exec(text)) {
     const sign = mark[0]
     const at = mark.index
+    if (sign === ' ') {
+      if (at - previous > unmarkedLengthMax) return at
+      continue
+    }
     if (count >= chunkMarks && !isCode) {
       if (sign === '\n') return at
       const space = open === 0 ? text.slice(previous, at).indexOf(' ') : -1
@@ -137,6 +145,13 @@ function hasTooManyMarks(text: string): boolean {
   marks.lastIndex = 0
   for (let count = 0; marks.test(text); ) if (++count > inlineMarksMax) return true
   return false
+}
+
+/** A chunk that could not be divided must not be divided again. */
+function isChunked(text: string): boolean {
+  return (
+    hasTooManyMarks(text) || (text.length > unpackedLengthMax && chunkEnd(text, 0) < text.length)
+  )
 }
 
 function parseInChunks(context: InlineContext): number {
@@ -195,7 +210,7 @@ const bounded: MarkdownConfig = {
       name: 'Bounded',
       before: 'Escape',
       parse: (context, _next, position) =>
-        position === context.offset && hasTooManyMarks(context.text)
+        position === context.offset && isChunked(context.text)
           ? parseInChunks(context)
           : skipWords(context, position),
     },

@@ -52,6 +52,7 @@ const shapes = {
   'a deep list': () => filled(length, (at) => `${'  '.repeat(at % 40)}- - - - a\n`),
   'deep quotes': () => filled(length, (at) => `${'>'.repeat(at % 80)} a\n\n`),
   'quoted code': () => filled(length, () => '> a\n', '> ```\n'),
+  'equal tags': () => filled(length, () => '#a '),
   'equal tasks': () => filled(length, () => '- [ ] a\n'),
   'equal links': () => filled(length, () => '[[a]] '),
   'links to one note': () => filled(length, () => '[[Target]]\n'),
@@ -64,7 +65,7 @@ const shapes = {
   HTML: () => filled(length, () => '<b><img src=a>\n', '<div>\n'),
 }
 
-/** Each takes minutes, so the seed chooses one. `RUNS=17` tries all. */
+/** Each takes minutes, so the seed chooses one. `RUNS=18` tries all. */
 const names = Object.keys(shapes)
 const chosen = new Set(seedRange(1).map((seed) => names[seed % names.length]))
 

@@ -5,7 +5,12 @@ import { expect, test } from 'vitest'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { markedBlockLengthMax } from '../../../src-shared/markdown/long-blocks.ts'
 import { bufferLengthMax } from '../../../src-shared/markdown/packing.ts'
-import { parseAnew, parseMarkdown, unpackedLengthMax } from '../../../src-shared/markdown/parse.ts'
+import {
+  parseAnew,
+  parseMarkdown,
+  unmarkedLengthMax,
+  unpackedLengthMax,
+} from '../../../src-shared/markdown/parse.ts'
 import {
   markupBatchSize,
   plainTextOf,
@@ -145,4 +150,17 @@ test('a table beyond `wholeTableLengthMax` is a paragraph, with its links', () =
   expect(blockOf(table(wholeTableLengthMax))).toBe('Table')
   expect(blockOf(table(wholeTableLengthMax + 1))).toBe('Paragraph')
   expect(linksOf(table(wholeTableLengthMax + 1))).toMatchObject([{ path: 'Plan', label: 'c' }])
+})
+
+test('one long line of tags and addresses is parsed in chunks, and all are found', () => {
+  const count = unpackedLengthMax / 8
+  const text = `(${' #plum www.example.org'.repeat(count)} [[Plum jam]]`
+  expect(tagsOf(text)).toHaveLength(count)
+  expect(linksOf(text).at(-1).path).toBe('Plum jam')
+})
+
+test('in such a line, code with a space beyond `unmarkedLengthMax` is divided', () => {
+  const tagsAfter = (length: number) =>
+    tagsOf(`\`${'a'.repeat(length - 1)} #plum\`${' a'.repeat(unpackedLengthMax)}`).length
+  expect([tagsAfter(unmarkedLengthMax), tagsAfter(unmarkedLengthMax + 1)]).toEqual([0, 1])
 })
