@@ -153,16 +153,11 @@ export class FormerPaths {
   }
 }
 
-/** The name by which this record lets links find its content: a marker gives it a former path. */
-export function nameGivenBy(file: NamedFile): NamedFile {
-  return (isRenameMarker(file) ? parseMarker(file)?.from : undefined) ?? file
-}
-
 function isLive(record: FileRecord): boolean {
   return record.state !== 'purged'
 }
 
-function parseMarker<File extends NamedFile>(marker: File): Rename<File> | null {
+export function parseMarker<File extends NamedFile>(marker: File): Rename<File> | null {
   const [number, depth, ...names] = marker.path.slice(markerFolder.length).split('/')
   const from = names.slice(0, Number(depth)).join('/')
   const to = names.slice(Number(depth), -1).join('/')

@@ -6,7 +6,7 @@ import type { FileNames } from '../../../src-shared/files/links.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
-import { nameGivenBy } from '../attachments/former-paths.ts'
+import { isRenameMarker, parseMarker } from '../attachments/former-paths.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
 import type { NameChange, NamedNote, NoteNameChange } from './meanings-file.ts'
 import type { Memory, Progress } from './memory.ts'
@@ -242,6 +242,11 @@ export class OwnChanges {
       this.#ports.released(id)
     })
   }
+}
+
+/** The name by which this record lets links find its content: a rename's marker gives it a former path. */
+function nameGivenBy(file: NamedFile): NamedFile {
+  return (isRenameMarker(file) ? parseMarker(file)?.from : undefined) ?? file
 }
 
 /** For each content, when one of its records last changed. */
