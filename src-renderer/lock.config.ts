@@ -12,10 +12,17 @@ export default defineConfig({
   plugins: [react()],
   build: {
     target: 'chrome140',
-    assetsDir: 'lock',
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    rolldownOptions: { input: `${here}lock.html` },
+    rolldownOptions: {
+      input: `${here}lock.html`,
+      // Fonts and catalogs get the names that they have in the other build, so they are shipped once.
+      output: {
+        entryFileNames: 'lock/[name]-[hash].js',
+        assetFileNames: ({ names }) =>
+          `${names[0]?.endsWith('.css') ? 'lock' : 'assets'}/[name]-[hash][extname]`,
+      },
+    },
   },
 })
