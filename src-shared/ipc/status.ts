@@ -199,6 +199,8 @@ export const deviceStatus = namedObject('Status', () => ({
   waitingChanges: z.array(waitingChanges).optional(),
   /** The notes that wait to be indexed, rounded down to thousands. Queries are slower meanwhile, but complete. Absent: 0. */
   unindexedNotes: int.optional(),
+  /** The attachments that are not on this device yet. Files with the same content count once. Absent: 0. */
+  missingFiles: int.optional(),
   diagnostics,
 }))
 

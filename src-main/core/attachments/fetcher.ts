@@ -33,10 +33,10 @@ export const scanDebounceMs = 200
 const retryMs = 15_000
 
 export class Fetcher {
+  readonly backlog: FetchBacklog
   readonly #ports: FetcherPorts
   /** Offers each online peer once it has shown that it responds, so that a frozen one holds up no fetch. */
   readonly #answering: AnsweringPeers
-  readonly #backlog: FetchBacklog
   readonly #downloads: Downloads
   #cancelTimer: () => void = () => undefined
   #isScanning = false
@@ -53,7 +53,7 @@ export class Fetcher {
   constructor(ports: FetcherPorts) {
     this.#ports = ports
     this.#answering = new AnsweringPeers(ports.peers, ports.clock)
-    this.#backlog = new FetchBacklog(ports.clock)
+    this.backlog = new FetchBacklog(ports.clock)
     this.#downloads = new Downloads({
       clock: ports.clock,
       peers: this.#answering,
@@ -65,7 +65,7 @@ export class Fetcher {
 
   start(): void {
     this.#isClosed = false
-    this.#backlog.endPause()
+    this.backlog.endPause()
     this.scheduleScan()
   }
 
@@ -104,15 +104,10 @@ export class Fetcher {
     }
   }
 
-  /** Whether the content is missing because it does not fit. */
-  lacksRoom(hash: string): boolean {
-    return this.#backlog.lacksRoom(hash)
-  }
-
   /** Measures the disk, and fetches what fits by now. Null: every missing content fits, and the reserve is whole. */
   async measureShortage(): Promise<FileShortage | null> {
     if (await this.#measure()) this.scheduleScan()
-    return this.#backlog.shortage
+    return this.backlog.shortage
   }
 
   /** Throttles fetching for a moment, so that file transfers do not delay edits. */
@@ -154,7 +149,7 @@ export class Fetcher {
       this.#requested.find((hash) => missing.has(hash)) ?? queue.keys().next().value
     let isComplete = true
     for (const hash of missing.keys()) {
-      if (this.#backlog.fits(hash)) continue
+      if (this.backlog.fits(hash)) continue
       isComplete = false
       missing.delete(hash)
       queue.delete(hash)
@@ -163,7 +158,7 @@ export class Fetcher {
       const next = nextHash()
       if (next === undefined) break
       const size = missing.get(next) ?? 0
-      const fits = this.#backlog.fits(next)
+      const fits = this.backlog.fits(next)
       this.#large = !fits || size < pipedBytesMin ? null : { hash: next, isPreempted: false }
       if (!fits || !(await this.#fetch(next, size))) isComplete = false
       if (fits) await this.#measure()
@@ -207,12 +202,12 @@ export class Fetcher {
       spare = await room.spare('fetched')
     }
     const left = new Map(Array.from(missing, ([hash, size]) => [hash, needed(hash, size)]))
-    if (this.#backlog.replace(left, spare)) onRoomChanged()
+    if (this.backlog.replace(left, spare)) onRoomChanged()
   }
 
   /** Returns whether other contents fit than before. */
   async #measure(): Promise<boolean> {
-    const hasChanged = this.#backlog.setSpare(await this.#ports.room.spare('fetched'))
+    const hasChanged = this.backlog.setSpare(await this.#ports.room.spare('fetched'))
     if (hasChanged && !this.#isClosed) this.#ports.onRoomChanged()
     return hasChanged
   }
@@ -232,7 +227,7 @@ export class Fetcher {
         await this.#downloads.download(from, incoming)
         if (!incoming.isComplete) continue
         if (await incoming.finish()) {
-          this.#backlog.onFetched(hash, size)
+          this.backlog.onFetched(hash, size)
           onFetched(hash)
           return true
         }
@@ -251,10 +246,10 @@ export class Fetcher {
   /** Edits need the disk space more than a partial file does. */
   async #giveUp(hash: string, size: number, incoming: IncomingContent | null): Promise<void> {
     await incoming?.discard().catch(() => undefined)
-    this.#backlog.onProgress(hash, size)
+    this.backlog.onProgress(hash, size)
     await this.#measure()
-    if (!this.#backlog.fits(hash)) return
-    this.#backlog.onRefused(size)
+    if (!this.backlog.fits(hash)) return
+    this.backlog.onRefused(size)
     this.#ports.onRoomChanged()
   }
 
@@ -262,11 +257,11 @@ export class Fetcher {
   async #append(incoming: IncomingContent, bytes: Uint8Array, isSynced: boolean): Promise<void> {
     const { hash, size, at } = incoming
     await incoming.append(bytes, isSynced)
-    this.#backlog.onProgress(hash, size - incoming.at)
+    this.backlog.onProgress(hash, size - incoming.at)
     const isDue = Math.floor(incoming.at / remeasureBytes) > Math.floor(at / remeasureBytes)
     if (!isDue || incoming.isComplete) return
     await this.#measure()
-    if (!this.#backlog.fits(hash)) throw new DiskFailed('full', hash, 'the rest no longer fits')
+    if (!this.backlog.fits(hash)) throw new DiskFailed('full', hash, 'the rest no longer fits')
   }
 }
 

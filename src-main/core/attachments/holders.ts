@@ -114,16 +114,19 @@ export class Holders {
   /** True if this device lacks a content, or the last report of a member that is not away does not cover all contents. */
   isAnyLacking(away: readonly DeviceId[] = []): boolean {
     if (this.#ports.memberIds().some((id) => !away.includes(id) && this.isLacking(id))) return true
-    const here = this.#ports.here()
-    if (here === null || this.#isStillComplete(here)) return false
-    for (const { hash, state } of this.#ports.records()) {
-      if (state !== 'purged' && !here.has(hash)) return true
-    }
-    this.#lastCompleteCheck = { newest: this.#lastChangeIndex, held: here.size }
-    return false
+    return this.countMissing() > 0
   }
 
-  /** Whether every member is known to hold every content. It does not loop over the files, but relies on the last check by `isAnyLacking`. */
+  /** How many contents this device lacks; 0 until they have been listed. */
+  countMissing(): number {
+    const here = this.#ports.here()
+    if (here === null || this.#isStillComplete(here)) return 0
+    const { length } = this.#missing()
+    if (length === 0) this.#lastCompleteCheck = { newest: this.#lastChangeIndex, held: here.size }
+    return length
+  }
+
+  /** Whether every member is known to hold every content. It does not loop over the files, but relies on the last `countMissing`. */
   get isAllHeld(): boolean {
     const { here, memberIds, selfId } = this.#ports
     const held = here()
@@ -203,14 +206,16 @@ export class Holders {
   }
 
   #buildReport(): z.infer<typeof responseSchema> {
+    const lacks = this.#missing()
+    const isAll = this.#ports.here() !== null && lacks.length <= lackingMax
+    return { index: this.#ports.applied(), lacks: lacks.slice(0, lackingMax), isAll }
+  }
+
+  #missing(): readonly string[] {
     const here = this.#ports.here()
-    const lacks = new Set<string>()
-    let isAll = here !== null
-    for (const { hash, state } of this.#ports.records()) {
-      if (state === 'purged' || here?.has(hash)) continue
-      if (lacks.size === lackingMax) isAll = false
-      else lacks.add(hash)
-    }
-    return { index: this.#ports.applied(), lacks: [...lacks], isAll }
+    const missing = new Set<string>()
+    for (const { hash, state } of this.#ports.records())
+      if (state !== 'purged' && !here?.has(hash)) missing.add(hash)
+    return [...missing]
   }
 }

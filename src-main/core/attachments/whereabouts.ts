@@ -24,7 +24,7 @@ interface Parts {
   readonly exchange: Exchange
   /** Hashes of the contents on this device; null until they have been listed. */
   readonly here: ReadonlySet<string> | null
-  readonly fetcher: { lacksRoom(hash: string): boolean }
+  readonly fetcher: { readonly backlog: { lacksRoom(hash: string): boolean } }
 }
 
 export class Whereabouts {
@@ -116,7 +116,7 @@ export class Whereabouts {
       isHere,
       ...(isDataFile(record) && { note: record.note }),
       ...(record.beforeChanges !== undefined && { isChangePending: true }),
-      ...(!isHere && this.#parts.fetcher.lacksRoom(hash) && { lacksRoom: true }),
+      ...(!isHere && this.#parts.fetcher.backlog.lacksRoom(hash) && { lacksRoom: true }),
       holders: holders.length,
       members: members.length,
       on: holders.map(deviceName),

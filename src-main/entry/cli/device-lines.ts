@@ -26,6 +26,9 @@ export function statusLines(status: Status): readonly string[] {
     outbox.files
       ? `Changed here, not synced yet: ${formatCount(outbox.files, 'attachment')}`
       : null,
+    status.missingFiles
+      ? `Not on this device yet: ${formatCount(status.missingFiles, 'attachment')}`
+      : null,
     trouble === sentence ? null : trouble,
     loss,
     upgrade,

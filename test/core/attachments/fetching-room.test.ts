@@ -73,7 +73,7 @@ test('small files come first, and one that lacks a byte is not requested until i
   await pass(60_000)
   expect(state.started).toEqual([10, 30, 200])
   expect(await fetcher.measureShortage()).toEqual({ files: 1, bytes: 1 })
-  expect([200, 500].map((size) => fetcher.lacksRoom(hashOf(size)))).toEqual([false, true])
+  expect([200, 500].map((size) => fetcher.backlog.lacksRoom(hashOf(size)))).toEqual([false, true])
   state.room++
   expect(await fetcher.measureShortage()).toBeNull()
   await pass()

@@ -1,8 +1,10 @@
-/** What `quire status` says of the mirror and of backups. */
+/** What `quire status` says of the mirror, of backups and of attachments. */
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { statusLines } from '../../../src-main/entry/cli/device-lines.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
-import { Household } from '../../app/support/devices.ts'
+import { Household, until, value } from '../../app/support/devices.ts'
 
 const house = new Household()
 afterAll(() => house.close())
@@ -51,4 +53,25 @@ test('the changes that wait for a majority are listed', async () => {
   expect(statusLines({ ...status, waitingChanges })).toContain(
     'Waits for a majority: Delete “Plan” permanently',
   )
+})
+
+test('a device that is alone says how many attachments have not arrived, until they do', async () => {
+  const [deskDir, laptopDir] = [await house.newDir(), await house.newDir()]
+  const desk = await house.start('Desk', deskDir)
+  const files = { 'lease.txt': 'The rent', 'lease copy.txt': 'The rent', 'menu.txt': 'Soup' }
+  for (const [name, text] of Object.entries(files))
+    value(await desk.files.put(name, [Buffer.from(text)], { ms: 10_000 }))
+  const joining = await house.start('Laptop', laptopDir)
+  await house.pair(desk, joining)
+  const isWhole = async (device) =>
+    (await device.status()).sentence === 'All notes are on both devices.'
+  await until('the files have arrived', () => isWhole(joining))
+  await Promise.all([house.stop(desk), house.stop(joining)])
+  await rm(join(laptopDir, 'files'), { recursive: true })
+
+  const laptop = await house.start('Laptop', laptopDir)
+  expect(statusLines(await laptop.status())).toContain('Not on this device yet: 2 attachments')
+  await house.start('Desk', deskDir)
+  await until('the files have arrived again', () => isWhole(laptop))
+  expect(await laptop.status()).not.toHaveProperty('missingFiles')
 })

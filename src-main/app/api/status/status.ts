@@ -97,6 +97,7 @@ function statusOf(input: StatusInput): Status {
   const failure = failureText(member.self.failure)
   const diagnostics = diagnosticsOf(member)
   const unindexedNotes = member.derived.backlog.roughSize
+  const missingFiles = member.attachments.holders.countMissing()
   const update = awaitedUpdate(member)
   const waitingChanges = waitingChangesOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
@@ -128,6 +129,7 @@ function statusOf(input: StatusInput): Status {
     ...(waitingChanges.length > 0 && { waitingChanges }),
     ...(update === null ? {} : textField('awaitedUpdate', update)),
     ...(unindexedNotes > 0 && { unindexedNotes }),
+    ...(missingFiles > 0 && { missingFiles }),
     keptNotes: member.keptNotes.all,
     renamesStamp: member.renames.stamp,
     ...textField('sentence', sentence(groupView(input, commands + waitingFilesOf(member)))),
