@@ -120,9 +120,9 @@ export async function startWindow(
     editRecovery.now()
   })
   bridge.onLeaving(async () => {
-    // The desktop app quits without a `pagehide`.
-    workspace.save()
     const left = await unconfirmed.handOver().finally(closing)
+    // The desktop app quits without a `pagehide`. A property's draft has moved the cursor by now.
+    workspace.save()
     if (left === null) await finishTitleLine(services)
     return left
   })

@@ -55,6 +55,24 @@ test('in every field, Escape removes the draft, and leaving the page saves it', 
   await expect(offerIn(page)).toHaveCount(0)
 })
 
+test('the cursor keeps its place in the text when a reload saves a property’s draft', async ({
+  page,
+  device,
+}) => {
+  await device.add({ title: 'Roof', body: '---\nstatus: open\n---\nCall the plumber' })
+  page.on('dialog', (dialog) => void dialog.accept())
+  await page.goto(device.open)
+  const text = page.locator('.cm-content')
+  await text.getByText('Call the plumber').click()
+  await page.keyboard.press('End')
+  await field(page, 'status').fill('open until Friday')
+  await page.reload()
+  await expect(field(page, 'status')).toHaveValue('open until Friday')
+  await expect(text).toBeFocused()
+  await page.keyboard.type(' today')
+  await expect(text).toContainText('Call the plumber today')
+})
+
 test('a refused name is offered until it is corrected, or its note is deleted', async ({
   page,
   device,

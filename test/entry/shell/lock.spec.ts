@@ -95,6 +95,34 @@ test('the shortcut saves the typing and leaves only the lock window, and unlocki
   expect(await menuLabels(shell, 'app')).toContain('&File')
 })
 
+test('the cursor keeps its place in the text when locking saves a property’s draft', async ({
+  machine,
+}) => {
+  const { display } = machine
+  const { ids } = await withEncryptedNotes(
+    machine,
+    '---\nstatus: open\n---\nDiary\nQuinces are ripe',
+  )
+  const { shell, api, page } = await openUnlocked(machine, 'Diary')
+  await page.getByText('Quinces are ripe').last().click()
+  await display.keys('End')
+  await page.getByLabel('status', { exact: true }).click()
+  await display.keys('End')
+  await display.type(' until Friday')
+  await expect(page.getByLabel('status', { exact: true })).toHaveValue('open until Friday')
+  await api.call('POST /v1/lock')
+  await lockWindow(machine, shell.app)
+  await shell.until('the windows to be destroyed', ({ windows }) => windows().length === 1)
+
+  await unlock(machine, shell.app)
+  await display.focus(await display.window('Diary · Quire'))
+  await expect((await shell.app.page()).locator('.cm-content')).toBeFocused()
+  await display.type(' now')
+  await expect
+    .poll(() => api.call('GET /v1/notes/{id}', { id: ids[0] }))
+    .toMatchObject({ body: '---\nstatus: open until Friday\n---\nDiary\nQuinces are ripe now' })
+})
+
 test('the API locks and unlocks the windows, an open question closes, and closing the lock window quits', async ({
   machine,
 }) => {
