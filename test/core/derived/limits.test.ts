@@ -11,7 +11,9 @@ import {
   separateEditsMax,
   withTextEdits,
 } from '../../../src-main/core/notes/writes/replacements.ts'
+import { withRewrites } from '../../../src-main/core/notes/writes/rewrites.ts'
 import { openDocument } from '../../../src-main/logic/edits/opening.ts'
+import { push } from '../../../src-main/logic/edits/window-steps.ts'
 import { planTagRename, retaggingEdits } from '../../../src-shared/links/inline-tags.ts'
 import { planRepair, repairEdits } from '../../../src-shared/links/link-repair.ts'
 import { NameTable } from '../../../src-shared/links/name-table.ts'
@@ -25,8 +27,10 @@ import {
   uncutLengthMax,
 } from '../../../src-shared/markdown/limits.ts'
 import { tasksOf } from '../../../src-shared/markdown/structure.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import { parts } from '../../../src-shared/notes/query.ts'
-import { create, Log, noteId } from '../../logic/replicated/commands.ts'
+import { Desk } from '../../logic/edits/desk.ts'
+import { create, Log, noteId, one, two } from '../../logic/replicated/commands.ts'
 import { cases } from '../../support/volume.ts'
 import { exampleNote } from '../note-files/example-notes.ts'
 
@@ -171,3 +175,29 @@ test('joined edits give the same text as separate ones', () => {
   })
   fc.assert(property, { ...cases(3), endOnFailure: true })
 })
+
+test.each(['before', 'after'])(
+  'what another device types and deletes between joined edits stays, if it reaches the log %s them',
+  { timeout: 600_000 },
+  (order) => {
+    const beds = Array.from({ length: separateEditsMax + 1 }, (_, at) => `[[a]] ${at}\n`).join('')
+    const edited = beds
+      .replace(' 501\n', ' 501 needs water\n')
+      .replace(' 70003\n', '\n')
+      .replace('[[a]] 90005\n', '')
+    const log = new Log()
+    const renaming = Desk.create(log, one, beds).settle()
+    const typing = Desk.open(log, two)
+    const edits = Array.from(beds.matchAll(/a/g), ({ index }) => ({
+      from: index,
+      to: index + 1,
+      insert: 'Yard',
+    }))
+    renaming.document = withRewrites(renaming.document, edits, renaming.now).value
+    const steps = [{ author: 'window', changes: diff(beds, edited) }]
+    typing.document = push(typing.document, typing.document.version, steps, typing.now).value
+    for (const desk of order === 'before' ? [typing, renaming] : [renaming, typing]) desk.settle()
+    expect(log.note.body === edited.replaceAll('[[a]]', '[[Yard]]')).toBe(true)
+    expect(log.note.conflicts).toEqual([])
+  },
+)
