@@ -97,5 +97,5 @@ function removalOf(passages: readonly RemovedPassage[], after: string): Remerged
     const rejected = { from, to, text: after.slice(from, to) }
     return { ...passage, swaps: { mine: [], theirs: [{ rejected, chosen: theirs }] } }
   })
-  return { conflicts }
+  return { result: after, conflicts }
 }

@@ -28,7 +28,8 @@ export interface Conflict extends Span {
 }
 
 export interface Remerged {
-  /** The ranges are in the merge's result. */
+  /** The text that the merge produced, which the ranges are in. */
+  readonly result: string
   readonly conflicts: readonly Conflict[]
 }
 
@@ -77,7 +78,7 @@ export function remerge(
       swaps,
     })
   }
-  return { conflicts }
+  return { result, conflicts }
 }
 
 /** With their repeating tasks settled, unless that would hide a conflict which only the originals show. */

@@ -30,7 +30,7 @@ import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Document } from '../../logic/edits/document.ts'
-import { mapRange } from '../../logic/edits/map-range.ts'
+import { isAltered, mapRange } from '../../logic/edits/map-range.ts'
 import { boundedDiff } from '../../logic/edits/queue.ts'
 import { isRemoval } from '../../logic/edits/removal.ts'
 import { resolve, unreviewedOf } from '../../logic/edits/resolving.ts'
@@ -171,10 +171,21 @@ function currentConflicts(
 ): readonly CurrentConflict[] | null {
   const merged = history.merges.get(index)
   if (merged === undefined || 'kind' in merged) return null
-  const since = changesSince(history, document, rev)
-  if (since === null) return null
+  const steps = changesSince(history, document, rev)
+  if (steps === null) return null
+  let netChanges: Changes | undefined
+  /** Edits that were taken back, as by an undo or a restore, would leave the ranges around the wrong words. */
+  const changesFor = (conflict: Span): readonly Changes[] => {
+    const passage = merged.result.slice(conflict.from, conflict.to)
+    const { from, to } = steps.reduce(mapRange, conflict)
+    const isUntouched = to - from === passage.length && !isAltered(conflict, steps)
+    if (isUntouched || !document.text.includes(passage)) return steps
+    netChanges ??= boundedDiff(merged.result, document.text)
+    return isAltered(conflict, [netChanges]) ? steps : [netChanges]
+  }
   const found: CurrentConflict[] = []
   for (const { swaps, ...conflict } of merged.conflicts) {
+    const since = changesFor(conflict)
     const now = since.reduce<Span>(mapRange, conflict)
     if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
     const textIfChosen = (side: 'mine' | 'theirs') =>

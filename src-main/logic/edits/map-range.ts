@@ -8,6 +8,21 @@ export function mapRange(range: Span, changes: Changes): Span {
   return { from: startAfter(changes, range.from), to: endAfter(changes, range.to) }
 }
 
+/** Whether one of the consecutive change sets alters the text within the range. An insertion at an edge does not. */
+export function isAltered(range: Span, steps: readonly Changes[]): boolean {
+  let now = range
+  for (const changes of steps) {
+    let from = 0
+    for (const section of changes) {
+      const to = from + (typeof section === 'number' ? section : section[0])
+      if (typeof section !== 'number' && from < now.to && to > now.from) return true
+      from = to
+    }
+    now = mapRange(now, changes)
+  }
+  return false
+}
+
 function startAfter(changes: Changes, position: number): number {
   let before = 0
   let after = 0

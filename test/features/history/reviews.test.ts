@@ -1,4 +1,5 @@
 /** What a review shows of a merge, and how a choice changes the text. */
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { reviewedElsewhere } from '../../../src-main/core/notes/writes/write-requests.ts'
 import { withMerges } from '../../../src-main/features/history/recorded-merges.ts'
@@ -7,11 +8,13 @@ import { advance } from '../../../src-main/logic/edits/advance.ts'
 import { noOffload, type Offload } from '../../../src-main/logic/scheduling/offload.ts'
 import { historyOf } from '../../../src-main/storage/history-files/note-history.ts'
 import type { ConflictChoice, Review } from '../../../src-shared/ipc/history.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import type { ReviewChoice } from '../../../src-shared/notes/replicated/command.ts'
 import { conflictRecordLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { Desk } from '../../logic/edits/desk.ts'
 import { Log, one, two } from '../../logic/replicated/commands.ts'
+import { cases } from '../../support/volume.ts'
 
 const body = 'eggs\nmilk\nbread\nsalt\n'
 
@@ -114,6 +117,49 @@ test('later local and remote edits shift the conflicts and are preserved', async
   expect(await reviewsAt(mine)).toMatchObject([{ places: [{ now: 'oat milk x2' }, {}] }])
   await chooseAndSettle(mine, '3', 'mine')
   expect(log.note.body).toBe('# Theirs, indeed\neggs\noat milk\nbread of rye, sliced\nsalt (sea)\n')
+})
+
+test('a restore and its undo leave a conflict’s two sentences as they were', async () => {
+  const log = new Log()
+  const original = 'Packing\nThe bag can be very small.'
+  Desk.create(log, '1009', original).settle()
+  const [mine, theirs] = [one, two].map((client) => Desk.open(log, client))
+  theirs.edit(diff(original, original.replace('very small', 'extremely heavy'))).settle()
+  mine.edit(diff(original, original.replace('very small', 'rather tiny')))
+  mine.document = advance(mine.document, log.note, [], Infinity)
+  const both = mine.settle().text
+  mine.edit(diff(both, original)).settle().edit(diff(original, both)).settle()
+  expect(await reviewsAt(mine)).toMatchObject([
+    { places: [{ now: both.slice('Packing\n'.length) }] },
+  ])
+  await chooseAndSettle(mine, '3', 'theirs')
+  expect(log.note.body).toBe('Packing\nThe bag can be extremely heavy.')
+})
+
+test('[H10] edits that were taken back change neither a review nor what its choices give', async () => {
+  const position = fc.nat(text.length)
+  const typedOver = fc
+    .tuple(position, position, fc.constantFrom('', 'salt', '\nmilk\n', 'x'))
+    .map(([a, b, insert]) => text.slice(0, Math.min(a, b)) + insert + text.slice(Math.max(a, b)))
+  const detours = fc.array(fc.oneof(typedOver, fc.constantFrom(body, '')), { maxLength: 3 })
+  const heading = fc.constantFrom('', 'Shopping\n')
+  const property = fc.asyncProperty(
+    detours,
+    heading,
+    fc.boolean(),
+    async (texts, top, isSynced) => {
+      const [direct, indirect] = [[], texts].map((between) => {
+        const { mine } = merged()
+        for (const next of [...between, text, top + text]) {
+          if (next !== mine.text) mine.edit(diff(mine.text, next))
+          if (isSynced) mine.settle()
+        }
+        return mine
+      })
+      expect(await reviewsAt(indirect)).toEqual(await reviewsAt(direct))
+    },
+  )
+  await fc.assert(property, cases(20))
 })
 
 test('each conflict has its own choice, and all are applied as one change', async () => {
