@@ -56,7 +56,8 @@ test('the changes that wait for a majority are listed', async () => {
 })
 
 test('a device that is alone says how many attachments have not arrived, until they do', async () => {
-  const [deskDir, laptopDir] = [await house.newDir(), await house.newDir()]
+  const deskDir = await house.newDir()
+  const laptopDir = await house.newDir()
   const desk = await house.start('Desk', deskDir)
   const files = { 'lease.txt': 'The rent', 'lease copy.txt': 'The rent', 'menu.txt': 'Soup' }
   for (const [name, text] of Object.entries(files))
