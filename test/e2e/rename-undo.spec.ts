@@ -107,3 +107,22 @@ test('a first title that changes links is not called a rename', async ({ page, d
   await expect(page.locator('.notice')).toHaveText(/^Updated links in 1 note\./)
   await expect.poll(() => device.text(index)).toBe('Index\n[[House/Plan]]')
 })
+
+for (const [what, note] of Object.entries({
+  'a title': { title: 'Jazz', body: 'Records' },
+  'a first line': { body: 'Jazz\nRecords' },
+})) {
+  test(`F2 takes every key of a name that begins with the old one, for ${what}`, async ({
+    page,
+    device,
+  }) => {
+    const index = await device.add({ body: 'Index\n[[Jazz]]', age: 5 })
+    await device.add(note)
+    await page.goto(device.open)
+    await page.locator('.cm-content').getByText('Records').click()
+    await press(page, 'F2')
+    await expect(page.getByRole('textbox', { name: 'Title' })).toBeFocused()
+    await page.keyboard.type('Jazz music\n', { delay: 30 })
+    await expect.poll(() => device.text(index)).toBe('Index\n[[Jazz music]]')
+  })
+}

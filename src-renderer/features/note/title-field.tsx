@@ -53,6 +53,8 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
   const field = useRef<HTMLTextAreaElement>(null)
   const seen = useRef<Seen>({ shown: '', explicit: null, line: null })
   const isClicked = useRef(false)
+  /** Unlike the draft, it stays when the typed text equals the title. */
+  const isTyped = useRef(false)
   const isReading = useIsReading()
   /** The Rename command works in the reading view too. */
   const [isRenaming, setRenaming] = useState(false)
@@ -119,6 +121,7 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     },
     original: title,
     onStart: () => {
+      isTyped.current = true
       // A note that was just created may not be listed yet.
       const unlisted = note === undefined && opened?.titleDerived === false ? opened.title : null
       seen.current = { shown: title, explicit: given || unlisted, line: lineText() }
@@ -126,15 +129,17 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     save: ({ text }) => save(text.trim()),
   })
   // Rename may come before the note's text, and so before the title that typing is to replace.
-  const isUntouched = isRenaming && title !== '' && draft.text === null
+  const hasTitleToReplace = isRenaming && title !== ''
   useLayoutEffect(() => {
-    if (isUntouched && document.activeElement === field.current) field.current?.select()
-  }, [isUntouched])
+    if (hasTitleToReplace && !isTyped.current && document.activeElement === field.current)
+      field.current?.select()
+  }, [hasTitleToReplace])
   const finish = (): void => {
     void draft.commit()
     setFocused(false)
     setRenaming(false)
     isClicked.current = false
+    isTyped.current = false
   }
   const keys = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const hasModifier = event.shiftKey || event.altKey || event.ctrlKey || event.metaKey
