@@ -50,6 +50,13 @@ export function addHashSuffix(name: string, hash: string): string {
   return `${stem}-${hash.slice(0, hashDigits)}${ending}`
 }
 
+/** The name as it was chosen. Digits that are not this content's hash stay. */
+export function withoutHashSuffix(name: string, hash: string): string {
+  const { stem, ending } = splitName(name)
+  const suffix = `-${hash.slice(0, hashDigits)}`
+  return stem.endsWith(suffix) ? stem.slice(0, -suffix.length) + ending : name
+}
+
 /** `name (label).ext`, shortened so that a number still fits. */
 export function addLabel(name: string, label: string): string {
   const { stem, ending } = splitName(name)

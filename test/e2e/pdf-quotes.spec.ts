@@ -1,5 +1,7 @@
+import { createHash } from 'node:crypto'
 import { expect, type Page } from '@playwright/test'
 import { quotePagesMax } from '../../src-renderer/features/pdf/quotes/passages.ts'
+import { addHashSuffix } from '../../src-shared/files/choosing.ts'
 import { pdfOf, samplePdf } from '../support/sample-pdfs.ts'
 import { type EditorPage, test } from './support/editor-page.ts'
 import { manualPdf } from './support/handmade-pdfs.ts'
@@ -192,6 +194,15 @@ test('a turned page is quoted into a new note if none is beside it', async ({ ed
   await expect.poll(() => highlightedText(sheet(page, 2))).toBe('Descaling')
   await page.getByRole('button', { name: 'Highlights' }).click()
   await expect(page.locator('.pdf-highlight-note')).toHaveText('Notes on a')
+})
+
+test('a PDF that was added offline is cited without its suffix', async ({ editor, page }) => {
+  const name = addHashSuffix('lease.pdf', createHash('sha256').update(paper).digest('hex'))
+  await editor.device.attach(name, paper)
+  await editor.open(`Read [[${name}|the paper]].\n\nEnd`)
+  await editor.click('the paper')
+  await page.getByRole('button', { name: 'Quote in note' }).click()
+  await expect(editor.content).toContainText(/Notes on lease\W+lease, p\. 1/)
 })
 
 test('a canvas beside the PDF makes room for a new note', async ({ editor, page }) => {

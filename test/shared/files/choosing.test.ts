@@ -3,6 +3,7 @@ import {
   addHashSuffix,
   numberUntilFree,
   portableFileName,
+  withoutHashSuffix,
 } from '../../../src-shared/files/choosing.ts'
 import { validateFile } from '../../../src-shared/files/file.ts'
 
@@ -31,6 +32,12 @@ test('the longest name keeps its ending, and fits with a number too', () => {
   )
   const file = { source: '', path, hash: 'f'.repeat(64), size: 1, type: 'image/jpeg' }
   expect([name.endsWith('.jpeg'), validateFile(file)]).toEqual([true, null])
+})
+
+test('only the suffix of a file’s own content is left out of its name', () => {
+  const hash = '4d9666c46b'.padEnd(64, '0')
+  expect(withoutHashSuffix(addHashSuffix('Papers/spec.pdf', hash), hash)).toBe('Papers/spec.pdf')
+  expect(withoutHashSuffix('invoice-2027010500.pdf', hash)).toBe('invoice-2027010500.pdf')
 })
 
 test('a name that is taken gets the first number that is free', () => {

@@ -2,6 +2,7 @@
 import { EditorSelection } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { withoutHashSuffix } from '../../../../src-shared/files/choosing.ts'
 import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
@@ -108,16 +109,20 @@ async function printedNumber(pdf: PDFDocumentProxy, page: number): Promise<strin
   return pageNumber.exec(labels?.[page - 1] ?? '')?.[0] ?? String(page)
 }
 
+function citedName({ path, hash }: FileInfo): string {
+  return stemOf(withoutHashSuffix(path, hash))
+}
+
 async function withLinks(
-  { ports, pdf, file: { path } }: QuotedPdf,
+  { ports, pdf, file }: QuotedPdf,
   excerpts: readonly Excerpt[],
   from: LinkOrigin | undefined,
 ): Promise<readonly QuotePart[] | null> {
   const parts: QuotePart[] = []
   for (const { page, selection, words } of excerpts) {
     const number = await printedNumber(pdf, page)
-    const label = t('{name}, p. {page}', { name: stemOf(path), page: number })
-    const request = { path, page, selection: selection && [...selection], label, from }
+    const label = t('{name}, p. {page}', { name: citedName(file), page: number })
+    const request = { path: file.path, page, selection: selection && [...selection], label, from }
     const { link } = await ports.bridge.call('files/page-link', request)
     if (link === null) return null
     parts.push({ words, link })
@@ -139,7 +144,7 @@ export async function editorBeside(workspace: Workspace, file: FileInfo): Promis
   const view = await new Promise<EditorView>((resolve) => editors.whenVisible(key, resolve))
   if (withNote !== undefined) return view
   // Otherwise the quote would be the note's title.
-  const title = `# ${escapeMarkdown(t('Notes on {name}', { name: stemOf(file.path) }))}`
+  const title = `# ${escapeMarkdown(t('Notes on {name}', { name: citedName(file) }))}`
   view.dispatch({ changes: { from: 0, insert: title }, selection: { anchor: title.length } })
   return view
 }
