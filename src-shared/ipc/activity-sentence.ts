@@ -102,7 +102,7 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
     case 'attachments':
       return message(
         'activity.attachments',
-        '{device} added or replaced {count, plural, one {# attachment} other {# attachments}}',
+        '{device} added, renamed or replaced {count, plural, one {# attachment} other {# attachments}}',
         { count, device },
       )
     case 'file-not-renamed':

@@ -6,6 +6,7 @@ import { isTrashRecord } from '../../../src-shared/notes/edited-in-trash.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { hasMarks } from '../../core/attachments/data-notes/merge-marks.ts'
+import { isRenameMarker } from '../../core/attachments/former-paths.ts'
 import { authorIn } from '../../logic/edits/parcels/authors.ts'
 import type { Stamp } from '../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
@@ -58,7 +59,8 @@ export class Arrivals {
       if (command.kind === 'files.mark') return
       const author = this.#authorOf(command)
       if (author === selfId) return
-      const count = command.kind === 'files.add' ? result.changed.length : 1
+      const added = result.changed.filter((file) => !isRenameMarker(file))
+      const count = command.kind === 'files.add' ? added.length : 1
       for (let n = 0; n < count; n++) this.#add('attachments', author, `${index} ${n}`, index)
     }
     if (applied.kind !== 'note' || applied.result.kind !== 'applied') return

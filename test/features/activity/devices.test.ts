@@ -35,6 +35,14 @@ async function pair() {
   return { desktop, laptop, deskDir, lapDir }
 }
 
+test('the rename of an attachment counts once', async () => {
+  const { desktop, laptop } = await pair()
+  value(await desktop.files.put('scan.txt', [Buffer.from('The rent')], wait))
+  await shows(laptop, 'Desktop added, renamed or replaced 1 attachment')
+  value(await run(laptop, 'files/rename', { path: 'scan.txt', to: 'lease.txt' }, wait))
+  await shows(desktop, 'Laptop added, renamed or replaced 1 attachment')
+})
+
 test('arrivals are listed with their present titles, and a restart repeats nothing', async () => {
   const { desktop, laptop, deskDir } = await pair()
   await until('Laptop is there', async () => (await eventsOn(desktop))[0]?.kind === 'online')
