@@ -11,6 +11,7 @@ import { ManualLink } from '../../workspace/manual-link.tsx'
 import { Counted, FileList } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import { type ImportState, type Imports, isUndoable, useImports } from './imports.ts'
+import '../../ui/progress.css'
 import './import.css'
 
 export function ImportDialog() {
@@ -129,7 +130,7 @@ function Progress({ state }: { readonly state: Extract<ImportState, { kind: 'run
       <div className="dialog-body">
         <p role="status">{message[step]}</p>
         <progress
-          className="dialog-progress"
+          className="progress-bar"
           aria-label={titles[step]}
           {...(total > 0 ? { value: done, max: total } : {})}
         />

@@ -5,6 +5,7 @@ import { passphraseLengthMax } from '../../../src-shared/ipc/backup-passphrase.t
 import type { LockView } from '../../../src-shared/ipc/desktop.ts'
 import type { ConversionProgress } from '../../../src-shared/ipc/encryption.ts'
 import { Button } from '../../ui/button.tsx'
+import '../../ui/progress.css'
 import './lock-screen.css'
 
 type Asking = Extract<LockView, { kind: 'asking' }>
@@ -111,7 +112,7 @@ function Converting({ isEncrypting, doneBytes, totalBytes }: ConversionProgress)
   return (
     <Frame title={title}>
       <progress
-        className="dialog-progress"
+        className="progress-bar"
         aria-label={title}
         value={doneBytes}
         max={Math.max(1, totalBytes)}

@@ -13,6 +13,7 @@ import { createStoredChoice, createStoredFlag } from '../../../ui/stored.ts'
 import { type Remark, type RemarkKind, remarkTitles } from './remarks.ts'
 import type { PaperSize } from './request.ts'
 import { type WordInput, wordFile } from './word-file.ts'
+import '../../../ui/progress.css'
 import './word-dialog.css'
 
 type Step =
@@ -97,7 +98,7 @@ function WordDialog({ input, onClose }: DialogProps & { readonly input: WordInpu
           <>
             <p role="status">{t('Making the Word file…')}</p>
             <progress
-              className="dialog-progress"
+              className="progress-bar"
               aria-label={t('Making the Word file…')}
               value={step.share}
             />
