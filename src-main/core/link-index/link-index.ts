@@ -8,7 +8,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
-import { keysOf, linkKey, linkKeys, NameTable } from '../../../src-shared/links/name-table.ts'
+import { keysOf, linkKey, NameTable } from '../../../src-shared/links/name-table.ts'
 import { deepCopy, type TextInfo, unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, type TextNames } from '../../../src-shared/links/text-names.ts'
@@ -17,6 +17,7 @@ import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import { infoIn } from './compact-info.ts'
 import { DataLinks, type DataLinksPorts } from './data-links.ts'
+import { Linkers } from './linkers.ts'
 import type { NoteReader, ReadNote } from './note-reader.ts'
 import { UnreadLinks, unreadScannedMax } from './unread-links.ts'
 import { sliceMs, WorkQueue } from './work-queue.ts'
@@ -60,8 +61,7 @@ export class LinkIndex implements NoteObserver {
   readonly dataLinks: DataLinks
   readonly #ports: LinkIndexPorts
   readonly #notes = new Map<NoteId, IndexedNote>()
-  /** The notes that hold a link with this key. */
-  readonly #linkers = new Map<string, NoteId[]>()
+  readonly #linkers = new Linkers()
   readonly #unnamed = new WorkQueue((id) => this.#name(id))
   readonly #unread = new WorkQueue((id) => this.#read(id))
   readonly #unreadLinks: UnreadLinks
@@ -157,7 +157,7 @@ export class LinkIndex implements NoteObserver {
 
   /** The notes, in the trash or not, with a link that has one of these keys. */
   linkersWith(keys: ReadonlySet<string>): ReadonlySet<NoteId> {
-    return new Set([...keys].flatMap((key) => this.#linkers.get(key) ?? []))
+    return new Set([...keys].flatMap((key) => this.#linkers.of(key)))
   }
 
   /** Whether a link, also in the trash, may mean one of these. Answers at once, and errs towards true. */
@@ -165,7 +165,7 @@ export class LinkIndex implements NoteObserver {
     this.#fill()
     if (this.#unreadLinks.mayExist()) return true
     return (
-      this.#linkers.size > 0 && [...this.#keysOf(targets)].some((key) => this.#linkers.has(key))
+      !this.#linkers.isEmpty && [...this.#keysOf(targets)].some((key) => this.#linkers.has(key))
     )
   }
 
@@ -315,21 +315,7 @@ export class LinkIndex implements NoteObserver {
   #setText(id: NoteId, info: TextInfo | null, stamp: number | null): null {
     const note = this.#notes.get(id)
     if (note === undefined) return null
-    const keysIn = (text: TextInfo | null) =>
-      new Set(text?.links.flatMap((packed) => linkKeys(packed.slice(1))))
-    const before = keysIn(note.text)
-    const after = keysIn(info)
-    for (const key of before) {
-      const linkers = after.has(key) ? undefined : this.#linkers.get(key)
-      linkers?.splice(linkers.indexOf(id), 1)
-      if (linkers?.length === 0) this.#linkers.delete(key)
-    }
-    for (const key of after) {
-      if (before.has(key)) continue
-      const linkers = this.#linkers.get(key)
-      if (linkers === undefined) this.#linkers.set(key, [id])
-      else linkers.push(id)
-    }
+    this.#linkers.update(id, note.text?.links ?? none, info?.links ?? none)
     const tagsIn = (text: TextInfo | null) =>
       JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none, text?.cut ?? none])
     const isRetagged = tagsIn(note.text) !== tagsIn(info)

@@ -1,0 +1,50 @@
+/** The notes that hold a link with a key. One note may have half a million keys, so none is copied without need. */
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { linkKeys } from '../../../src-shared/links/name-table.ts'
+
+export class Linkers {
+  /** Most keys have one note, which then stands without an array. */
+  readonly #byKey = new Map<string, NoteId | NoteId[]>()
+
+  get isEmpty(): boolean {
+    return this.#byKey.size === 0
+  }
+
+  has(key: string): boolean {
+    return this.#byKey.has(key)
+  }
+
+  of(key: string): readonly NoteId[] {
+    const held = this.#byKey.get(key) ?? []
+    return typeof held === 'string' ? [held] : held
+  }
+
+  /** `before` and `after` are the note's packed links. */
+  update(id: NoteId, before: readonly string[], after: readonly string[]): void {
+    const isHeld = new Map<string, boolean>()
+    for (const key of keysIn(after)) isHeld.set(key, false)
+    for (const key of keysIn(before)) {
+      if (isHeld.has(key)) isHeld.set(key, true)
+      else this.#remove(key, id)
+    }
+    for (const [key, isKnown] of isHeld) if (!isKnown) this.#add(key, id)
+  }
+
+  #add(key: string, id: NoteId): void {
+    const held = this.#byKey.get(key)
+    if (held === undefined) this.#byKey.set(key, id)
+    else if (typeof held === 'string') this.#byKey.set(key, [held, id])
+    else held.push(id)
+  }
+
+  /** Several links may have one key, so the note may be removed already. */
+  #remove(key: string, id: NoteId): void {
+    const held = this.#byKey.get(key)
+    if (Array.isArray(held) && held.includes(id)) held.splice(held.indexOf(id), 1)
+    if (held === id || held?.length === 0) this.#byKey.delete(key)
+  }
+}
+
+function* keysIn(links: readonly string[]): Generator<string> {
+  for (const packed of links) yield* linkKeys(packed.slice(1))
+}
