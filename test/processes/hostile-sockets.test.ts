@@ -12,12 +12,13 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { WebSocketServer } from 'ws'
 import { pipelinedMax } from '../../src-main/entry/serve/connections.ts'
 import { idleTimeoutMs } from '../../src-main/entry/serve/server.ts'
+import { firstRequestMs } from '../../src-main/entry/serve/silent-connections.ts'
 import { encodePairing } from '../../src-main/network/identity/pairing-message.ts'
 import { pairingProtocol } from '../../src-main/network/transport/upgrade.ts'
 import { credentialFor } from '../network/transport/examples.ts'
 import { rawPeer } from '../network/transport/raw-peer.ts'
 import { HeadlessDevice, type StatusBody, until } from '../support/headless-device.ts'
-import { testOnLinux } from '../support/skipping.ts'
+import { testOnLinux, testOnPosix } from '../support/skipping.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quire-sockets-'))
 const device = new HeadlessDevice('Laptop', join(folder, 'data'))
@@ -177,6 +178,22 @@ test('a refused connection is not kept alive, and one that never finishes its re
   await until('the refused one to be ended', () => rejected.readableEnded, idleTimeoutMs / 2)
   await until('the slow one to be ended', () => slow.readableEnded, idleTimeoutMs / 2)
   for (const socket of [slow, rejected]) socket.destroy()
+})
+
+testOnPosix('a request that waits while the device is busy or suspended is answered', async () => {
+  const api = portOf(device.ready.api)
+  const socket = await plain(api)
+  await responses() // By now it has accepted the connection.
+  device.signal('SIGSTOP')
+  const authorization = `Authorization: Bearer ${device.apiFile().token}`
+  socket.write(
+    `GET /v1/status HTTP/1.1\r\nHost: ${api.host}:${api.port}\r\n${authorization}\r\n\r\n`,
+  )
+  await wait(firstRequestMs + 500)
+  device.signal('SIGCONT')
+  const [response] = (await once(socket, 'data')) as [Buffer]
+  expect(response.toString()).toMatch(/^HTTP\/1\.1 200 /)
+  socket.destroy()
 })
 
 test('a client that disconnects in the middle of a request or response body ends only its own call', async () => {

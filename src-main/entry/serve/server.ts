@@ -12,10 +12,10 @@ import { type Connections, connectionsMax, limitConnections } from './connection
 import { checkBearer, checkOrigin, type GateVerdict, pathOf } from './gate.ts'
 import { PageKeys } from './page-keys.ts'
 import { type Api, addRoutes } from './routes.ts'
+import { closeSilentConnections } from './silent-connections.ts'
 import { windowSockets } from './window-socket.ts'
 
-/** Timeouts for the headers and for the whole request, in ms. The longest request is an import of 512 MiB. */
-const headersTimeoutMs = 5_000
+/** The longest request is an import of 512 MiB. */
 const requestTimeoutMs = 600_000
 /**
  * Keep-alive timeout. After a suspension, Node closes expired connections before it reads the requests that arrived on them
@@ -23,7 +23,7 @@ const requestTimeoutMs = 600_000
  */
 export const idleTimeoutMs = 120_000
 /** How often Node checks the timeouts. Kept long, because each check wakes an idle process. */
-const timeoutCheckMs = headersTimeoutMs
+const timeoutCheckMs = 5_000
 
 export interface ApiServer {
   /** "http://127.0.0.1:PORT" */
@@ -86,7 +86,7 @@ export function createChannelServer(device: Device, token: string): Server {
 
 async function listen(app: Api, { port, log }: Options, connections: Connections): Promise<Server> {
   const serverOptions = {
-    headersTimeout: headersTimeoutMs,
+    headersTimeout: idleTimeoutMs,
     requestTimeout: requestTimeoutMs,
     keepAliveTimeout: idleTimeoutMs,
     connectionsCheckingInterval: timeoutCheckMs,
@@ -97,6 +97,7 @@ async function listen(app: Api, { port, log }: Options, connections: Connections
     if (connections.admitRequest(request.socket, response)) void handler(request, response)
   })
   server.on('connection', connections.onOpened)
+  closeSilentConnections(server)
   await once(server.listen({ port, host: hostname, backlog: 4 * connectionsMax }), 'listening')
   // For example, no file descriptor is left for a new connection. Open connections keep working.
   return server.on('error', (error) => log.warn(`serve: listener error: ${error.message}`))
