@@ -72,6 +72,9 @@ test('Activity names the author of an attachment under an alias', () => {
   const machine = { index: 1, state: { members } }
   const arrivals = new Arrivals({ selfId: '3', machine, documents: new Map() })
   const command = { kind: 'files.add', client: aliasOf('2'), at: '' }
-  arrivals.onApplied({ kind: 'files', command, result: { kind: 'applied', changed: [{}] } }, 2)
+  arrivals.onApplied(
+    { kind: 'files', command, result: { kind: 'applied', changed: [{ path: 'map.png' }] } },
+    2,
+  )
   expect(arrivals.take(0)).toMatchObject([{ kind: 'attachments', device: '2', count: 1 }])
 })
