@@ -80,9 +80,11 @@ test('a folder that a device of another group mirrors is used only after a quest
     expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
     await question.getByRole('button', { name: 'Cancel' }).click()
     expect(device.api.mirror.status).toBeNull()
-    await page.getByRole('button', { name: 'Start mirroring' }).click()
+    await page.getByLabel('Mirror folder').press('Enter')
     await question.getByRole('button', { name: 'Mirror anyway' }).click()
     await expect(page.getByRole('button', { name: 'Stop mirroring' })).toBeVisible()
+    // Enter only starts.
+    await page.getByLabel('Mirror folder').press('Enter')
     await expect(page.getByRole('dialog')).toContainText('“Office” also mirrors this folder')
     await page.keyboard.press('Escape')
     await expect(page.getByRole('button', { name: 'The mirror folder is shared' })).toBeVisible()

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type SubmitEvent, useState } from 'react'
 import { errorText, fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
@@ -35,6 +35,10 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
       else setQuestion({ folder: path, warning })
     }, unlessLost)
   }
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault()
+    if (!isOn && path !== '') start()
+  }
   return (
     <div className="backups">
       <p className={classes('backup-summary', Boolean(status?.error) && 'attention')} role="status">
@@ -58,7 +62,9 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
           'Quire keeps a copy of your notes in this folder as Markdown files, for use with other apps or Git. Files that you add or edit there are imported. Deleting a file doesn’t delete its note.',
         )}
       </p>
-      <FolderField label={t('Mirror folder')} value={folder} onChange={setFolder} />
+      <form onSubmit={submit}>
+        <FolderField label={t('Mirror folder')} value={folder} onChange={setFolder} />
+      </form>
       <div className="backup-actions">
         <Button
           variant={isOn ? 'plain' : 'main'}
