@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
-import { hasNotes, missingFolder } from '../collections/list.ts'
+import { hasNotes, isEncryptedFolder, missingFolder } from '../collections/list.ts'
 import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { CommandError, type Context, exitCodes } from './command.ts'
 import { keyOptions } from './folder-key.ts'
@@ -54,8 +54,12 @@ export async function connectIfRunning({ dataDir, out }: Context): Promise<ApiCl
 export async function connectToRunning(context: Context): Promise<ApiClient> {
   const api = await connectIfRunning(context)
   if (api !== null) return api
+  // Until its first unlock, the desktop app has only a window, and no device.
+  const advice = isEncryptedFolder(context.dataDir)
+    ? 'Unlock it in the desktop app, or start'
+    : 'Start'
   throw new CommandError(
-    `Quire isn’t running on ${context.dataDir}. Start it with: quire serve${dataDirOption(context)}`,
+    `Quire isn’t running on ${context.dataDir}. ${advice} it with: quire serve${dataDirOption(context)}`,
     exitCodes.notRunning,
   )
 }

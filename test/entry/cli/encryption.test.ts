@@ -60,6 +60,19 @@ test('a script turns encryption on, changes the passphrase by the recovery code,
   expect((await run('encryption off')).stderr).toMatch(/aren’t encrypted/)
 })
 
+test('a command that needs the running device says to unlock the app only if the notes are encrypted', async () => {
+  const { dir, run } = await place()
+  await run('add A wombat')
+  const plain = await run('lock')
+  expect(plain.stderr).toContain('. Start it with: quire serve --data-dir')
+  await encryptFolder(dir)
+  const encrypted = await run('status')
+  expect(encrypted.stderr).toContain(
+    '. Unlock it in the desktop app, or start it with: quire serve',
+  )
+  expect(encrypted.code).toBe(plain.code)
+})
+
 test('at a terminal, nothing is converted until the recovery code is typed back', async () => {
   const { dir, run } = await place()
   await run('add A wombat')
