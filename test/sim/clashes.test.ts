@@ -52,6 +52,7 @@ const hardSeeds = Object.entries({
   'the mirror removes a link’s target between a save and its scan': 920049,
   'a note moves while its relative link waits for a note in Trash': 940148,
   'a notebook is renamed while a link waits for one of its notes in Trash': 930011,
+  'a link is typed, and then its name as the first line of its note': 1252367802,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

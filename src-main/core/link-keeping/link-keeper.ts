@@ -143,6 +143,11 @@ export class LinkKeeper implements NoteObserver {
     }
   }
 
+  /** Resolves when the links that were written so far have their targets. */
+  record(): Promise<void> {
+    return this.#links.record()
+  }
+
   /** Says what the note's new links were written for, where that need not be what they open. */
   async declare(id: NoteId, links: readonly DeclaredLink[]): Promise<void> {
     if (await this.#links.declare(id, links, this.#memory.nextStep())) await this.#memory.save()

@@ -203,7 +203,7 @@ export function createLinks(member: LinksPorts): Links {
       })
     },
     progress: () => runner.progress,
-    titles: new TypedTitles(ports, renames),
+    titles: new TypedTitles(ports, renames, keeper),
     checkWithin: (planned, notebooks) => checkOuterLinks(ports, planned, notebooks),
     settled: () => runner.settled(),
     start: (emit) => {

@@ -35,7 +35,7 @@ export interface RenameOptions extends Precedents {
   /** The change is refused if it would rewrite anything outside them, name it in a link, or redirect an outer link. */
   readonly notebooks?: NotebookLimit
   /** Called between the plan and its edits. */
-  planned?(): void
+  planned?(): Promise<void>
   /** See `RenameRunner.run`. */
   write?(): Promise<Done>
   /** Replaces the usual undo, which reverses the requests. */
@@ -176,7 +176,7 @@ export class NoteRenames {
     const { undo: reverse, renaming, ...plan } = await this.plan(requests, options)
     const whole = await this.#complete(plan, renaming, options.notebooks)
     if (!whole.ok) return whole
-    options.planned?.()
+    await options.planned?.()
     const updated = await this.#runner.run(whole.value, { write: options.write, by: this.#by })
     if (!updated.ok) return updated
     const preferred = undoing(plan.repairs)
