@@ -20,7 +20,7 @@ import {
   unwrap,
 } from './dom.ts'
 import { fenceCode } from './escape.ts'
-import { convertFootnotes } from './footnotes.ts'
+import { convertFootnotes, noteAttribute, referenceAttribute } from './footnotes.ts'
 import { convertFormulas } from './formulas.ts'
 import { inlineClassRules, keepApart, showsLineBreaks } from './spacing.ts'
 
@@ -32,6 +32,11 @@ export const checkedAttribute = 'data-checked'
 export const cellsAttribute = 'data-quire-cells'
 
 const blocks = 'p,div,ul,ol,table,pre,blockquote,h1,h2,h3,h4,h5,h6'
+
+/** The names of the elements that Markdown writes alike. */
+const emphases = [/^(B|STRONG)$/, /^(I|EM)$/, /^(S|DEL|STRIKE)$/, /^MARK$/, /^CODE$/]
+const emphasisOf = ({ nodeName }: HtmlElement): RegExp | undefined =>
+  emphases.find((names) => names.test(nodeName))
 
 function languageOf(element: HtmlElement): string {
   const around = [element.querySelector('code'), element, element.parentNode]
@@ -165,21 +170,26 @@ function flattenInlineCode(root: HtmlElement): void {
   }
 }
 
+/** Word processors put each run of text in a span, which shows nothing once its styles are elements. */
+function exposeEmphasis(root: HtmlElement): void {
+  const meanings = ['href', markdownAttribute, noteAttribute, referenceAttribute]
+  for (const element of selectAll(root, 'span,font,a,wbr').reverse()) {
+    if (meanings.some((name) => element.hasAttribute(name))) continue
+    const hasEmphasis = Array.from(element.children).some(emphasisOf)
+    if (hasEmphasis || element.firstChild === null) unwrap(element)
+  }
+}
+
 /** `**a****b**` and `****a****` are not bold, and two spans of code in a row would show their backticks. */
 function mergeEmphasis(root: HtmlElement): void {
-  for (const [selector, names] of [
-    ['b,strong', /^(B|STRONG)$/],
-    ['i,em', /^(I|EM)$/],
-    ['s,del,strike', /^(S|DEL|STRIKE)$/],
-    ['code', /^CODE$/],
-  ] as const) {
-    for (const element of selectAll(root, selector)) {
-      const before = element.previousElementSibling
-      if (closest(element, names)) unwrap(element)
-      else if (before?.nextSibling === element && names.test(before.nodeName)) {
-        moveChildren(element, before)
-        remove(element)
-      }
+  // In the order of the page, because joining two elements makes neighbors of those inside them.
+  for (const element of selectAll(root, 'b,strong,i,em,s,del,strike,mark,code')) {
+    const names = emphasisOf(element) as RegExp
+    const before = element.previousElementSibling
+    if (closest(element, names)) unwrap(element)
+    else if (before?.nextSibling === element && names.test(before.nodeName)) {
+      moveChildren(element, before)
+      remove(element)
     }
   }
 }
@@ -203,7 +213,7 @@ function startsLine(element: HtmlElement): boolean {
   if (parent === null) return true
   for (let node = element.previousSibling; node; node = node.previousSibling) {
     if (/^(BR|DIV|P|UL|OL|H[1-6]|HR|TABLE)$/.test(node.nodeName)) return true
-    if (node.nodeType !== 8 && node.textContent?.trim()) return false
+    if (node.textContent?.trim()) return false
   }
   return /^(SPAN|FONT|LABEL)$/.test(parent.nodeName) ? startsLine(parent) : true
 }
@@ -238,6 +248,8 @@ function normalizeLists(root: HtmlElement): void {
 }
 
 export function normalize(root: HtmlElement, takenLabels: Iterable<string>): void {
+  // A comment would stand between two elements that are neighbors on the page.
+  for (const node of descendantsOf(root)) if (node.nodeType === 8) remove(node)
   convertFormulas(root)
   inlineClassRules(root)
   const invisible = 'head,title,script,style,template,noscript,svg,select,colgroup,xml'
@@ -250,6 +262,7 @@ export function normalize(root: HtmlElement, takenLabels: Iterable<string>): voi
   keepApart(root)
   convertStyles(root)
   flattenInlineCode(root)
+  exposeEmphasis(root)
   mergeEmphasis(root)
   convertCheckboxes(root)
   normalizeLists(root)

@@ -30,6 +30,11 @@ test.each([
     '**a** *b*',
   ],
   ['adjacent and nested bold', '<b>a</b><strong><b>b</b></strong>', '**ab**'],
+  ['bold around a comment', '<b>a</b><!-- c --><b>b</b>', '**ab**'],
+  ['two bold spans', '<span style="font-weight:700">a</span>'.repeat(2), '**aa**'],
+  ['italics around an anchor', '<i>a</i><a name="x"></a><font><i>b</i></font>', '*ab*'],
+  ['two highlights', '<mark>a</mark><mark>b</mark>', '==ab=='],
+  ['code around a break hint', '<code>a</code><wbr><code>b</code>', '`ab`'],
   [
     'a list of Word',
     ['1:1.:a', '2:o:b', '1:2.:c']
