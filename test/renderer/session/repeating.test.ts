@@ -37,6 +37,11 @@ test('a window reports two rewordings of a checked task', async () => {
   expect(conflicts).toEqual([{ base: dose(5), ours: dose(50) }])
 })
 
+test('two checks of one day count as one, which either window can take back', async () => {
+  const { text } = await crossing(dose(5), [[check(dose(5), 1)], [check(dose(5), 2), dose(5)]])
+  expect(text).toBe(dose(5))
+})
+
 test('two times that are set at once stay whole, and are reported', async () => {
   const at = (time: string) => `- [ ] Pills ⏰ ${time} 🔁 every day 📅 2027-03-01\n`
   const { text, conflicts } = await crossing(at('21:00'), [[at('15:30')], [at('14:30')]])

@@ -8,7 +8,7 @@ const occurrenceOf = (line: string) => /\[x\].*?(📅 \S+)/u.exec(line)?.[1]
 
 /**
  * The first word, number or date that a device has added to the task, and that `result` lacks. `histories` has each device's versions
- * of the task that the others get to see. What two devices add counts once, so either can take it out again.
+ * of the task that the others get to see. What two devices add counts once, so either can take it out again. So does a check, whatever its done dates.
  */
 export function lostFromTask(
   base: string,
@@ -21,7 +21,7 @@ export function lostFromTask(
   )
   const known = new Set([...wordsIn(base), ...wordsIn(result), ...withdrawn])
   const added = versions.flatMap((version, at) => {
-    const others = [base, ...versions.toSpliced(at, 1)].flatMap(linesOf)
+    const others = [base, ...histories.toSpliced(at, 1).flat()].flatMap(linesOf)
     return linesOf(version).flatMap((line) => {
       const occurrence = occurrenceOf(line)
       if (occurrence && others.map(occurrenceOf).includes(occurrence))
