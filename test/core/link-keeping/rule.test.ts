@@ -323,17 +323,22 @@ test('a first line that is only a link opens the other note, not its own', () =>
 test.for([
   ['before', ['link', 'line']],
   ['after', ['line', 'link']],
-])('a link that is typed just %s its name is typed as the first line keeps its target', ([, order]) =>
-  withGroup(1, async (cast, on) => {
-    const { id } = await on.call('notes/create', { body: '# Draft\n\nSee' })
-    await on.world.run(1_000)
-    const plan = await create(on, 'Plan')
-    const keys = { link: (text) => `${text} [[Plan]]`, line: (text) => text.replace('Draft', 'Plan') }
-    await on.typeIn(id, ...order.map((each) => keys[each]))
-    await on.call('links/title-left', { id })
-    await rest(cast)
-    expect(await openedBy(on, id)).toEqual([plan])
-  }),
+])(
+  'a link that is typed just %s its name is typed as the first line keeps its target',
+  ([, order]) =>
+    withGroup(1, async (cast, on) => {
+      const { id } = await on.call('notes/create', { body: '# Draft\n\nSee' })
+      await on.world.run(1_000)
+      const plan = await create(on, 'Plan')
+      const keys = {
+        link: (text) => `${text} [[Plan]]`,
+        line: (text) => text.replace('Draft', 'Plan'),
+      }
+      await on.typeIn(id, ...order.map((each) => keys[each]))
+      await on.call('links/title-left', { id })
+      await rest(cast)
+      expect(await openedBy(on, id)).toEqual([plan])
+    }),
 )
 
 test('a new note is found by the name of one in Trash, and takes no link of one that was renamed', () =>
