@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest'
 import { newSeeds, scaled } from '../support/volume.ts'
-import { Judge } from './alone/reunion/judge.ts'
-import { casts } from './alone/reunion/plan.ts'
+import { Judge, judgesOf } from './alone/reunion/judge.ts'
+import { casts, drawPlan, type Plan } from './alone/reunion/plan.ts'
 import { playReunion } from './alone/reunion/run.ts'
 import { expectKinds, withCommand } from './seeds.ts'
 
 const seedCount = 40
 
-function play(seed: number): Promise<Record<string, number>> {
-  return withCommand(`alone --part reunion --seed ${seed} --runs 1`, () => playReunion(seed))
+function play(seed: number, given: Partial<Plan> = {}): Promise<Record<string, number>> {
+  const args = `alone --part reunion --seed ${seed} --runs 1 --plan '${JSON.stringify(given)}'`
+  return withCommand(args, () => playReunion(seed, undefined, drawPlan(seed, given)))
 }
 
 test('a reunion gives one merge of the last texts, and keeps every version', async () => {
@@ -22,8 +23,17 @@ test.each([
   [270104141, 'a host that is alone commits a phone’s versions together'],
   [270104162, 'versions that pile up while no majority answers go together'],
   [270104428, 'a device that recovers commits the parcels of a lost one together'],
+  [811902476, 'a carrier lags with a server that forgot how far the log is committed'],
 ])('seed %i: %s', async (seed) => {
   await play(seed)
+})
+
+test.each([
+  [811902543, 'is shown in passing', { isBusy: false }],
+  [5014, 'is the base of a second merge', { isUnnoticed: true, isBusy: true }],
+])('seed %i: a version that was proposed in the moment of a cut %s', async (seed, _, given) => {
+  const counts = await play(seed, given)
+  expect(counts['proposed-at-the-cut']).toBeGreaterThan(0)
 })
 
 test.each(newSeeds(50))('new seed %i: a reunion gives one merge', async (seed) => {
@@ -56,4 +66,41 @@ test('the judge excuses no doubled line, no deletion that returns, no slip and n
   expect(judge.faultInHistory(history, nobody)).toBeNull()
   expect(judge.faultInHistory(history.toSpliced(1, 1), nobody)).toContain('lost version')
   expect(judge.faultInHistory(history.slice(0, 1), laptop)).toBeNull()
+})
+
+const trip = (place: string, day: string) => `We meet at the ${place}.\n\n- socks\n\nOn ${day}.\n`
+
+/** The desk writes "beach" and then "market". The laptop changes the day. */
+function noteWith(desk: object, firstVersion: object = {}) {
+  const version = (text: string) => ({ text, from: '2026-05-01', to: '2026-05-01' })
+  const first = { ...version(trip('beach', 'Monday')), ...firstVersion }
+  return {
+    id: 'trip',
+    kind: null,
+    base: trip('harbor', 'Monday'),
+    sides: [
+      { author: 'desk', versions: [first, version(trip('market', 'Monday'))], ...desk },
+      { author: 'laptop', versions: [version(trip('harbor', 'Friday'))] },
+    ],
+  } as const
+}
+
+test('a replaced version may be merged with only if it was proposed in the moment of a cut', () => {
+  const mayShow = (note, role, text) => judgesOf(note).some((judge) => judge.mayShow(role, text))
+  const proposed = noteWith({}, { mayBeProposed: true })
+  expect(mayShow(noteWith({}), 'laptop', trip('beach', 'Friday'))).toBe(false)
+  expect(mayShow(proposed, 'laptop', trip('beach', 'Friday'))).toBe(true)
+  expect(mayShow(proposed, 'desk', trip('beach', 'Friday'))).toBe(false)
+  for (const judge of judgesOf(proposed)) {
+    expect(judge.faultInResult(trip('market', 'Friday'), [], new Set())).toBeNull()
+    expect(judge.faultInResult(trip('beach', 'Friday'), [], new Set())).toContain('wrong text')
+  }
+})
+
+test('a carrier may show its parcels on an earlier committed version only after a restart', () => {
+  const atHome = new Judge(noteWith({ wasCommitted: true }))
+  expect(atHome.mayShow('carrier', trip('beach', 'Friday'), true)).toBe(true)
+  expect(atHome.mayShow('carrier', trip('beach', 'Friday'), false)).toBe(false)
+  expect(atHome.mayShow('desk', trip('beach', 'Friday'), true)).toBe(false)
+  expect(new Judge(noteWith({})).mayShow('carrier', trip('beach', 'Friday'), true)).toBe(false)
 })

@@ -69,6 +69,7 @@ async function createNotes(world: ReunionWorld, texts: readonly NoteTexts[]): Pr
 
 async function part(world: ReunionWorld): Promise<void> {
   const { authors, home = [] } = castOf(world.plan)
+  if (world.plan.isUnnoticed && world.plan.isBusy) await commitSomethingElse(world)
   world.onlyWithin(home)
   if (world.plan.isUnnoticed) return
   await world.sleep(pauseMs)
@@ -78,10 +79,19 @@ async function part(world: ReunionWorld): Promise<void> {
   }
 }
 
+/** Resolves in the moment in which the last device has applied it. */
+async function commitSomethingElse(world: ReunionWorld): Promise<void> {
+  const { writes } = await world.memberOf(world.host)
+  const note = { title: 'Other', body: '', tags: [], origin: null, fields: {} }
+  await world.desk.done('a creation', writes().create(note, saved))
+  while ((await unsettled(world)) !== null) assert(await world.step())
+}
+
 /** By a script, or on a computer also in a window. */
 async function write(world: ReunionWorld, role: Role, id: string, text: string): Promise<Written> {
-  const { clock, writes } = await world.memberAs(role)
+  const { clock, contact, writes } = await world.memberAs(role)
   const from = clock.wall()
+  const mayBeProposed = world.plan.isUnnoticed && contact.isProven
   if (role !== 'phone' && world.dice.chance(30)) {
     await new Desk(world, world.machineOf(role)).type(id, text)
   } else {
@@ -89,7 +99,7 @@ async function write(world: ReunionWorld, role: Role, id: string, text: string):
     const outcome = await world.desk.done('a write', writing)
     assert(outcome.ok, `a write is refused: ${JSON.stringify(outcome)}`)
   }
-  return { text, from, to: clock.wall() }
+  return { text, from, to: clock.wall(), mayBeProposed }
 }
 
 async function restart(world: ReunionWorld, victim: Role): Promise<void> {

@@ -11,6 +11,8 @@ export interface Written {
   /** Its author's clock before the edit, and when it was saved. */
   readonly from: string
   readonly to: string
+  /** It was written in the moment of the cut, when its author still took a majority for granted. Raft may commit it by itself. */
+  readonly mayBeProposed?: boolean
 }
 
 export interface Side {
@@ -25,6 +27,8 @@ export interface SharedNote {
   readonly kind: 'canvas' | null
   readonly base: string
   readonly sides: readonly [Side, Side]
+  /** Those of the merge that led to a side's versions. */
+  readonly earlierConflicts?: readonly string[]
 }
 
 /** A conflict is given by its two wordings, or in a canvas by its card. */
@@ -38,6 +42,14 @@ const quotedLengthMax = 700
 export const quote = (text: string) => JSON.stringify(text.slice(0, quotedLengthMax))
 const sortedLines = (text: string) => text.split('\n').sort().join('\n')
 const wordings = (theirs: string, mine: string) => `${quote(theirs)} or ${quote(mine)}`
+
+/** One judge for each way in which the note may go. The first is for one merge of the last texts. */
+export function judgesOf(note: SharedNote): Judge[] {
+  const judge = new Judge(note)
+  const hasProposed = ({ versions, wasCommitted }: Side) =>
+    versions[0]?.mayBeProposed && !wasCommitted
+  return [judge, ...note.sides.filter(hasProposed).map((side) => judge.afterFirstVersionOf(side))]
+}
 
 export class Judge {
   readonly note: SharedNote
@@ -60,9 +72,29 @@ export class Judge {
     return [`base ${quote(this.note.base)}`, ...lasts].join('\n    ')
   }
 
+  /** That version was committed by itself, and the other side has merged with it. So it is the base of a second merge. */
+  afterFirstVersionOf(side: Side): Judge {
+    const [{ text: first }, ...later] = side.versions
+    const other = this.note.sides.find((each) => each !== side)
+    const merged = other.versions.map((each) => ({
+      ...each,
+      text: this.#merge(first, each.text).text,
+    }))
+    return new Judge({
+      ...this.note,
+      base: first,
+      sides: [
+        { ...side, versions: later },
+        { ...other, versions: merged },
+      ],
+      earlierConflicts: this.#merge(first, this.#lastOf(other)).conflicts,
+    })
+  }
+
   /**
    * A device has each last text whole or not at all, and an author has its own. Another may lag behind its group. `hasRestarted`: some
-   * device has, and may have forgotten how far the log is committed. An author that learns from it then lags too.
+   * device has, and may have forgotten how far the log is committed. Whoever learns from it then lags too, and shows a waiting last text
+   * on top of that: its own, or the one that it carries.
    */
   mayShow(role: Role, text: string, hasRestarted = false): boolean {
     const { base, sides } = this.note
@@ -74,14 +106,16 @@ export class Judge {
       ? [this.#lastOf(own)]
       : [base, ...committed, ...sides.map((side) => this.#lastOf(side))]
     if (unmerged.includes(text) || this.#merges.some((each) => each.text === text)) return true
-    if (own === undefined || own.wasCommitted || !hasRestarted) return false
-    return committed.some((each) => this.#merge(each, this.#lastOf(own)).text === text)
+    const waiting = (own ? [own] : sides).find(({ wasCommitted }) => !wasCommitted)
+    if (waiting === undefined || !hasRestarted) return false
+    return committed.some((each) => this.#merge(each, this.#lastOf(waiting)).text === text)
   }
 
   /** Null: the note has ended as it must. */
   faultInResult(text: string, reviews: readonly Review[], lost: ReadonlySet<Role>): string | null {
     const kept = this.note.sides.filter(({ author }) => !lost.has(author))
-    const alone = kept.length === 1 ? [{ text: this.#lastOf(kept[0]), conflicts: [] }] : []
+    const earlier = this.note.earlierConflicts ?? []
+    const alone = kept.length === 1 ? [{ text: this.#lastOf(kept[0]), conflicts: earlier }] : []
     const results = [...this.#merges, ...alone].filter((each) => each.text === text)
     if (results.length === 0)
       return `wrong text: ${quote(text)}\n    instead of ${quote(this.#merges[0].text)}`
@@ -119,14 +153,14 @@ export class Judge {
   }
 
   #merge(theirs: string, mine: string): Result {
-    const { base, kind } = this.note
+    const { base, kind, earlierConflicts = [] } = this.note
     const { text, conflicts } = merge(base, theirs, mine, kind)
     const named = conflicts.map(({ committed, ours, merged }) =>
       kind === 'canvas'
         ? cardAt(text, merged)
         : wordings(theirs.slice(committed.from, committed.to), mine.slice(ours.from, ours.to)),
     )
-    return { text, conflicts: named.sort() }
+    return { text, conflicts: [...earlierConflicts, ...named].sort() }
   }
 
   #conflictsIn(review: Review, text: string): string[] {

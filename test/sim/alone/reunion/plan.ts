@@ -81,6 +81,8 @@ export interface Plan {
   readonly faults: readonly Fault[]
   /** The first version is written before its device has noticed that it is cut off. */
   readonly isUnnoticed: boolean
+  /** The group has committed something in the moment of such a cut. An author then takes a majority for granted, and proposes. */
+  readonly isBusy: boolean
   /** `many`: more versions than are in flight at once. `huge`: a paste that is longer than an offer of parcels, and is taken back. */
   readonly backlog: 'few' | 'many' | 'huge'
 }
@@ -92,6 +94,7 @@ export const calm: Partial<Plan> = {
   wallOffMs: {},
   faults: [],
   isUnnoticed: false,
+  isBusy: false,
   backlog: 'few',
 }
 
@@ -119,6 +122,7 @@ export function drawPlan(seed: number, given: Partial<Plan> = {}): Plan {
     faults: drawFaults(dice, castOf({ cast })),
     isUnnoticed: dice.chance(15),
     backlog: dice.chance(85) ? 'few' : hasParcels && dice.chance(40) ? 'huge' : 'many',
+    isBusy: dice.chance(50),
     ...given,
   }
 }

@@ -2,7 +2,7 @@
 import { Dice } from '../../editing/dice.ts'
 import { Desk } from '../desk.ts'
 import { writeApart } from './apart.ts'
-import { Judge } from './judge.ts'
+import { type Judge, judgesOf } from './judge.ts'
 import { Meetings } from './meetings.ts'
 import { drawPlan, type Plan, type Role } from './plan.ts'
 import { checkScreens } from './screens.ts'
@@ -25,20 +25,21 @@ export async function playReunion(
   const world = new ReunionWorld(seed, plan, trace)
   await world.assemble()
   const notes = await writeApart(world, drawTexts(new Dice(seed + textSeedOffset), plan.backlog))
-  const judges = notes.map((note) => new Judge(note))
+  const judgesOfNotes = notes.map(judgesOf)
 
   const meetings = new Meetings(world)
-  const wrongScreens = new Map<Judge, string>()
+  const wrongScreens = new Map<string, string>()
   world.afterStep = async () => {
-    await checkScreens(world, judges, wrongScreens)
+    await checkScreens(world, judgesOfNotes, wrongScreens)
     meetings.strikeWhatIsDue()
   }
   const faults: string[] = []
   try {
     await meetings.play(notes.map(({ id }) => id))
-    for (const judge of judges) {
-      const found = [...(await faultsAtTheEnd(world, judge)), wrongScreens.get(judge) ?? []].flat()
-      if (found.length > 0) faults.push(...found, `  of ${judge.inputs}`)
+    for (const judges of judgesOfNotes) {
+      const [{ note, inputs }] = judges
+      const found = [await faultsAtTheEnd(world, judges), wrongScreens.get(note.id) ?? []].flat()
+      if (found.length > 0) faults.push(...found, `  of ${inputs}`)
     }
   } catch (error) {
     faults.push(...wrongScreens.values(), `no end: ${trace ? error.stack : error.message}`)
@@ -48,15 +49,20 @@ export async function playReunion(
     ...world.counts,
     [plan.cast]: 1,
     [plan.backlog]: 1,
-    conflicts: judges.filter(({ hasConflict }) => hasConflict).length,
+    conflicts: judgesOfNotes.filter(([{ hasConflict }]) => hasConflict).length,
+    'proposed-at-the-cut': judgesOfNotes.filter(({ length }) => length > 1).length,
     versions: notes.flatMap(({ sides }) => sides.flatMap(({ versions }) => versions)).length,
   }
 }
 
-/** Those of the first computer that has any. The phone has the same state as its host by now. */
-async function faultsAtTheEnd(world: ReunionWorld, judge: Judge): Promise<string[]> {
+/** Those of the first computer that has any, by the judge that finds the fewest. The phone has the same state as its host by now. */
+async function faultsAtTheEnd(world: ReunionWorld, judges: readonly Judge[]): Promise<string[]> {
   for (const role of world.survivors.filter((each) => each !== 'phone')) {
-    const faults = await faultsOn(world, role, judge)
+    let faults = await faultsOn(world, role, judges[0])
+    for (const judge of judges.slice(1)) {
+      const found = faults.length > 0 ? await faultsOn(world, role, judge) : faults
+      if (found.length < faults.length) faults = found
+    }
     if (faults.length > 0) return faults.map((fault) => `${fault} (on the ${role})`)
   }
   return []

@@ -22,22 +22,23 @@ export async function showTheSame(world: ReunionWorld, circle: Circle, ids: read
   })
 }
 
-/** Adds to `faults` the first text of each note that a device shows and may not. */
+/** Adds to `faults`, by id, the first text of each note that a device shows and may not. */
 export async function checkScreens(
   world: ReunionWorld,
-  judges: readonly Judge[],
-  faults: Map<Judge, string>,
+  judgesOfNotes: readonly (readonly Judge[])[],
+  faults: Map<string, string>,
 ): Promise<void> {
   const hasRestarted = Boolean(world.counts.kill || world.counts['power-cut'])
   for (const role of world.survivors) {
     const member = await world.memberAs(role)
-    for (const judge of judges) {
-      const text = textOn(member, judge.note.id)
-      if (text === undefined || faults.has(judge) || judge.mayShow(role, text, hasRestarted))
-        continue
+    for (const judges of judgesOfNotes) {
+      const { id } = judges[0].note
+      const text = textOn(member, id)
+      if (text === undefined || faults.has(id)) continue
+      if (judges.some((judge) => judge.mayShow(role, text, hasRestarted))) continue
       const fault = `replaced version shown: on the ${role}, ${quote(text)}`
       world.log(fault)
-      faults.set(judge, fault)
+      faults.set(id, fault)
     }
   }
 }
