@@ -5,6 +5,7 @@ import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
 import { Explained } from '../../workspace/manual-link.tsx'
+import '../../ui/progress.css'
 
 export function Problem({ text, id }: { readonly text: Text | null; readonly id?: string }) {
   return text === null ? null : (
@@ -23,7 +24,12 @@ interface SyncProgressProps {
 
 export function SyncProgress({ label, done, total }: SyncProgressProps) {
   return (
-    <progress className="catching-up" aria-label={label} value={done} max={Math.max(1, total)} />
+    <progress
+      className="progress-bar catching-up"
+      aria-label={label}
+      value={done}
+      max={Math.max(1, total)}
+    />
   )
 }
 

@@ -17,6 +17,7 @@ import { deviceAndTime } from './origin-wording.ts'
 import { PutBackPreview } from './put-back-preview.tsx'
 import { useDeletedSearch } from './use-deleted-search.ts'
 import { usePutBack } from './use-put-back.ts'
+import '../../ui/progress.css'
 
 export interface DeletedTextProps extends DialogProps {
   /** Searched for at once, unless it is empty. */
@@ -63,6 +64,7 @@ export function DeletedTextDialog({ query, onSearch, onShow, onClose }: DeletedT
         {isRunning ? (
           <>
             <progress
+              className="progress-bar"
               aria-label={t('Searching…')}
               value={progress?.searched ?? 0}
               max={progress?.total || 1}
