@@ -201,6 +201,8 @@ export const deviceStatus = namedObject('Status', () => ({
   unindexedNotes: int.optional(),
   /** The attachments that are not on this device yet. Files with the same content count once. Absent: 0. */
   missingFiles: int.optional(),
+  /** The device was started with `--no-discovery`. Absent: it looks for others on the network. */
+  isDiscoveryOff: z.literal(true).optional(),
   diagnostics,
 }))
 

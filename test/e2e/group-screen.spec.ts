@@ -406,3 +406,13 @@ test('changes that wait for a majority are listed, and a device whose log has fo
   await expect(screen.getByRole('button', { name: 'Show a code', exact: true })).toBeVisible()
   await expect(screen.getByText('Waiting changes')).toBeHidden()
 })
+
+test('a device with discovery off does not claim to search', async ({ page, device }) => {
+  await device.add({ body: 'hello' })
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  const nearby = page.getByRole('list', { name: 'Nearby' })
+  await expect(nearby).toHaveText('Device discovery is turned off on this device.')
+  await device.proxy.setStatus({ isDiscoveryOff: undefined })
+  await expect(nearby).toHaveText('Searching your network…')
+})

@@ -152,7 +152,7 @@ async function prepare(device: TestDevice, state: State): Promise<void> {
   if (state.isAlone !== true)
     for (const name of ['Desktop', 'ThinkPad']) await device.addDevice(name)
   await state.set?.(device)
-  await device.proxy.setStatus(state.status ?? {})
+  await device.proxy.setStatus({ isDiscoveryOff: undefined, ...state.status })
 }
 
 async function show(page: Page, device: TestDevice, state: State): Promise<void> {

@@ -57,6 +57,7 @@ test('a device that is alone opens nothing on the network, at its first start or
   const dir = await house.newDir()
   const first = await house.start('Laptop', dir, defaults)
   const port = portOf(first)
+  expect(await first.status()).not.toHaveProperty('isDiscoveryOff')
   first.woke()
   await house.stop(first)
   const device = await house.start('Laptop', dir, defaults)

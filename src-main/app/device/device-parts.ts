@@ -355,6 +355,7 @@ export class DeviceParts {
       ...(phoneNames.length > 0 && { phoneNames }),
       ...(renaming && { renaming }),
       ...(queuedAdditions.length > 0 && { queuedAdditions }),
+      ...(!this.discovery.isDiscovering && { isDiscoveryOff: true }),
       backup: this.backup.backups.status,
       mirror: this.mirror.status,
     }

@@ -2,6 +2,7 @@ import { MonitorSmartphone, Plus } from 'lucide-react'
 import { type SubmitEvent, useId, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Nearby } from '../../../src-shared/ipc/devices.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { richText } from '../../ui/rich-text.tsx'
 import { CodeDialog, type Purpose } from './code-dialog.tsx'
@@ -81,11 +82,7 @@ function PickDevice({ blocked, purpose }: PickDeviceProps) {
             onPick={() => setTarget({ address: device.address, name: device.name })}
           />
         ))}
-        {nearby.length === 0 ? (
-          <li className="nearby-none">
-            <span className="nearby-pulse" aria-hidden="true" /> {t('Searching your network…')}
-          </li>
-        ) : null}
+        {nearby.length === 0 ? <NoneNearby /> : null}
       </ul>
       <AddressForm
         blocked={blocked}
@@ -97,6 +94,16 @@ function PickDevice({ blocked, purpose }: PickDeviceProps) {
         <CodeDialog {...target} purpose={purpose} onClose={() => setTarget(null)} />
       )}
     </>
+  )
+}
+
+function NoneNearby() {
+  if (useStatus()?.isDiscoveryOff)
+    return <li className="nearby-none">{t('Device discovery is turned off on this device.')}</li>
+  return (
+    <li className="nearby-none">
+      <span className="nearby-pulse" aria-hidden="true" /> {t('Searching your network…')}
+    </li>
   )
 }
 
