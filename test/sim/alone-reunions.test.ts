@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { wholeMergesLengthMax } from '../../src-main/logic/edits/merge-versions.ts'
 import { newSeeds, scaled } from '../support/volume.ts'
 import { Judge, judgesOf } from './alone/reunion/judge.ts'
 import { casts, drawPlan, type Plan } from './alone/reunion/plan.ts'
@@ -24,6 +25,7 @@ test.each([
   [270104162, 'versions that pile up while no majority answers go together'],
   [270104428, 'a device that recovers commits the parcels of a lost one together'],
   [811902476, 'a carrier lags with a server that forgot how far the log is committed'],
+  [487681381, 'beside a huge version, one that only takes a blank line away is left out'],
 ])('seed %i: %s', async (seed) => {
   await play(seed)
 })
@@ -34,6 +36,10 @@ test.each([
 ])('seed %i: a version that was proposed in the moment of a cut %s', async (seed, _, given) => {
   const counts = await play(seed, given)
   expect(counts['proposed-at-the-cut']).toBeGreaterThan(0)
+})
+
+test('beside a huge version, History has each change merged into the version before it', async () => {
+  await play(487690034, { backlog: 'huge' })
 })
 
 test.each(newSeeds(50))('new seed %i: a reunion gives one merge', async (seed) => {
@@ -103,4 +109,23 @@ test('a carrier may show its parcels on an earlier committed version only after 
   expect(atHome.mayShow('carrier', trip('beach', 'Friday'), false)).toBe(false)
   expect(atHome.mayShow('desk', trip('beach', 'Friday'), true)).toBe(false)
   expect(new Judge(noteWith({})).mayShow('carrier', trip('beach', 'Friday'), true)).toBe(false)
+})
+
+test('the judge excuses no lost or changed version beside a huge one', () => {
+  const base = trip('harbor', 'Monday')
+  const onDesk = trip('beach', 'Monday')
+  const versionsOf = (texts: string[]) =>
+    texts.map((text, day) => ({ text, at: `${day}`, from: `${day}`, to: `${day}` }))
+  const written = [trip('harbor', 'Friday'), 'x'.repeat(wholeMergesLengthMax + 1), base]
+  const versions = versionsOf([onDesk, ...written])
+  const sides = [
+    { author: 'desk', versions: versions.slice(0, 1) },
+    { author: 'laptop', versions: versions.slice(1) },
+  ] as const
+  const judge = new Judge({ id: 'trip', kind: null, base, sides })
+  const faultWith = (text: string) =>
+    judge.faultInHistory(versions.with(1, { ...versions[1], text }), new Set())
+  expect(faultWith(`${trip('beach', 'Friday')}\n`)).toBeNull()
+  expect(faultWith(onDesk)).toContain('changed version')
+  expect(judge.faultInHistory(versions.toSpliced(1, 1), new Set())).toContain('lost version')
 })

@@ -1,5 +1,6 @@
 /** What may become of a note that two devices wrote in. It knows `merge`, and nothing of how versions travel. */
 import { isDeepStrictEqual } from 'node:util'
+import { wholeMergesLengthMax } from '../../../../src-main/logic/edits/merge-versions.ts'
 import type { Review } from '../../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { locateItems } from '../../../../src-shared/merging/data-notes/located-items.ts'
@@ -41,6 +42,7 @@ const quotedLengthMax = 700
 
 export const quote = (text: string) => JSON.stringify(text.slice(0, quotedLengthMax))
 const sortedLines = (text: string) => text.split('\n').sort().join('\n')
+const sortedFilledLines = (text: string) => sortedLines(text).replace(/^\n+/, '')
 const wordings = (theirs: string, mine: string) => `${quote(theirs)} or ${quote(mine)}`
 
 /** One judge for each way in which the note may go. The first is for one merge of the last texts. */
@@ -126,7 +128,7 @@ export class Judge {
 
   /**
    * Null: History has each version with its time, as it was written or merged with the other side's last text. Only one that adds nothing
-   * to that text may be left out.
+   * to that text may be left out. Beside a huge version, each may be merged step by step instead, with blank lines anywhere.
    */
   faultInHistory(history: readonly { at: string; text: string }[], lost: ReadonlySet<Role>) {
     const { base, sides, kind } = this.note
@@ -134,18 +136,31 @@ export class Judge {
       if (lost.has(author)) continue
       const theirs = this.#lastOf(sides[1 - side])
       const merged = (text: string) => sortedLines(merge(base, theirs, text, kind).text)
+      const isHuge = versions.some(({ text }) => text.length > wholeMergesLengthMax)
+      const steps = isHuge ? this.#mergeStepByStep(theirs, versions).map(sortedFilledLines) : []
       for (const [at, { text, from, to }] of versions.entries()) {
         const listed = history.filter((each) => from <= each.at && each.at <= to)
         if (listed.some((each) => each.text === text)) continue
         const merges = [merged(text), sortedLines(merge(base, text, theirs, kind).text)]
         if (listed.some((each) => merges.includes(sortedLines(each.text)))) continue
         if (merges[0] === merged(versions[at - 1]?.text ?? base)) continue
+        const accepted = [steps[at], ...listed.map((each) => sortedFilledLines(each.text))]
+        if (isHuge && accepted.includes(steps[at + 1])) continue
         const found = listed.map((each) => quote(each.text))
         const fault = found.length === 0 ? 'lost version' : 'changed version'
         return `${fault}: the ${author}'s of ${from}, ${quote(text)}\n    History has [${found}]`
       }
     }
     return null
+  }
+
+  /** `theirs`, and then each version's change merged into the text before it. */
+  #mergeStepByStep(theirs: string, versions: readonly Written[]): string[] {
+    const { base, kind } = this.note
+    const steps = [theirs]
+    for (const [at, { text }] of versions.entries())
+      steps.push(merge(versions[at - 1]?.text ?? base, steps[at], text, kind).text)
+    return steps
   }
 
   #lastOf({ versions }: Side): string {
