@@ -42,6 +42,10 @@ test('beside a huge version, History has each change merged into the version bef
   await play(487690034, { backlog: 'huge' })
 })
 
+test('a device that connects in the middle of a bundle stays in its group', async () => {
+  await play(487691034, { backlog: 'huge' })
+})
+
 test.each(newSeeds(50))('new seed %i: a reunion gives one merge', async (seed) => {
   await play(seed)
 })

@@ -30,7 +30,7 @@ export const marksSchema = z.array(markSchema).max(marksMax)
 /** The last change of one record. */
 type LogMark = z.infer<typeof markSchema>
 type Subject = Pick<LogMark, 'kind' | 'key' | 'client'>
-type MarkedState = Pick<NotesState, 'notes' | 'purged' | 'files' | 'members'>
+type MarkedState = Pick<NotesState, 'notes' | 'purged' | 'series' | 'files' | 'members'>
 
 /** The marks of one log, and the index up to which they are complete. */
 export interface MarkedLog {
@@ -67,15 +67,19 @@ export async function contradictsMarks(local: LocalLog, other: MarkedLog): Promi
   for (const mark of other.marks) {
     if (mark.index > local.index) continue
     const own = markOf(local.state, mark)
+    if (mark.index > (own?.index ?? 0) && awaitsBundle(local.state, mark)) continue
     if (own === null) return true
-    if (own.index > other.index) changedSince.push(mark)
+    const isLater = own.index > mark.index && lastEntryOf(local.state, own) > other.index
+    if (isLater) changedSince.push(mark)
     else if (own.index !== mark.index || own.stamp !== mark.stamp) return true
   }
   const notes = changedSince.filter(
     ({ kind, key }) => kind === 'note' && local.state.notes.has(key),
   )
   const inDoubt = notes.flatMap(({ key, index }) => {
-    const command = other.marks.find((mark) => mark.kind === 'command' && mark.index === index)
+    const command = other.marks.find(
+      (mark) => mark.kind === 'command' && mark.key === key && mark.index === index,
+    )
     const isConfirmed = command !== undefined && !changedSince.includes(command)
     return isConfirmed ? [] : { key, index, at: command?.stamp }
   })
@@ -83,6 +87,18 @@ export async function contradictsMarks(local: LocalLog, other: MarkedLog): Promi
     if (lacksStep(await local.frames(key), index, at)) return true
   }
   return false
+}
+
+/** A bundle's commands get the indices of entries before its last one. So a log that is in the middle of it lacks them, though it is past those. */
+function awaitsBundle({ series }: MarkedState, { key }: Subject): boolean {
+  return [...series.values()].some(({ noteId }) => noteId === key)
+}
+
+/** A log that has this entry has the mark. The mark's own index does not tell that, if its command was in a bundle. */
+function lastEntryOf({ notes, purged }: MarkedState, { kind, key, index }: LogMark): number {
+  if (kind !== 'note' && kind !== 'command') return index
+  const note = notes.get(key)
+  return note === undefined ? (purged.get(key)?.index ?? index) : touchedAt(note)
 }
 
 function subjectsOf({ id: key, seqs }: HeldNote): Subject[] {
