@@ -1,4 +1,3 @@
-import { assert } from '../../../../src-shared/basics/assert.ts'
 import { type DataKind, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -14,8 +13,8 @@ interface IndexedNote {
 }
 
 /**
- * Notes ordered by the index of their last command. Indices only grow, so a changed note is appended and its old entry becomes
- * stale. A query walks back from the end, so it costs only the entries after the given index.
+ * Notes ordered by the index of their last command. A note's index only grows, so a changed note gets an entry at or near the end,
+ * and its old one becomes stale. A query walks back from the end, so it costs only the entries after the given index.
  */
 export class NotesByIndex {
   readonly #index = new Map<NoteId, number>()
@@ -36,12 +35,12 @@ export class NotesByIndex {
   }
 
   touch(id: NoteId, index: number, fields?: FieldMap): void {
-    const last = this.#entries.at(-1)
-    assert(last === undefined || index >= last.index, 'a note is touched by a later entry only')
     if (this.#index.get(id) === index) return
     this.#index.set(id, index)
     this.#setKind(id, fields)
-    this.#entries.push({ id, index })
+    // A bundle that ends with commands that change nothing leaves its note an index that has passed.
+    const before = this.#entries.findLastIndex((entry) => entry.index <= index)
+    this.#entries.splice(before + 1, 0, { id, index })
     this.#tidy()
   }
 

@@ -1,6 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { NotesByIndex } from '../../../../src-main/core/cluster/replication/notes-by-index.ts'
+import { applyEntry } from '../../../../src-main/logic/replicated/apply-entry.ts'
+import { encodeBundle } from '../../../../src-main/logic/replicated/bundle-codec.ts'
+import { encodeCommand } from '../../../../src-main/logic/replicated/command-codec.ts'
+import { newState } from '../../../../src-main/logic/replicated/state.ts'
+import { change, create, noteId, one, setting } from '../../../logic/replicated/commands.ts'
 import { cases } from '../../../support/volume.ts'
 
 test('lists the notes beyond an index and counts those at or below it', () => {
@@ -16,6 +21,26 @@ test('lists the notes beyond an index and counts those at or below it', () => {
   notes.remove('a')
   expect(notes.newest()).toBe(2)
   expect(notes.total).toBe(1)
+})
+
+test('takes a note whose bundle has left it an index before that of another note', () => {
+  const state = newState()
+  const notes = new NotesByIndex()
+  const otherId = 'b'.repeat(32)
+  // The second and third change nothing, and the last is stale.
+  const pins = [2, 3, 4].map((seq) => setting('pinned', true, { seq }))
+  const bundle = encodeBundle([...pins, change({ seq: 5, base: 7 })], one).entries
+  const [first, other] = [create(), create({ noteId: otherId })].map((each) => encodeCommand(each))
+  const entries = [...first.value, ...bundle.slice(0, -1), ...other.value, bundle.at(-1)]
+  for (const [before, entry] of entries.entries()) {
+    applyEntry(state, entry, { index: before + 1, term: 1 })
+    for (const { id, index } of state.notes.values())
+      if (index > notes.indexOf(id)) notes.touch(id, index)
+  }
+  expect([notes.indexOf(noteId), notes.indexOf(otherId)]).toEqual([4, 5])
+  expect(notes.between(3, 6)).toEqual([otherId, noteId])
+  expect(notes.between(4, 6)).toEqual([otherId])
+  expect(notes.newest()).toBe(5)
 })
 
 test('matches a plain table under any sequence of changes', () => {
