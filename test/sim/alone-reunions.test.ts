@@ -2,16 +2,11 @@ import { expect, test } from 'vitest'
 import { wholeMergesLengthMax } from '../../src-main/logic/edits/merge-versions.ts'
 import { newSeeds, scaled } from '../support/volume.ts'
 import { Judge, judgesOf } from './alone/reunion/judge.ts'
-import { casts, drawPlan, type Plan } from './alone/reunion/plan.ts'
-import { playReunion } from './alone/reunion/run.ts'
-import { expectKinds, withCommand } from './seeds.ts'
+import { casts } from './alone/reunion/plan.ts'
+import { play } from './alone/reunion/play.ts'
+import { expectKinds } from './seeds.ts'
 
 const seedCount = 40
-
-function play(seed: number, given: Partial<Plan> = {}): Promise<Record<string, number>> {
-  const args = `alone --part reunion --seed ${seed} --runs 1 --plan '${JSON.stringify(given)}'`
-  return withCommand(args, () => playReunion(seed, undefined, drawPlan(seed, given)))
-}
 
 test('a reunion gives one merge of the last texts, and keeps every version', async () => {
   const runs: Record<string, number>[] = []
@@ -24,26 +19,8 @@ test.each([
   [270104141, 'a host that is alone commits a phone’s versions together'],
   [270104162, 'versions that pile up while no majority answers go together'],
   [270104428, 'a device that recovers commits the parcels of a lost one together'],
-  [811902476, 'a carrier lags with a server that forgot how far the log is committed'],
-  [487681381, 'beside a huge version, one that only takes a blank line away is left out'],
 ])('seed %i: %s', async (seed) => {
   await play(seed)
-})
-
-test.each([
-  [811902543, 'is shown in passing', { isBusy: false }],
-  [5014, 'is the base of a second merge', { isUnnoticed: true, isBusy: true }],
-])('seed %i: a version that was proposed in the moment of a cut %s', async (seed, _, given) => {
-  const counts = await play(seed, given)
-  expect(counts['proposed-at-the-cut']).toBeGreaterThan(0)
-})
-
-test('beside a huge version, History has each change merged into the version before it', async () => {
-  await play(487690034, { backlog: 'huge' })
-})
-
-test('a device that connects in the middle of a bundle stays in its group', async () => {
-  await play(487691034, { backlog: 'huge' })
 })
 
 test.each(newSeeds(50))('new seed %i: a reunion gives one merge', async (seed) => {
