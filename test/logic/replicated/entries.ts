@@ -14,6 +14,8 @@ export class Entries {
     for (const data of entries) {
       const at = { index: ++this.index, term: 1 }
       const applied = applyEntry(this.state, data, at)
+      for (const { command } of applied.kind === 'rename' ? applied.moved : [])
+        this.frames.push({ kind: 'step', ...at, command, removed: '' })
       for (const step of applied.kind === 'bundle' ? applied.steps() : [{ ...applied, at }]) {
         this.onApplied(step, step.at.index)
         if (step.kind !== 'note' || step.result.kind !== 'applied') continue

@@ -1,7 +1,7 @@
 /** A note in one of two logs that have diverged. */
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
-import { raisesRev } from '../../../logic/edits/queue.ts'
+import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import { raisesRev, writesText } from '../../../logic/edits/queue.ts'
 import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory } from '../../../storage/history-files/note-history.ts'
 import { deduplicationKey } from './repeated-commands.ts'
@@ -41,6 +41,27 @@ export function lastIndexUpTo({ note, steps, hasStepsAfter }: NoteSide, index: n
   if (note.index <= index) return note.index
   const last = steps.findLast((step) => step.index <= index)
   return last !== undefined && hasStepsAfter(last.index) ? last.index : index
+}
+
+/** How far a deleted note had the words of `side`, if their logs are the same up to `index`. That too is less within a bundle. */
+export function lastIndexInPurged({ seqs }: Purged, side: NoteSide | null, index: number): number {
+  if (seqs === undefined) return index
+  const lacking = side?.steps.find(
+    ({ command }) => writesWords(command) && !hasSeq({ seqs }, command),
+  )
+  return lacking === undefined ? index : Math.min(index, lacking.index - 1)
+}
+
+export function writesWords(command: NoteCommand): boolean {
+  return writesText(command) || command.kind === 'note.title'
+}
+
+export function hasSeq(
+  { seqs }: Pick<Note, 'seqs'>,
+  { client, seq, at }: { readonly client: string; readonly seq: number; readonly at: string },
+): boolean {
+  const last = seqs[client]
+  return last !== undefined && (last.seq > seq || (last.seq === seq && last.at === at))
 }
 
 /** The commands of `side` after a log index that `other` has not had. */

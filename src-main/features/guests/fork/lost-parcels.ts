@@ -9,6 +9,7 @@ import {
   untracedChanges,
 } from '../../../core/notes/diverged/merge-metadata.ts'
 import {
+  lastIndexInPurged,
   lastIndexUpTo,
   type NoteSide,
   newCommands,
@@ -43,10 +44,10 @@ export function lostParcels(
 }
 
 function forNote(sides: Sides): Sides {
-  const { theirs, shared, isSameGroup } = sides
-  return theirs !== null && isSameGroup
-    ? { ...sides, shared: lastIndexUpTo(theirs, shared) }
-    : sides
+  const { mine, theirs, purged, shared, isSameGroup } = sides
+  if (!isSameGroup) return sides
+  if (theirs !== null) return { ...sides, shared: lastIndexUpTo(theirs, shared) }
+  return purged === null ? sides : { ...sides, shared: lastIndexInPurged(purged, mine, shared) }
 }
 
 function findLostCommits(

@@ -7,6 +7,7 @@ import { markLog } from '../../../core/cluster/forks/log-marks.ts'
 import { contradictsSamples } from '../../../core/cluster/forks/log-samples.ts'
 import type { Ancestor } from '../../../core/data-dir/parent-file.ts'
 import { withPendingCommands } from '../../../logic/edits/shown-note.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { applyPlan } from './apply.ts'
 import { DataNotes } from './data-notes.ts'
@@ -67,7 +68,7 @@ export async function bringNotes(
     }),
     ...purgesToRepeat(join, all).map(async (purged) => {
       const note = await to.texts.note(purged.id)
-      const side = note && note.index > split.index ? await join.histories.side(note.id) : null
+      const side = note && touchedAt(note) > split.index ? await join.histories.side(note.id) : null
       await applyPlan(to, planPurge(purged, theirsOf(to, purged.id), side, split))
     }),
   ])

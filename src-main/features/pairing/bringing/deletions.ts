@@ -2,14 +2,19 @@
 import { noTrashRecord } from '../../../../src-shared/notes/edited-in-trash.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import type { NoteSide } from '../../../core/notes/diverged/note-side.ts'
+import {
+  hasSeq,
+  lastIndexInPurged,
+  type NoteSide,
+  writesWords,
+} from '../../../core/notes/diverged/note-side.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { setsRescueMarks } from '../../../logic/edits/parcels/rescue-marks.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { addCommand, textOf, writesText } from '../../../logic/edits/queue.ts'
 import { isBareTemplate } from '../../../logic/edits/template-creation.ts'
 import type { JoinFacts, Ours, Relation } from './facts.ts'
-import { hasSeq, type Split } from './split.ts'
+import type { Split } from './split.ts'
 
 /** Whether a note has words that the other side had not seen when it deleted the note permanently. */
 type Verdict = 'unchanged' | 'edited' | 'in-doubt'
@@ -20,7 +25,8 @@ export function judgeCommitted(facts: JoinFacts): Verdict | null {
   const { committed } = ours
   const purged = findTombstone(facts)
   if (purged === null) return null
-  if (committed === null || committed.note.index <= split.index) return 'unchanged'
+  const shared = lastIndexInPurged(purged, committed, split.index)
+  if (committed === null || committed.note.index <= shared) return 'unchanged'
   const verdict = judgeWrites(committed, purged, split, laterTimes(ours, purged))
   const isInDoubt = verdict === 'unchanged' && mayHaveOtherWords(facts, committed, purged)
   return isInDoubt ? 'in-doubt' : verdict
@@ -62,11 +68,12 @@ function laterTimes({ members }: Ours, { seqs = {} }: Purged): readonly string[]
 /** The verdict on one side's writes since the split, given the other side's tombstone. */
 export function judgeWrites(
   side: NoteSide,
-  { seqs, index, client, seq }: Purged,
+  purged: Purged,
   split: Split,
   resentTimes: readonly string[] = [],
 ): Verdict {
-  const writes = writesAfter(side, split.index)
+  const { seqs, index, client, seq } = purged
+  const writes = writesAfter(side, lastIndexInPurged(purged, side, split.index))
   // One edit may give its time to several commands, of which only the first is then known to have arrived.
   const resent = resentTimes.flatMap((time) => writes.find(({ at }) => at === time) ?? [])
   const isUnseen = (write: (typeof writes)[number]): boolean => {
@@ -88,7 +95,7 @@ export function judgeWrites(
 /** The commands that have changed the text or the title. Without a history, any may have. */
 function writesAfter({ note, steps, knowsAllAfter }: NoteSide, index: number) {
   const known = steps
-    .filter(({ command }) => writesText(command) || command.kind === 'note.title')
+    .filter(({ command }) => writesWords(command))
     .filter(({ command }) => command.kind !== 'note.create' || !isBareTemplate(command))
     .map(({ index, command }) => ({
       ...command,

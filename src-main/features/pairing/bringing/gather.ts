@@ -3,6 +3,7 @@ import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
 import { sideOf } from '../../../core/notes/diverged/note-side.ts'
 import { textAt } from '../../../core/notes/writes/based-edit.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { authorField, broughtField } from '../../../storage/history-files/authors.ts'
 import { hadText } from '../../../storage/history-files/note-history.ts'
@@ -59,7 +60,7 @@ export function theirsOf({ selfId, machine, documents }: NewGroup, id: NoteId): 
 export function groupContains({ from, to, split, isSameGroup }: Join, id: NoteId): boolean {
   const mine = loadedNote(from.state, id)
   if (mine === undefined) return isSameGroup // only the same group can know its unsent creation
-  if (mine.index > split.index) return false
+  if (touchedAt(mine) > split.index) return false
   // The logs agree that far. The texts may still differ, if our state was damaged.
   const theirs = loadedNote(to.machine.state, id)
   return theirs === undefined || (textAt(theirs, mine.rev) ?? mine.body) === mine.body

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { keysOf } from '../../../core/notes/diverged/details.ts'
-import type { NoteSide } from '../../../core/notes/diverged/note-side.ts'
+import { lastIndexInPurged, type NoteSide } from '../../../core/notes/diverged/note-side.ts'
 import { adoptPending } from '../../../logic/edits/inherit.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { revAfter } from '../../../logic/edits/queue.ts'
@@ -51,7 +51,8 @@ export function planPurge(
 ): Plan {
   if (note === null || wasBrought) return []
   const at = note.updatedAt
-  if (note.index <= split.index) return [{ kind: split.isKnown ? 'purge' : 'trash', id, at }]
+  const shared = lastIndexInPurged(purged, theirSide, split.index)
+  if (note.index <= shared) return [{ kind: split.isKnown ? 'purge' : 'trash', id, at }]
   if (split.isKnown || theirSide === null) return []
   return judgeWrites(theirSide, purged, split) === 'edited' ? [] : [{ kind: 'trash', id, at }]
 }

@@ -2,6 +2,7 @@
 import { asLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import type { Ancestor } from '../../../core/data-dir/parent-file.ts'
+import { hasSeq } from '../../../core/notes/diverged/note-side.ts'
 import { touchedAt } from '../../../logic/replicated/purging.ts'
 import { loadedNote, type NotesState } from '../../../logic/replicated/state.ts'
 
@@ -72,14 +73,6 @@ function commonIndex(from: SplitSide, to: SplitSide): number | undefined {
 /** Whether their note has had every command of ours. A copy uses the same seqs for other commands, so it may only seem so. */
 function hasSeqsOf(mine: Note, theirs: Pick<Note, 'seqs'>): boolean {
   return Object.entries(mine.seqs).every(([client, last]) => hasSeq(theirs, { client, ...last }))
-}
-
-export function hasSeq(
-  { seqs }: Pick<Note, 'seqs'>,
-  { client, seq, at }: { readonly client: string; readonly seq: number; readonly at: string },
-): boolean {
-  const last = seqs[client]
-  return last !== undefined && (last.seq > seq || (last.seq === seq && last.at === at))
 }
 
 /** The group and its ancestors, nearest first, each with the index up to which the group has its log. */
