@@ -4,6 +4,7 @@ import { asLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { allOf, type NoteObserver } from '../../core/notes/note-observer.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
+import { touchedAt } from '../../logic/replicated/purging.ts'
 import { loadedNote } from '../../logic/replicated/state.ts'
 import type { FeatureParts } from './feature-parts.ts'
 
@@ -14,8 +15,10 @@ export function derivedViews(member: FeatureParts): NoteObserver {
   return allOf([
     attachments.dataFiles,
     ofApplied({
-      changed: (note) =>
-        note.index > byIndex.indexOf(note.id) && byIndex.touch(note.id, note.index, note.fields),
+      changed: (note) => {
+        const index = touchedAt(note)
+        if (index > byIndex.indexOf(note.id)) byIndex.touch(note.id, index, note.fields)
+      },
       purged: (id) => byIndex.remove(id),
       reset: () => byIndex.reset(machine.state.notes.values()),
     }),

@@ -23,6 +23,7 @@ import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
 import { ViewSpecRenames } from '../../features/views/view-spec-renames.ts'
+import { touchedAt } from '../../logic/replicated/purging.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
 import { countCarried } from '../api/status/sharing.ts'
 import { catchUpTicks, type NoteParts } from './note-parts.ts'
@@ -263,7 +264,10 @@ function createAttachments(
     documents: parts.documents,
     writes: () => parts.writes(),
     versions: (id) => versionsOf(parts, id),
-    holdsLog: (member, index) => parts.replication.holds(member, index, machine.index),
+    holdsNote: (member, id) => {
+      const note = machine.state.notes.get(id)
+      return note !== undefined && parts.replication.holds(member, touchedAt(note), machine.index)
+    },
     reads: () => announcedFormat(parts.outdatedGuests()),
     isLeader: () => self.leaderId === selfId,
     savedCommit: () => replica.savedCommit,

@@ -29,8 +29,8 @@ export interface AttachmentsPorts
   writes(): Writes
   /** The committed texts of a note that this device holds, the newest first. */
   versions(note: NoteId): AsyncIterable<string>
-  /** Whether the member is known to hold the log up to this index. */
-  holdsLog(member: DeviceId, index: number): boolean
+  /** Whether the member is known to hold all committed commands of the note. */
+  holdsNote(member: DeviceId, id: NoteId): boolean
   isLeader(): boolean
   /** The newest replicated format that this device announces it can read. The group may not have committed that yet. */
   reads(): number

@@ -95,10 +95,9 @@ export class Whereabouts {
       const known = record.beforeChanges ?? record
       return this.#parts.holders.has(member, known) || this.#parts.exchange.has(member, known)
     }
-    const { selfId, state, documents, holdsLog } = this.#ports
-    const note =
-      documents.pending(record.note) === null ? state().notes.get(record.note) : undefined
-    return member === selfId || (note !== undefined && holdsLog(member, note.index))
+    const { selfId, documents, holdsNote } = this.#ports
+    if (member === selfId) return true
+    return documents.pending(record.note) === null && holdsNote(member, record.note)
   }
 
   info(record: FileRecord): FileInfo {

@@ -8,6 +8,7 @@ import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import { shownNoteOf } from '../../logic/edits/document.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
+import { touchedAt } from '../../logic/replicated/purging.ts'
 
 export interface BadgeParts {
   readonly machine: Pick<StateMachine, 'state'>
@@ -32,7 +33,8 @@ export function badgeOf(parts: BadgeParts, id: NoteId, shared: number | null): G
     return 'only-here'
   const pending = document?.pending
   if (shared !== null) {
-    const isLater = (machine.state.notes.get(id)?.index ?? 0) > shared
+    const note = machine.state.notes.get(id)
+    const isLater = note !== undefined && touchedAt(note) > shared
     if (isLater || pending !== undefined) return 'only-here'
   }
   if (pending === undefined) {

@@ -1,6 +1,9 @@
+import { assert } from '../../../../src-shared/basics/assert.ts'
 import { type DataKind, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
 
 /** Stale entries allowed before compaction, as a multiple of the number of notes. */
 const outdatedRatioMax = 2
@@ -9,12 +12,11 @@ const outdatedMin = 1_024
 interface IndexedNote {
   readonly id: NoteId
   readonly index: number
-  readonly fields?: FieldMap
 }
 
 /**
- * Notes ordered by the index of their last command. A note's index only grows, so a changed note gets an entry at or near the end,
- * and its old one becomes stale. A query walks back from the end, so it costs only the entries after the given index.
+ * Notes ordered by the index of their last command (`touchedAt`). Indices only grow, so a changed note is appended and its old entry
+ * becomes stale. A query walks back from the end, so it costs only the entries after the given index.
  */
 export class NotesByIndex {
   readonly #index = new Map<NoteId, number>()
@@ -35,12 +37,12 @@ export class NotesByIndex {
   }
 
   touch(id: NoteId, index: number, fields?: FieldMap): void {
+    const last = this.#entries.at(-1)
+    assert(last === undefined || index >= last.index, 'a note is touched by a later entry only')
     if (this.#index.get(id) === index) return
     this.#index.set(id, index)
     this.#setKind(id, fields)
-    // A bundle that ends with commands that change nothing leaves its note an index that has passed.
-    const before = this.#entries.findLastIndex((entry) => entry.index <= index)
-    this.#entries.splice(before + 1, 0, { id, index })
+    this.#entries.push({ id, index })
     this.#tidy()
   }
 
@@ -51,13 +53,13 @@ export class NotesByIndex {
   }
 
   /** `notes` may be in any order. */
-  reset(notes: Iterable<IndexedNote>): void {
+  reset(notes: Iterable<Pick<Note, 'id' | 'index' | 'seqs' | 'fields'>>): void {
     // Copy only id and index, so that replaced notes can be garbage-collected.
     const entries: IndexedNote[] = []
     this.#dataKinds.clear()
-    for (const { id, index, fields } of notes) {
-      entries.push({ id, index })
-      this.#setKind(id, fields)
+    for (const note of notes) {
+      entries.push({ id: note.id, index: touchedAt(note) })
+      this.#setKind(note.id, note.fields)
     }
     this.#entries = entries.sort((a, b) => a.index - b.index)
     this.#index.clear()

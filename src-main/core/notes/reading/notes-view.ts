@@ -38,6 +38,7 @@ import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/e
 import { unreviewedOf } from '../../../logic/edits/resolving.ts'
 import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import { isShownAsEditedInTrash, pendingEditCount } from '../../../logic/edits/trash-records.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
 import { loadedNote, type NotesState } from '../../../logic/replicated/state.ts'
 import {
   durabilityOf,
@@ -301,7 +302,7 @@ export class NotesView {
   #noteSummary(note: HeldNote, group: NotesGroup): NoteSummary {
     const { id, rev, index, title, tags, trashed, fields, createdAt, updatedAt } = note
     const head = headOfHeld(note)
-    const durability = this.#durability(id, { index, pending: 0 }, group)
+    const durability = this.#durability(id, { index: touchedAt(note), pending: 0 }, group)
     const filing = { tags: this.#tags(id, tags), trashed, ...fieldsWithDefaults(fields) }
     const metadata = { id, rev, index, ...filing, createdAt, updatedAt, durability }
     return {
@@ -337,7 +338,7 @@ export class NotesView {
     const head = headOf({ ...shown, body: text })
     const { title, tags, trashed, fields, createdAt, updatedAt } = shown
     const pending = pendingEditCount(queue)
-    const index = note?.index ?? 0
+    const index = note === null ? 0 : touchedAt(note)
     const { documents } = this.#ports
     const isUnsaved = documents.isUnsaved(id)
     const isYoung = group.debounced !== undefined && !documents.isWaiting(id, group.debounced)
@@ -351,7 +352,7 @@ export class NotesView {
       ...dataKindIn(fields),
       ...(shown.origin?.path ? { hasFileName: true } : {}),
       rev: note?.rev ?? 0,
-      index,
+      index: note?.index ?? 0,
       tags: this.#tags(id, tags),
       trashed,
       ...(isShownAsEditedInTrash(document, shown) && { editedInTrash: true }),

@@ -4,6 +4,7 @@ import { NotesByIndex } from '../../../../src-main/core/cluster/replication/note
 import { applyEntry } from '../../../../src-main/logic/replicated/apply-entry.ts'
 import { encodeBundle } from '../../../../src-main/logic/replicated/bundle-codec.ts'
 import { encodeCommand } from '../../../../src-main/logic/replicated/command-codec.ts'
+import { touchedAt } from '../../../../src-main/logic/replicated/purging.ts'
 import { newState } from '../../../../src-main/logic/replicated/state.ts'
 import { change, create, noteId, one, setting } from '../../../logic/replicated/commands.ts'
 import { cases } from '../../../support/volume.ts'
@@ -23,7 +24,7 @@ test('lists the notes beyond an index and counts those at or below it', () => {
   expect(notes.total).toBe(1)
 })
 
-test('takes a note whose bundle has left it an index before that of another note', () => {
+test('lists a note at the end of its bundle, although its last change has an earlier index', () => {
   const state = newState()
   const notes = new NotesByIndex()
   const otherId = 'b'.repeat(32)
@@ -34,13 +35,18 @@ test('takes a note whose bundle has left it an index before that of another note
   const entries = [...first.value, ...bundle.slice(0, -1), ...other.value, bundle.at(-1)]
   for (const [before, entry] of entries.entries()) {
     applyEntry(state, entry, { index: before + 1, term: 1 })
-    for (const { id, index } of state.notes.values())
-      if (index > notes.indexOf(id)) notes.touch(id, index)
+    for (const note of state.notes.values())
+      if (touchedAt(note) > notes.indexOf(note.id)) notes.touch(note.id, touchedAt(note))
   }
-  expect([notes.indexOf(noteId), notes.indexOf(otherId)]).toEqual([4, 5])
-  expect(notes.between(3, 6)).toEqual([otherId, noteId])
-  expect(notes.between(4, 6)).toEqual([otherId])
-  expect(notes.newest()).toBe(5)
+  const restarted = new NotesByIndex()
+  restarted.reset(state.notes.values())
+  expect(state.notes.get(noteId).index).toBe(4)
+  for (const each of [notes, restarted]) {
+    expect([each.indexOf(noteId), each.indexOf(otherId)]).toEqual([6, 5])
+    expect(each.between(3, 6)).toEqual([noteId, otherId])
+    expect(each.between(5, 6)).toEqual([noteId])
+    expect(each.newest()).toBe(6)
+  }
 })
 
 test('matches a plain table under any sequence of changes', () => {
@@ -77,8 +83,8 @@ test('matches a plain table under any sequence of changes', () => {
 test('loads all notes at once in any order', () => {
   const notes = new NotesByIndex()
   notes.reset([
-    { id: 'b', index: 9 },
-    { id: 'a', index: 4 },
+    { id: 'b', index: 9, seqs: {} },
+    { id: 'a', index: 4, seqs: {} },
   ])
   expect(notes.newest()).toBe(9)
   expect(notes.between(4, 9)).toEqual(['b'])
