@@ -58,7 +58,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'what a copy of a directory agreed with itself counts as known to the group',
     file: 'src-main/features/pairing/bringing/gather.ts',
-    from: 'if (mine.index > split.index) return false',
+    from: 'if (touchedAt(mine) > split.index) return false',
     to: 'if (!split.isRelated) return false',
     tests,
   },
