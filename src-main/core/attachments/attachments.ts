@@ -157,7 +157,7 @@ export class Attachments {
   /** Call after a command has been applied to a note. */
   onNoteApplied(note: Note): void {
     this.links.onApplied(note)
-    this.fetcher.throttle()
+    this.fetcher.downloads.throttle()
   }
 
   /** Call after a file command has been applied. */
@@ -243,7 +243,6 @@ export class Attachments {
   readonly at: Overlay['at'] = (address) => this.pending.overlay.at(address)
   readonly isCommitted: Overlay['isCommitted'] = (address) =>
     this.pending.overlay.isCommitted(address)
-  readonly committedAt: FileLookup['committedAt'] = (address) => this.unchanged.committedAt(address)
   readonly mark: FileMarks['mark'] = (...args) => this.marks.mark(...args)
   readonly info: Whereabouts['info'] = (record) => this.whereabouts.info(record)
   readonly put: FileWriter['put'] = (...args) => this.#writer.put(...args)
@@ -253,7 +252,6 @@ export class Attachments {
   readonly nameAll: FileWriter['nameAll'] = (...args) => this.#writer.nameAll(...args)
   readonly unpin = (hash: string): void => this.#ports.contents.unpin(hash)
 
-  /** See `reimport`. */
   reimport(file: NamedFile, present: FileRecord): Result<Reimported> {
     return reimport(this.#ports, this, file, present)
   }

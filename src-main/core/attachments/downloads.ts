@@ -48,6 +48,7 @@ export class Downloads {
     await this.#read(from, incoming)
   }
 
+  /** Throttles fetching for a moment, so that file transfers do not delay edits. */
   throttle(): void {
     this.#editedAt = this.#ports.clock.now()
   }

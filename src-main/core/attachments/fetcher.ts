@@ -34,10 +34,10 @@ const retryMs = 15_000
 
 export class Fetcher {
   readonly backlog: FetchBacklog
+  readonly downloads: Downloads
   readonly #ports: FetcherPorts
   /** Offers each online peer once it has shown that it responds, so that a frozen one holds up no fetch. */
   readonly #answering: AnsweringPeers
-  readonly #downloads: Downloads
   #cancelTimer: () => void = () => undefined
   #isScanning = false
   /** Whether the running scan must make another pass. */
@@ -54,7 +54,7 @@ export class Fetcher {
     this.#ports = ports
     this.#answering = new AnsweringPeers(ports.peers, ports.clock)
     this.backlog = new FetchBacklog(ports.clock)
-    this.#downloads = new Downloads({
+    this.downloads = new Downloads({
       clock: ports.clock,
       peers: this.#answering,
       pipes: ports.pipes,
@@ -110,11 +110,6 @@ export class Fetcher {
     return this.backlog.shortage
   }
 
-  /** Throttles fetching for a moment, so that file transfers do not delay edits. */
-  throttle(): void {
-    this.#downloads.throttle()
-  }
-
   close(): void {
     this.#isClosed = true
     this.#cancelTimer()
@@ -126,12 +121,13 @@ export class Fetcher {
     if (this.#isScanning) return
     this.#isScanning = true
     try {
-      let isComplete = true
+      let needsRetry = false
       while (this.#isDue && !this.#isClosed) {
         this.#isDue = false
-        isComplete = await this.#fetchAll()
+        const timer = this.#cancelTimer // A scan that is scheduled meanwhile comes sooner than a retry.
+        needsRetry = !(await this.#fetchAll()) && timer === this.#cancelTimer
       }
-      if (!isComplete) this.scheduleScan(retryMs)
+      if (needsRetry) this.scheduleScan(retryMs)
     } catch (error) {
       this.#ports.log.error(`files: ${String(error)}`)
       this.scheduleScan(retryMs)
@@ -224,7 +220,7 @@ export class Fetcher {
       incoming = await contents.receive(hash, size)
       if (incoming === null) return false
       for await (const from of this.#answering.each()) {
-        await this.#downloads.download(from, incoming)
+        await this.downloads.download(from, incoming)
         if (!incoming.isComplete) continue
         if (await incoming.finish()) {
           this.backlog.onFetched(hash, size)

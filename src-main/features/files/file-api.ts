@@ -266,7 +266,9 @@ export class FileApi {
     const problem = validatePath(address)
     if (problem !== null) return failWith('malformed', `This file name can’t be used: ${problem}.`)
     const { attachments, conditions } = member
-    const before = isReplacing ? attachments.at(address) : attachments.committedAt(address)
+    const before = isReplacing
+      ? attachments.at(address)
+      : attachments.unchanged.committedAt(address)
     if (before === null && portablePath(address) !== address) {
       const message = `Some systems reserve or refuse this name. Use “${portablePath(address)}”, for example.`
       return failWith('malformed', message)
@@ -278,7 +280,7 @@ export class FileApi {
     const path = addressOf(added.value)
     const isSame = before?.hash === added.value.hash && addressOf(before) === path
     const isCommitted = await conditions.until(
-      () => attachments.committedAt(path) !== null,
+      () => attachments.unchanged.committedAt(path) !== null,
       wait.ms,
     )
     const record = attachments.at(path)
@@ -336,7 +338,7 @@ async function replaceFile(
   bytes: ByteChunks,
   wait: Wait,
 ): Result<PutFile> {
-  const before = attachments.committedAt(address)
+  const before = attachments.unchanged.committedAt(address)
   const shown = attachments.at(address)
   const replaced = await attachments.replace(address, bytes)
   if (!replaced.ok) return replaced

@@ -58,7 +58,7 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   await turns()
   expect(open).toHaveLength(chunksAhead)
 
-  fetcher.throttle()
+  fetcher.downloads.throttle()
   await respondToAll()
   for (let n = 0; n < 5; n++) {
     clock.advance(throttlePauseMs)
@@ -191,7 +191,7 @@ test('after a pipe breaks, the rest of the file is fetched over the peer link', 
 test('deleting a file during its fetch through a pipe rejects it without a failure', async () => {
   const { clock, fetcher, seen, forget } = await piped({ bytesMax: film.length })
   fetcher.start()
-  fetcher.throttle()
+  fetcher.downloads.throttle()
   clock.advance(scanDebounceMs)
   for (let n = 0; n < 5; n++) {
     await turns()
@@ -206,12 +206,12 @@ test('deleting a file during its fetch through a pipe rejects it without a failu
 test('a pipe fetches one chunk at a time, with pauses, during typing', async () => {
   const { clock, fetcher, seen } = await piped({ bytesMax: film.length })
   fetcher.start()
-  fetcher.throttle()
+  fetcher.downloads.throttle()
   clock.advance(scanDebounceMs)
   await turns()
   expect(seen.ranges).toHaveLength(0)
   for (let n = 1; n <= 10; n++) {
-    fetcher.throttle()
+    fetcher.downloads.throttle()
     clock.advance(throttlePauseMs)
     await turns()
     expect(seen.ranges).toHaveLength(n)
@@ -224,7 +224,7 @@ test('an image requested by a window is fetched ahead of a video, which then res
   const { clock, fetcher, seen, isHere, addPicture } = await piped({ bytesMax: film.length })
   const pass = async (rests: number): Promise<void> => {
     for (let n = 0; n < rests; n++) {
-      fetcher.throttle()
+      fetcher.downloads.throttle()
       clock.advance(throttlePauseMs)
       await turns()
     }
@@ -238,4 +238,41 @@ test('an image requested by a window is fetched ahead of a video, which then res
   expect([seen.arrived, await isHere()]).toEqual([2, true])
   expect(seen.ranges.reduce((sum, bytes) => sum + bytes)).toBe(film.length)
   fetcher.close()
+})
+
+test('a peer that is back just before a fetch from it fails is asked again at once', async () => {
+  const clock = new ManualClock()
+  const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const { hash, size } = (await there.add('map', [Buffer.from('Map')])).value
+  let loseConnection = () => undefined
+  const lost = new Promise((resolve) => {
+    loseConnection = () => resolve(fail({ kind: 'lost' }))
+  })
+  let respond = () => lost
+  const peers = new Peers({ online: () => ['1'], request: () => respond() })
+  const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const fetched: string[] = []
+  const fetcher = new Fetcher({
+    ...withRoom,
+    contents,
+    clock,
+    log,
+    peers,
+    pipes: { pipeFrom: async () => null },
+    records: () => [{ hash, size, state: 'active' }],
+    onFetched: (each) => fetched.push(each),
+  })
+  const passDebounce = async () => {
+    clock.advance(scanDebounceMs)
+    await turns()
+  }
+  fetcher.start()
+  await passDebounce()
+  fetcher.start()
+  loseConnection()
+  await turns()
+  expect(fetched).toEqual([])
+  respond = async () => ok(await there.read(hash, 0, size))
+  await passDebounce()
+  await expect.poll(() => fetched).toEqual([hash])
 })

@@ -177,7 +177,7 @@ export async function checkEnd(world: GuestsWorld): Promise<void> {
     )
       continue
     world.count('files')
-    const record = host.attachments.committedAt(file.path)
+    const record = host.attachments.unchanged.committedAt(file.path)
     const isThere = record?.hash === file.hash && host.attachments.info(record).isHere
     if (!isThere) faults.push(`lost: the attachment of ${text}`)
   }

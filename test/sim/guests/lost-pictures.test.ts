@@ -41,9 +41,11 @@ async function link(home: Home, member: Member, path: string) {
 }
 
 async function purge(home: Home, path: string) {
-  await home.waitFor(async () => (await home.computer()).attachments.committedAt(path) !== null)
+  await home.waitFor(
+    async () => (await home.computer()).attachments.unchanged.committedAt(path) !== null,
+  )
   const { attachments } = await home.computer()
-  const file = attachments.committedAt(path)
+  const file = attachments.unchanged.committedAt(path)
   for (const as of ['trashed', 'purged'] as const)
     expect(await home.done(attachments.naming.mark(file, as))).toBe(true)
 }

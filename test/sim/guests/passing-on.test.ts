@@ -25,7 +25,7 @@ test('a host without a majority merges a phone’s edit with its own, and later 
 
   home.wires.heal()
   const other = await home.memberOf(home.machines[1])
-  await home.waitFor(() => other.attachments.committedAt(file.path) !== null)
+  await home.waitFor(() => other.attachments.unchanged.committedAt(file.path) !== null)
   await home.waitFor(() => other.attachments.info(other.attachments.at(file.path)).isHere)
   await home.waitFor(
     async () => !other.documents.pending(id) && (await home.textOn(other)) === merged,
