@@ -27,41 +27,47 @@ async function crashAfter(world: Pair, changes: number): Promise<void> {
   await world.switchOn(world.host)
 }
 
-test.each(seedRange(8))('files, embeds and at last the links agree (seed %i)', async (seed) => {
-  const dice = new Dice(seed)
-  const reference = await Pair.on(single, seed)
-  const world = await Pair.on(group, seed)
-  await world.switchOff()
-  for (let step = 0; step < 10; step++) {
-    const path = dice.pick(Object.keys(await reference.files()).sort())
-    if (dice.chance(15)) {
-      for (const each of [reference, world]) await each.put(path, `Version ${step}`)
-    } else {
-      const [name, input] = dice.chance(65)
-        ? ['files/rename', { path, to: dice.pick(names) }]
-        : ['files/mark', { path, as: dice.pick(['trashed', 'kept']) }]
-      const expected = await reference.call(name, input)
-      const queued = await world.call(name, { ...input, queue: true })
-      expect(queued.error?.kind, JSON.stringify(input)).toBe(expected.error?.kind)
+/** In these, a name passes from one file to another, or a file leaves it to a namesake in another folder. */
+const clashingSeeds = [52_200_491, 52_200_636, 52_200_843]
+
+test.each([...clashingSeeds, ...seedRange(8)])(
+  'files, embeds and at last the links agree (seed %i)',
+  async (seed) => {
+    const dice = new Dice(seed)
+    const reference = await Pair.on(single, seed)
+    const world = await Pair.on(group, seed)
+    await world.switchOff()
+    for (let step = 0; step < 10; step++) {
+      const path = dice.pick(Object.keys(await reference.files()).sort())
+      if (dice.chance(15)) {
+        for (const each of [reference, world]) await each.put(path, `Version ${step}`)
+      } else {
+        const [name, input] = dice.chance(65)
+          ? ['files/rename', { path, to: dice.pick(names) }]
+          : ['files/mark', { path, as: dice.pick(['trashed', 'kept']) }]
+        const expected = await reference.call(name, input)
+        const queued = await world.call(name, { ...input, queue: true })
+        expect(queued.error?.kind, JSON.stringify(input)).toBe(expected.error?.kind)
+      }
+      await reference.settle()
+      if (dice.chance(20)) await world.restart()
+      expect(await shownOn(world), `step ${step}`).toEqual(await shownOn(reference))
     }
-    await reference.settle()
-    if (dice.chance(20)) await world.restart()
-    expect(await shownOn(world), `step ${step}`).toEqual(await shownOn(reference))
-  }
-  const expected = await shownOn(reference)
-  world.start(world.other)
-  for (let kill = 0; kill < 4; kill++) {
-    await crashAfter(world, dice.below(60))
-    expect((await shownOn(world)).embeds, `kill ${kill}`).toEqual(expected.embeds)
-  }
-  await world.settle()
-  await world.run(10_000)
-  for (const machine of world.machines) expect(await shownOn(world, machine)).toEqual(expected)
-  const { names: files } = (await world.computer()).attachments
-  for (const link of (await world.body(note)).match(/\[\[.*?\]\]|(?<=\().*?(?=\))/g))
-    expect(files.match(link, { source: '', folder: '' }).isFormer, link).toBeUndefined()
-  expect([await world.problems(), world.queueFiles]).toEqual([[], []])
-})
+    const expected = await shownOn(reference)
+    world.start(world.other)
+    for (let kill = 0; kill < 4; kill++) {
+      await crashAfter(world, dice.below(60))
+      expect((await shownOn(world)).embeds, `kill ${kill}`).toEqual(expected.embeds)
+    }
+    await world.settle()
+    await world.run(10_000)
+    for (const machine of world.machines) expect(await shownOn(world, machine)).toEqual(expected)
+    const { names: files } = (await world.computer()).attachments
+    for (const link of (await world.body(note)).match(/\[\[.*?\]\]|(?<=\().*?(?=\))/g))
+      expect(files.match(link, { source: '', folder: '' }).isFormer, link).toBeUndefined()
+    expect([await world.problems(), world.queueFiles]).toEqual([[], []])
+  },
+)
 
 test(`a kill at any write of a request leaves it whole or absent, and whole once it is answered (seed ${firstSeed()})`, async () => {
   for (const point of scaledList([0, 1, 2, 3, 4, 5, 6, 7], 3)) {
