@@ -121,7 +121,11 @@ function guardEdit(transaction: Transaction): Filtered {
   })
   const [first] = views
   if (first === undefined) return transaction
-  const after = views.map((view) => mapFence(view, state, changes, transaction.state))
+  const after = views.map((view) => {
+    const now = mapFence(view, state, changes, transaction.state)
+    // Spaces may join a fence's line without breaking it. The cursor must not end among them.
+    return now === null || showsYaml(now, transaction.newSelection.ranges) ? null : now
+  })
   const isDeleteKey = main.empty && ranges.length === 1 && is('delete')
   if (!after.includes(null)) {
     // An empty line beside the view was deleted.

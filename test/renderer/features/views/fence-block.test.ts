@@ -72,6 +72,8 @@ test.each([
   [`a\n${fence}\n|b`, 'Backspace', `a\n${fence}\nb`],
   [`a\n${fence}\n|b`, 'Backspace Backspace', 'a\n\nb'],
   [`a\n${fence}\n|\nb`, 'Backspace', `a\n${fence}\nb`],
+  [`a\n${fence}\n| \nb`, 'Backspace', `a\n${fence}\n \nb`],
+  [`a\n |\n${fence}\nb`, 'Delete', `a\n \n${fence}\nb`],
   [`a|\n${fence}\nb`, 'Delete', `a\n${fence}\nb`],
   [`a|\n${fence}\nb`, 'Right X', `a\n${fence}\nX\nb`],
   [`a|\n${fence}\nb`, 'Right Right X', `a\n${fence}\nXb`],
@@ -107,6 +109,7 @@ test('no keys break a view or show its YAML, and only a selected view is deleted
     'Backspace',
     'Delete',
     'X',
+    ' ',
     '\n',
   )
   const run = (parts: string[], end: string, isAtEnd: boolean, keys: string[]): void => {
