@@ -124,6 +124,8 @@ function mayBeDuplicate(
       (hasFile(session, duplicate.id) && hasFile(session, original.id))
     )
       return false
+    // A note whose file has a number was not copied to the path without it.
+    if (hasNumberedFile(session, original)) return false
     // A copy that somebody made in Quire is younger than its model; the note that a file was written for is not.
     return youngerByMs >= -timeStepMs || isOnePeriod(session, duplicate, original)
   }
@@ -182,8 +184,19 @@ function isOnePeriod(session: Session, duplicate: ExportedNote, original: Export
   return id !== null && (id === original.id || (isFromMirror(original) && isWhereFound(original)))
 }
 
-function hasFile({ records }: Session, id: NoteId): boolean {
-  return records.pathsOf(id).some((path) => records.contents.get(path)?.noteId === id)
+function filesOf({ records }: Session, id: NoteId): readonly string[] {
+  return records.pathsOf(id).filter((path) => records.contents.get(path)?.noteId === id)
+}
+
+function hasFile(session: Session, id: NoteId): boolean {
+  return filesOf(session, id).length > 0
+}
+
+function hasNumberedFile(session: Session, note: ExportedNote): boolean {
+  const { stem } = splitEnding(preferredPath(note))
+  return filesOf(session, note.id).some(
+    (path) => /^(.*) \(\d+\)$/.exec(splitEnding(path).stem)?.[1] === stem,
+  )
 }
 
 function isFromMirror({ origin }: ExportedNote): boolean {

@@ -21,6 +21,15 @@ test('files of three names in two mirrors each stay their own note', { timeout: 
   ),
 )
 
+test('a new file from a template is not folded into a namesake whose file has a number', () => {
+  const create = { op: 'create', name: 'Untitled', pick: 0, isSeen: false }
+  const unused = { op: 'new', name: 'Plan', pick: 0, isSeen: false }
+  return runApart('md', diary, [
+    { steps: [[unused], [create]], firstPicks: [0, 0], kill: null },
+    { steps: [[], []], firstPicks: [0, 0], kill: { device: 0, after: 0 } },
+  ])
+})
+
 test('each file of two mirrors that another tool syncs is one note', { timeout: 3_600_000 }, () =>
   fc.assert(
     fc.asyncProperty(kinds, syncedSteps, ([, ending, textWith], steps) =>
