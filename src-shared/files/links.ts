@@ -141,6 +141,8 @@ export interface FileMatch extends Reading {
 interface FileAtPath {
   readonly file: FileRecord
   readonly isFormer: boolean
+  /** The links to this former path are still to be rewritten. */
+  readonly isJustLeft?: boolean
 }
 
 /** An index of the files, for resolving links. */
@@ -156,7 +158,8 @@ export class FileNames {
   readonly #endings = new Set<string>()
   #mention: RegExp | undefined
 
-  constructor(records: Iterable<FileRecord>) {
+  /** `leftKey`: the former `fileKey` of a file that is being renamed, until its links are rewritten. */
+  constructor(records: Iterable<FileRecord>, leftKey: string | null = null) {
     const files = [...records].filter(({ state }) => state !== 'purged')
     if (files.some(({ formerPaths }) => formerPaths?.length)) this.#withFormer = new PathIndex()
     for (const file of files) {
@@ -165,14 +168,15 @@ export class FileNames {
     }
     for (const file of files) {
       for (const path of file.formerPaths ?? []) {
-        const isThere = (other: VaultPath): boolean => fileKey(other) === fileKey({ ...file, path })
+        const key = fileKey({ ...file, path })
+        const isThere = (other: VaultPath): boolean => fileKey(other) === key
         if (!this.#index.findByName(fileNameOf(path)).some(isThere))
-          this.#add(path, { file, isFormer: true })
+          this.#add(path, { file, isFormer: true, isJustLeft: key === leftKey })
       }
     }
     if (files.some(hasPendingRename)) {
       const now = new Map(files.map((file) => [file.beforeChanges ?? file, file]))
-      this.#beforeRenames = { names: new FileNames(now.keys()), files: now }
+      this.#beforeRenames = { names: new FileNames(now.keys(), leftKey), files: now }
     }
   }
 
@@ -227,14 +231,15 @@ export class FileNames {
     return { ...before, file, isFormer: before.isFormer === true || file.path !== before.file.path }
   }
 
-  /** A former path counts like any other, except that a bare wiki name prefers a file that has it now. */
+  /** A former path counts like any other, except that a bare wiki name prefers a file that has it now, once the rename is finished. */
   #matchNow(link: string, home: LinkHome): FileMatch | null {
     const present = search(this.#index, link, home)
     const best = this.#withFormer && search(this.#withFormer, link, home)
     if (best?.item.isFormer && best.item.file !== present?.item) {
       const isBareName = link.startsWith('[[') && !link.includes('/')
-      if (!isBareName || present?.item.source !== best.item.file.source)
-        return { ...best.reading, ...best.item }
+      const { file, isJustLeft } = best.item
+      if (!isBareName || isJustLeft || present?.item.source !== file.source)
+        return { ...best.reading, file, isFormer: true }
     }
     return present && { ...present.reading, file: present.item }
   }

@@ -17,6 +17,7 @@ export class Overlay {
   /** Null: the next reader applies the changes anew. */
   #changed: ChangedFiles | null = null
   #names: FileNames | null = null
+  #leftKey: string | null = null
 
   constructor(unchanged: FileLookup, queue: ChangeQueue) {
     this.unchanged = unchanged
@@ -28,6 +29,11 @@ export class Overlay {
     if (update.kind === 'change') this.#changed?.apply(update.change)
     else if (update.kind === 'all' || update.files.some((file) => this.#mayAffectChanges(file)))
       this.#changed = null
+  }
+
+  setLeftKey(key: string | null): void {
+    this.#leftKey = key
+    this.#names = null
   }
 
   onTableChanged(): void {
@@ -50,7 +56,7 @@ export class Overlay {
 
   /** The index that resolves links to files. It is a new object after each update. */
   get names(): FileNames {
-    this.#names ??= new FileNames(this.records())
+    this.#names ??= new FileNames(this.records(), this.#leftKey)
     return this.#names
   }
 

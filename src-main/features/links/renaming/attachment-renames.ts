@@ -1,6 +1,7 @@
 /** Renames and moves a file together with the links and cards that mean it. */
 
 import { dataKindOfPath, splitDataEnding } from '../../../../src-shared/basics/data-kind.ts'
+import { foldCase } from '../../../../src-shared/basics/fold.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
@@ -100,7 +101,7 @@ export class AttachmentRenames {
   }
 
   kind({ address, path }: Extract<Subject, { kind: 'file' }>): RenameKind {
-    const { renames } = this.#attachments
+    const { renames, pending } = this.#attachments
     return {
       untilPossible: async () => {
         while ((await this.#ports.led()) && !(await renames.reachGroup())) {
@@ -114,7 +115,12 @@ export class AttachmentRenames {
           await this.#ports.withFiles(emptyPlan, { paths: new Map([[fileKey(file), path]]) }),
         )
       },
-      apply: () => renames.rename(address, path),
+      apply: () => {
+        // Until the links are rewritten, a namesake in another folder must not take them over [P17].
+        pending.overlay.setLeftKey(foldCase(address))
+        return renames.rename(address, path)
+      },
+      ended: () => pending.overlay.setLeftKey(null),
     }
   }
 

@@ -42,6 +42,8 @@ export interface RenameKind {
   plan?(onProgress: OnProgress): Result<RenamePlan>
   /** Renames the subject itself, at most once for this job. If that is refused, nothing else is done. Absent: the plan does it. */
   apply?(jobId: string): Promise<Done>
+  /** The job's turn is over, whatever its outcome. */
+  ended?(): void
 }
 
 export interface RenamesPorts extends PlanPorts {
@@ -180,6 +182,7 @@ export class RenameRunner {
       return updated
     } finally {
       this.running = null
+      kind.ended?.()
       cancelShowing()
       this.#shown = null
       progressed()

@@ -28,7 +28,7 @@ async function crashAfter(world: Pair, changes: number): Promise<void> {
 }
 
 /** In these, a name passes from one file to another, or a file leaves it to a namesake in another folder. */
-const clashingSeeds = [52_200_491, 52_200_636, 52_200_843]
+const clashingSeeds = [52_200_491, 52_200_636, 52_200_843, 341_351_276]
 
 test.each([...clashingSeeds, ...seedRange(8)])(
   'files, embeds and at last the links agree (seed %i)',
