@@ -1,12 +1,12 @@
 # A headless Quire device. This image has not been built or tested; see docs/install.md.
-FROM node:22-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /src
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
 RUN npm pack
 
-FROM node:22-bookworm-slim
+FROM node:26-bookworm-slim
 COPY --from=build /src/quire-*.tgz /tmp/
 RUN npm install --global --offline /tmp/quire-*.tgz \
   && rm /tmp/quire-*.tgz \

@@ -39,7 +39,7 @@ class LongestFirst extends BaseSequencer {
 }
 
 /** Each source file is transformed once, for all projects and for later runs. The key is its content. */
-const experimental = {
+const moduleCache = {
   // Vitest may replace an entry that a worker is reading, which Windows refuses.
   fsModuleCache: process.platform !== 'win32',
   fsModuleCachePath: join(import.meta.dirname, '.data/vitest-modules'),
@@ -47,7 +47,6 @@ const experimental = {
 
 const setupFiles = [
   'test/support/seed.ts',
-  'test/support/optimizer.ts',
   'test/support/equal-bytes.ts',
   'test/support/no-battery.ts',
 ]
@@ -60,6 +59,7 @@ const timeoutMs = process.env.QUIRE_BACKGROUND ? 3_600_000 : 300_000
 /** Projects do not extend the root, whose `maxWorkers` would then override the command line's. */
 function defineFiles(name: string, include: string[], exclude: string[] = []) {
   return {
+    extends: false,
     test: {
       name,
       include,
@@ -71,7 +71,7 @@ function defineFiles(name: string, include: string[], exclude: string[] = []) {
       expect: { poll: { timeout: 60_000 } },
       setupFiles,
       pool: 'forks',
-      experimental,
+      ...moduleCache,
     },
   }
 }
@@ -82,7 +82,7 @@ export default defineConfig({
     maxWorkers: workersFor() + 1,
     sequence: { sequencer: LongestFirst },
     reporters: ['default', skipReporter],
-    experimental,
+    ...moduleCache,
     projects: [
       defineFiles('unit', unit),
       defineFiles('shared', ['test/**/*.test.ts'], [...own, ...worlds, ...unit]),

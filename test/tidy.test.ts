@@ -910,3 +910,9 @@ test('every source file that a script or a document names exists', () => {
   expect(named.length).toBeGreaterThan(0)
   expect(named.filter((path) => !existsSync(join(root, path)))).toEqual([])
 })
+
+test('every property is awaited, because one that is not cannot fail its test', () => {
+  const unawaited = /(?<!(await|return|=>)\s+)\bfc\.(assert|sample)\(/
+  const tests = projectFiles().filter((file) => /^test\/.*\.ts$/.test(file))
+  expect(tests.filter((file) => unawaited.test(read(file)))).toEqual([])
+})

@@ -17,7 +17,7 @@ jobs:
     timeout-minutes: 60
     # Debian and root, as .ci/run expects. The tests of the LAN and the phone make network namespaces.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 2g
     strategy:
       fail-fast: false

@@ -80,7 +80,7 @@ const lead = /^[\s>]*(?:#{1,6}\s+|(?:[-*+]|\d{1,9}[.)])\s+(?:\[[^[\]]\]\s+)?)?/
 function wordsIn(state: EditorState, range: Span): readonly Span[] {
   const { doc } = state
   const spans: Span[] = []
-  for (let at = range.from; at <= range.to; ) {
+  for (let at = range.from; at <= range.to;) {
     const line = doc.lineAt(at)
     const words = line.from + (lead.exec(line.text)?.[0].length ?? 0)
     const start = Math.max(at, Math.min(words, range.to))

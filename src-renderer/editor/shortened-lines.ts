@@ -98,7 +98,7 @@ function* longLinesOf(text: Text, offset: number): Generator<Span> {
 /** Advances by up to `uncollapsedLengthMax` at a time, so short lines are not visited one by one. */
 function longLines(text: string, offset: number): readonly Span[] {
   const found: Span[] = []
-  for (let at = 0; at + uncollapsedLengthMax < text.length; ) {
+  for (let at = 0; at + uncollapsedLengthMax < text.length;) {
     const end = text.lastIndexOf('\n', at + uncollapsedLengthMax)
     if (end >= at) at = end + 1
     else {

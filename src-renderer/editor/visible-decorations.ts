@@ -38,7 +38,7 @@ export function byLine(
   return ({ state: { doc }, visibleRanges }) => {
     const ranges: Range<Decoration>[] = []
     for (const visible of visibleRanges) {
-      for (let at = visible.from; at <= visible.to; ) {
+      for (let at = visible.from; at <= visible.to;) {
         const line = doc.lineAt(at)
         const range = decorate(line, visible, doc)
         if (range !== null && range.from !== ranges.at(-1)?.from) ranges.push(range)

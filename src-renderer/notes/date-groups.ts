@@ -24,11 +24,11 @@ export interface Dates {
 /** Finds the end of each group by bisection, so it reads only a few of the dates. */
 export function dateGroups(dates: Dates, now: number): readonly RowGroup[] {
   const groups: RowGroup[] = []
-  for (let start = 0; start < dates.length; ) {
+  for (let start = 0; start < dates.length;) {
     const { label, has } = groupOf(dates.at(start) ?? null, now)
     if (groups.at(-1)?.label !== label) groups.push({ start, label })
     start += 1
-    for (let end = dates.length; start < end; ) {
+    for (let end = dates.length; start < end;) {
       const middle = (start + end) >> 1
       if (has(dates.at(middle) ?? null)) start = middle + 1
       else end = middle

@@ -51,11 +51,6 @@ export function withinBytes(text: string, bytesMax: number): string {
   return text
 }
 
-/** True if the text has no lone surrogate. Only such a text survives a round trip through UTF-8. */
-export function isWellFormed(text: string): boolean {
-  return (text as string & { isWellFormed(): boolean }).isWellFormed() // ES2024, and in Node 20
-}
-
 /** Null when the percent escapes are malformed or are not UTF-8. */
 export function percentDecodedOrNull(text: string): string | null {
   try {

@@ -37,7 +37,7 @@ export const commandLengthMax = 500
 
 export function commandsIn(template: string, values: TemplateValues): readonly Command[] {
   const commands: Command[] = []
-  for (let done = 0; ; ) {
+  for (let done = 0; ;) {
     const open = template.indexOf('<%', done)
     const close = open < 0 ? -1 : template.indexOf('%>', open + 2)
     if (close < 0) return commands

@@ -1,5 +1,4 @@
 /** Reads and writes the three Markdown sections between a drawing's notes and its scene. All line ends here are LF. */
-import { isWellFormed } from '../basics/utf8.ts'
 import { idLength } from './element.ts'
 import { sectionHeading } from './layout.ts'
 
@@ -85,11 +84,11 @@ function hasHeading(text: string): boolean {
 export function canListText(text: string, ids: ReadonlySet<string>): boolean {
   const structure = /(?:^|\s)\^.{8}[ \t]*$|# (?:Drawing|Excalidraw Data)[ \t]*$|```compressed-json/m
   const hasId = [...text.matchAll(textEnd)].some(([, id = '']) => ids.has(id))
-  return text !== '' && isWellFormed(text) && !structure.test(text) && !hasHeading(text) && !hasId
+  return text !== '' && text.isWellFormed() && !structure.test(text) && !hasHeading(text) && !hasId
 }
 
 export function canListLink(link: string): boolean {
-  return isWellFormed(link) && /^\S.*$/.test(link)
+  return link.isWellFormed() && /^\S.*$/.test(link)
 }
 
 /** The plug-in reads no other id in a section. Scripts write others all the same. */

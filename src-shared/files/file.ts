@@ -1,6 +1,6 @@
 import { foldCase } from '../basics/fold.ts'
 import type { DeviceId, NoteId } from '../basics/ids.ts'
-import { isWellFormed, utf8Length } from '../basics/utf8.ts'
+import { utf8Length } from '../basics/utf8.ts'
 
 /** A file's metadata. The log carries this and never the bytes. */
 export interface NamedFile {
@@ -99,7 +99,7 @@ const controls = /\p{Cc}/u
 function validateName(name: string): string | null {
   if (name === '' || name === '.' || name === '..')
     return 'a name in the path is empty, “.” or “..”'
-  if (!isWellFormed(name)) return 'a name in the path contains an unpaired surrogate'
+  if (!name.isWellFormed()) return 'a name in the path contains an unpaired surrogate'
   if (controls.test(name) || name.includes('\\')) {
     return 'a name in the path contains a backslash or a control character'
   }

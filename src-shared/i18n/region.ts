@@ -1,6 +1,6 @@
 /** The user's formats for dates and weeks, which need not be those of the language. Like the language, they are state of the process. */
 
-/** Node 20 has no `navigator`. */
+/** Shared code is compiled without the types of Node and the browser. */
 const browser = globalThis as {
   readonly navigator?: { readonly language?: string; readonly languages?: readonly string[] }
 }

@@ -59,9 +59,7 @@ export interface PairedGuest {
  * with this reason as its name.
  */
 export type WorkerSignal =
-  | { readonly ready: true }
-  | { readonly waiting: true }
-  | { readonly crashed: string }
+  { readonly ready: true } | { readonly waiting: true } | { readonly crashed: string }
 
 /** `Blob`, which pure code cannot name. */
 type PlatformBlob = typeof globalThis extends { Blob: { prototype: infer B } } ? B : never

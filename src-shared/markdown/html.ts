@@ -16,7 +16,7 @@ const tagEnd = /[\s/]*>/y
 
 /** `offset` is where `html` begins in the note. */
 export function* eachHtmlTag(html: string, offset: number): Generator<HtmlTag> {
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     tagStart.lastIndex = at
     const start = tagStart.exec(html)
     if (start === null) return

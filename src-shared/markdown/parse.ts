@@ -143,7 +143,7 @@ function chunkEnd(text: string, from: number): number {
 function hasTooManyMarks(text: string): boolean {
   if (text.length <= inlineMarksMax) return false
   marks.lastIndex = 0
-  for (let count = 0; marks.test(text); ) if (++count > inlineMarksMax) return true
+  for (let count = 0; marks.test(text);) if (++count > inlineMarksMax) return true
   return false
 }
 
@@ -157,7 +157,7 @@ function isChunked(text: string): boolean {
 function parseInChunks(context: InlineContext): number {
   const { text, offset } = context
   let waiting: Element[] = []
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     const to = chunkEnd(text, from)
     const elements = context.parser.parseInline(text.slice(from, to), offset + from)
     for (const element of elements) waiting.push(element)

@@ -140,7 +140,7 @@ function splitBetweenLinks(length: number, links: readonly SegmentLink[]): reado
   const isInside = new Uint8Array(length + 1)
   for (const { from, to } of links) isInside.fill(1, from + 1, to)
   const ranges: Range[] = []
-  for (let from = 0; from < length; ) {
+  for (let from = 0; from < length;) {
     let to = from + 1
     while (isInside[to] === 1) to++
     ranges.push({ from, to })

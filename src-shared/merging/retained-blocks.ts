@@ -69,7 +69,7 @@ function findBlocksToRetain(
   /** Keeps the outermost parent that was deleted whole with the segment, and its label and headings. */
   const retainWithContext = (segment: number) => {
     let root = segment
-    for (let at = segment; at >= 0 && areDeleted(at, outline.end[at] as number); ) {
+    for (let at = segment; at >= 0 && areDeleted(at, outline.end[at] as number);) {
       root = at
       at = (base[at] as Segment).head
     }

@@ -1,6 +1,6 @@
 import { fail, type Outcome, ok } from '../basics/outcome.ts'
 import { fileNameOf } from '../basics/paths.ts'
-import { isWellFormed, utf8Length } from '../basics/utf8.ts'
+import { utf8Length } from '../basics/utf8.ts'
 import { type Message, message } from '../i18n/message.ts'
 import { mergedBodyMaxLabel, pathLengthMax } from './replicated/limits.ts'
 
@@ -42,7 +42,7 @@ function validatePath(path: string): Message | null {
     return message('path.drive', 'Its path begins with a drive letter.')
   if (path.includes('\\')) return message('path.backslash', 'Its path contains a backslash.')
   if (/\p{Cc}/u.test(path)) return message('path.control', 'Its path contains a control character.')
-  return isWellFormed(path) ? null : message('path.unicode', 'Its path is not valid Unicode.')
+  return path.isWellFormed() ? null : message('path.unicode', 'Its path is not valid Unicode.')
 }
 
 /** The name without its extension. */

@@ -182,7 +182,7 @@ function withoutMarkup(text: string, markup: string): string {
   // Strings that are added one by one each keep an object.
   const parts: string[] = []
   let at = 0
-  for (let next = 0; next < markup.length; ) {
+  for (let next = 0; next < markup.length;) {
     const end = at + markup.charCodeAt(next)
     const insertEnd = next + 3 + markup.charCodeAt(next + 2)
     parts.push(text.slice(at, end) + markup.slice(next + 3, insertEnd))

@@ -3,11 +3,7 @@ import { type Message, message } from '../i18n/message.ts'
 import type { ForeignFrontMatter } from '../markdown/front-matter.ts'
 
 export type PropertyError =
-  | ForeignFrontMatter
-  | 'no-break-space'
-  | 'braces'
-  | 'nested'
-  | 'unwritable'
+  ForeignFrontMatter | 'no-break-space' | 'braces' | 'nested' | 'unwritable'
 
 export function explainPropertyError(error: PropertyError, name: string): Message {
   switch (error) {

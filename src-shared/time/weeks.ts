@@ -50,15 +50,13 @@ export function startOfNumberedWeek(year: number, week: number, rule: WeekRule):
 
 interface LocaleWithWeek extends Intl.Locale {
   getWeekInfo?(): { readonly firstDay: number }
-  /** In Node 20. */
-  readonly weekInfo?: { readonly firstDay: number }
 }
 
 /** As is usual in the region of a language tag, or else ISO 8601. */
 export function weeksOfRegion(language: string): WeekRule {
   try {
     const locale: LocaleWithWeek = new Intl.Locale(language)
-    const firstDay = ((locale.getWeekInfo?.() ?? locale.weekInfo)?.firstDay ?? 1) % 7
+    const firstDay = (locale.getWeekInfo?.().firstDay ?? 1) % 7
     return firstDay === 1 ? isoWeeks : { firstDay, januaryDay: 1 }
   } catch {
     return isoWeeks

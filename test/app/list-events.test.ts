@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   ListEvents,
@@ -59,9 +59,9 @@ test('closing ends an event that is being prepared', () => {
   expect(timers.size).toBe(0)
 })
 
-test('no event is outdated and no change is left out, whatever changes between the slices', () => {
+test('no event is outdated and no change is left out, whatever changes between the slices', async () => {
   const edit = fc.tuple(fc.nat(40).map(String), fc.option(fc.integer({ min: 1 })))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(edit, { size: 'medium' })), (rounds) => {
       const { timers, revs, sent, change, turn } = slowList()
       const shown = new Map<string, number | null>()

@@ -38,7 +38,7 @@ async function zipOf(notes: number): Promise<Buffer> {
 }
 
 async function pageThrough(device: HeadlessDevice): Promise<void> {
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const path = `/v1/notes?limit=100${cursor === '' ? '' : `&cursor=${cursor}`}`
     cursor = (await device.call<{ cursor: string | null }>('GET', path)).body.cursor
   }

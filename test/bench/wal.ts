@@ -118,7 +118,7 @@ async function recovery(directory: string, bytes: number, print: Print): Promise
   const disk = new NodeDisk(directory)
   const { journal } = await opened(disk)
   const count = Math.floor((recoveryMegabytes * 1_000_000) / (bytes + 50))
-  for (let n = 0; n < count; ) {
+  for (let n = 0; n < count;) {
     const entries: Entry[] = []
     for (let k = 0; k < 2_000 && n < count; k++) entries.push(editAt(++n, bytes))
     await journal.save({ term: 1, vote: 1n, commit: n }, entries)

@@ -106,7 +106,7 @@ async function scrolling(page: Page, usedMs: Meter): Promise<object> {
     requestAnimationFrame(() => setTimeout(() => drawn(scroller.scrollTop + scroller.clientHeight + 2 >= scroller.scrollHeight)))
   })`
   const frames: number[] = []
-  for (let [isAtEnd, before] = [false, await usedMs()]; !isAtEnd; ) {
+  for (let [isAtEnd, before] = [false, await usedMs()]; !isAtEnd;) {
     isAtEnd = await page.evaluate<boolean>(frame)
     const now = await usedMs()
     frames.push(now - before)

@@ -97,7 +97,7 @@ test('a hang that ended counts too', async ({ page, device }) => {
   await expect(text(page)).toContainText('too much')
   await page.evaluate((ms) => {
     setTimeout(() => {
-      for (const began = performance.now(); performance.now() - began < ms; );
+      for (const began = performance.now(); performance.now() - began < ms;);
     })
   }, endedHangMs + 100)
   await page.waitForFunction(() => localStorage.getItem('quire.busy.ended') !== null)

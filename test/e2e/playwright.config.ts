@@ -4,7 +4,6 @@ import { filesOfRun } from '../suites/run-folder.ts'
 import { splitLongFromShort } from '../suites/schedule.ts'
 import { workersFor } from '../suites/workers.ts'
 import '../support/no-battery.ts'
-import '../support/optimizer.ts'
 import { findTestBrowser, testBrowserArgs } from './support/chromium.ts'
 import { compiledName, compileTests } from './support/compile-tests.ts'
 

@@ -220,14 +220,14 @@ test(
     const table = '| a | b |\n| - | - |\n| c | d |\n| e | f |'
     await note.open(`one two\nthree\n\n${table}`)
     expect(loaded.filter((url) => /vim|to-markdown|paper/.test(url))).toEqual([])
-    const useVim = async (isOn: boolean) => {
+    const switchVim = async (isOn: boolean) => {
       await page.getByRole('button', { name: 'Settings' }).click()
       await page.getByRole('tab', { name: 'Editor' }).click()
       await page.getByLabel('Vim key bindings').setChecked(isOn)
       await press(page, 'Escape')
       await page.locator('.cm-content').focus()
     }
-    await useVim(true)
+    await switchVim(true)
     await expect(page.getByText('--NORMAL--')).toBeVisible()
     await page.keyboard.type('ggdwjddu')
     await page.keyboard.type('ggA!')
@@ -238,7 +238,7 @@ test(
     await note.becomes('two!\nthree\n\n| a | b |\n| - | - |\n| xc | d |')
     await page.reload()
     await expect(page.getByText('--NORMAL--')).toBeVisible()
-    await useVim(false)
+    await switchVim(false)
     await expect(page.getByText('--NORMAL--')).toHaveCount(0)
   },
 )

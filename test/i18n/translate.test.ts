@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { IntlMessageFormat } from 'intl-messageformat'
 import { afterEach, expect, test } from 'vitest'
 import { chooseLanguage, pseudoText } from '../../src-shared/i18n/languages.ts'
@@ -60,7 +60,7 @@ test('the pseudo-language marks a text and makes it 40 % longer', () => {
   expect(pseudoText('Delete all the notes')).toBe('⟦Delete all the notes~~~~~ ⟧')
 })
 
-test('a text with plain arguments is formatted as the library would', () => {
+test('a text with plain arguments is formatted as the library would', async () => {
   const piece = fc.constantFrom('{a}', '{count}', '{gone}', notes, ' x ', "'", '#', '<b>', '{', '}')
   const value = fc.constantFrom<string | number>('', '{a}', '$&', "it's", 0, 1200, -1.5)
   const resultOf = (format: () => unknown): string | null => {
@@ -70,7 +70,7 @@ test('a text with plain arguments is formatted as the library would', () => {
       return null
     }
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 3 }), value, fc.nat(), (pieces, a, count) => {
       const pattern = `${pieces.join('')}{a}`
       const library = () => new IntlMessageFormat(pattern, 'de', undefined, { ignoreTag: true })

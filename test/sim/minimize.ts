@@ -18,7 +18,7 @@ export async function minimized(given: Profile, breaks: Breaks): Promise<Profile
   let runs = 0
   const isStill = async (candidate: Profile): Promise<boolean> =>
     ++runs <= runsMax && (await breaks(candidate)) === rule
-  for (let before: Profile | null = null; before !== profile; ) {
+  for (let before: Profile | null = null; before !== profile;) {
     before = profile
     for (const kinder of kinderThan(profile)) {
       const candidate = { ...profile, ...kinder }

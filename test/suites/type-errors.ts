@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
-import { API, type Diagnostic } from 'typescript/unstable/async'
+import { API, type Diagnostic } from 'typescript/async'
 
 /** The errors in the folders' projects, as lines. A project with fewer globals must come before one with more. */
 export async function findTypeErrors(root: string, folders: readonly string[]): Promise<string[]> {
@@ -14,7 +14,9 @@ export async function findTypeErrors(root: string, folders: readonly string[]): 
   try {
     for (const folder of folders) {
       const config = resolve(root, folder, 'tsconfig.json')
-      const project = (await api.updateSnapshot({ openProjects: [config] })).getProject(config)
+      const project = (await api.createSnapshot({ openProjects: [config] })).getConfiguredProject(
+        config,
+      )
       if (project === undefined) throw new Error(`${config} could not be opened.`)
       const { program } = project
       errors.push(...(await program.getConfigFileParsingDiagnostics()))

@@ -11,15 +11,7 @@ import { type Disk, type DiskEntry, DiskFailed } from '../../src-main/storage/di
 import type { Random } from '../../src-shared/basics/random.ts'
 
 export type Verb =
-  | 'read'
-  | 'write'
-  | 'sync'
-  | 'rename'
-  | 'truncate'
-  | 'remove'
-  | 'list'
-  | 'makeDir'
-  | 'syncDir'
+  'read' | 'write' | 'sync' | 'rename' | 'truncate' | 'remove' | 'list' | 'makeDir' | 'syncDir'
 
 /** What may go wrong with one call. `cut`: the power goes before it; the disk answers nothing any more. */
 export type Fault =
@@ -352,7 +344,7 @@ export class LyingDisk implements Disk {
       // The size may be kept where the bytes are not: then they read as zeros.
       if (end > size) chunks.push({ kind: 'size', size: end })
       size = Math.max(size, end)
-      for (let at = change.at; at < end; ) {
+      for (let at = change.at; at < end;) {
         const next = Math.min(end, (Math.floor(at / this.#sector) + 1) * this.#sector)
         const bytes = change.bytes.subarray(at - change.at, next - change.at)
         chunks.push({ kind: 'bytes', at, bytes })

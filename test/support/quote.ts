@@ -16,7 +16,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 /** Bytes as a double-quoted string: printable UTF-8 as it is, all else escaped. */
 export function quote(bytes: Uint8Array): string {
   let text = ''
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const letter = letterAt(bytes, at)
     if (letter === null) {
       text += `\\x${hex(bytes[at] ?? 0, 2)}`

@@ -250,7 +250,7 @@ export class ReplicaWorld {
   }
 
   async settle(): Promise<void> {
-    for (let idle = 0; idle < 12; ) {
+    for (let idle = 0; idle < 12;) {
       await new Promise((turn) => setImmediate(turn))
       const messages = this.sent.splice(0)
       idle = messages.length === 0 ? idle + 1 : 0

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { cases } from './volume.ts'
 
 // For properties without options of their own. Without `SEED` the cases are the same in every run, so that a failure belongs to the

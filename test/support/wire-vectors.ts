@@ -37,8 +37,7 @@ interface Reading {
 }
 
 type Verdict =
-  | { readonly error: string }
-  | { readonly decoded: json.VectorJson; readonly reencoded: string }
+  { readonly error: string } | { readonly decoded: json.VectorJson; readonly reencoded: string }
 
 interface EncodeRow {
   readonly name: string

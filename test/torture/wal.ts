@@ -182,7 +182,7 @@ async function tortureWholeFiles(specimen: Specimen, tally: Tally): Promise<void
 
 function recordsIn(content: Buffer): Buffer[] {
   const records: Buffer[] = []
-  for (let at = segmentHeaderBytes; at < content.length; ) {
+  for (let at = segmentHeaderBytes; at < content.length;) {
     const head = readHead(content, at)
     if (head === null || readPayload(content, head) === null) throw new Error('it is whole')
     const end = head.start + head.length + recordTrailerBytes

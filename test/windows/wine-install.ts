@@ -9,7 +9,9 @@ export const cache = process.env.QUIRE_WINDOWS_CACHE ?? join(homedir(), '.cache/
 export const prefix = join(cache, 'prefix')
 /** The file system of a Debian 13, for a machine whose own Wine is too old. */
 const debian = join(cache, 'debian')
-const programs = { node: 'nodejs=22', python: 'python=3.11' }
+const programs = { node: 'nodejs=26', python: 'python=3.11' }
+/** Named after the version, so that a raised one is installed. */
+const folderOf = (spec: string): string => join(cache, spec.replace('=', '-'))
 
 export const wineEnv = {
   HOME: cache,
@@ -19,11 +21,11 @@ export const wineEnv = {
   WINEARCH: 'win64',
   WINEDEBUG: '-all',
   WINEDLLOVERRIDES: 'mscoree,mshtml=',
-  WINEPATH: join(cache, 'node'),
+  WINEPATH: folderOf(programs.node),
 }
 
 export function exe(name: keyof typeof programs): string {
-  return join(cache, name, `${name}.exe`)
+  return join(folderOf(programs[name]), `${name}.exe`)
 }
 
 const has = (command: string): boolean => spawnSync(command, ['--version']).error === undefined
@@ -54,7 +56,7 @@ export function installWine(): string | null {
   if (!usesDebian && ownVersion === undefined) return 'it needs Wine'
   mkdirSync(cache, { recursive: true })
   for (const [name, spec] of Object.entries(programs)) {
-    const folder = join(cache, name)
+    const folder = folderOf(spec)
     if (existsSync(join(folder, `${name}.exe`))) continue
     if (!has('micromamba')) return `it needs micromamba, to install ${spec} for Windows`
     const options = ['-qy', '--platform', 'win-64', '-p', folder, '-c', 'conda-forge']

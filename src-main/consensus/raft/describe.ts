@@ -19,7 +19,7 @@ const escapes: ReadonlyMap<number, string> = new Map([
 /** Quotes bytes as UTF-8, escaping control characters and invalid bytes. */
 function quote(bytes: Uint8Array): string {
   let text = ''
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const letter = letterAt(bytes, at)
     const byte = bytes[at] ?? 0
     if (letter === null || byte < 0x20 || byte === 0x7f || escapes.has(byte)) {

@@ -48,10 +48,7 @@ export interface Snapshot {
 }
 
 export type ConfChangeType =
-  | 'ConfChangeAddNode'
-  | 'ConfChangeRemoveNode'
-  | 'ConfChangeUpdateNode'
-  | 'ConfChangeAddLearnerNode'
+  'ConfChangeAddNode' | 'ConfChangeRemoveNode' | 'ConfChangeUpdateNode' | 'ConfChangeAddLearnerNode'
 
 export type ConfChangeTransition =
   | 'ConfChangeTransitionAuto'

@@ -110,7 +110,7 @@ export class Downloads {
       return bytes
     }
     try {
-      for (let bytes = await next(); bytes !== null; ) {
+      for (let bytes = await next(); bytes !== null;) {
         const [following] = await Promise.all([
           next(),
           this.#ports.append(incoming, bytes, this.#isThrottled),

@@ -215,7 +215,7 @@ export async function copyFiles(disk: Disk, from: string, to: string): Promise<v
   await disk.makeDir(to)
   for (const { name, size } of files) {
     const copy = `${to}/${name}`
-    for (let at = 0; at < size; ) {
+    for (let at = 0; at < size;) {
       const bytes = await disk.read(`${from}/${name}`, at, Math.min(size, at + copiedBytes))
       if (bytes.length === 0) break // it became shorter meanwhile
       await writeAll(disk, copy, at, bytes)

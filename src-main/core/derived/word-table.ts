@@ -90,7 +90,7 @@ export class WordTable {
     }
     const reader = new VarintReader(lists)
     reader.at = listStarts[low] as number
-    for (let start = (wordStarts[low] as number) - offset; start < words.length; ) {
+    for (let start = (wordStarts[low] as number) - offset; start < words.length;) {
       const order = compareAt(words, start, word)
       if (order === 0) markList(reader, into, first)
       if (order >= 0) return
@@ -208,7 +208,7 @@ function skipList(reader: VarintReader): void {
 
 function markList(reader: VarintReader, bits: Int32Array, first: number): void {
   const end = reader.number() + reader.at
-  for (let docNumber = first; reader.at < end; ) {
+  for (let docNumber = first; reader.at < end;) {
     docNumber += reader.number()
     bits[docNumber >> 5] = (bits[docNumber >> 5] as number) | (1 << docNumber)
   }

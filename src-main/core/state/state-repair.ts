@@ -117,7 +117,7 @@ export class StateRepair {
       const isInVain = (): boolean => lastIndex() > above || leaderId() !== leader
       const isOver = (): boolean => this.#restoredTo > above || isInVain()
       // One more wait after the last bytes, for the installation.
-      for (let wasReceiving = false; !(await conditions.until(isOver, arrivalMs)); ) {
+      for (let wasReceiving = false; !(await conditions.until(isOver, arrivalMs));) {
         if (!wasReceiving && !this.#ports.isReceiving()) break
         wasReceiving = this.#ports.isReceiving()
       }

@@ -33,7 +33,7 @@ export async function listNotes(
   limit = Number.POSITIVE_INFINITY,
 ): Promise<readonly ListedNote[]> {
   let all: ListedNote[] = []
-  for (let cursor: string | null = ''; cursor !== null && all.length < limit; ) {
+  for (let cursor: string | null = ''; cursor !== null && all.length < limit;) {
     const size = Math.min(pageNotes, limit - all.length)
     const page: ApiResult<'GET /v1/notes'> = await api.call('GET /v1/notes', {
       ...filter,

@@ -46,7 +46,7 @@ export async function addPhone(request: Request): Promise<void> {
 
 async function letIn({ api, context }: Request): Promise<void> {
   let state = await api.call('GET /v1/phones')
-  for (let printed: string | null = null; state.invitation !== null; ) {
+  for (let printed: string | null = null; state.invitation !== null;) {
     if (state.detail !== null && state.detail !== printed) context.out.notice(state.detail)
     printed = state.detail
     await wait(pollMs)

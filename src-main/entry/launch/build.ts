@@ -125,7 +125,7 @@ async function build(into: string): Promise<void> {
       logLevel: 'warn',
       publicDir: false,
       ssr: { noExternal: true, external: ['electron', 'bufferutil', 'utf-8-validate'] },
-      build: { ssr: true, target: 'node20', outDir: into, emptyOutDir: false, ...build },
+      build: { ssr: true, target: 'node26', outDir: into, emptyOutDir: false, ...build },
     })
   await forNode({
     sourcemap: true,

@@ -1,6 +1,6 @@
 /**
- * Loads built CommonJS files with V8's code cache, because compiling them takes a large part of a start. Node 20 has no such cache for
- * modules (`module.enableCompileCache` came with 22.1). V8 ignores a cache of another version, and compiles as usual.
+ * Loads built CommonJS files with V8's code cache, because compiling them takes a large part of a start. The cache is taken after the
+ * code has run, so it also has the functions that are compiled at their first call. V8 ignores a cache of another version.
  */
 import {
   closeSync,

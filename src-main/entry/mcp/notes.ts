@@ -57,7 +57,7 @@ export async function fetchNotes(
   count = Number.POSITIVE_INFINITY,
 ): Promise<NotePage['notes']> {
   let notes: NotePage['notes'] = []
-  for (let cursor: string | null = ''; cursor !== null && notes.length < count; ) {
+  for (let cursor: string | null = ''; cursor !== null && notes.length < count;) {
     const limit = Math.min(notesPerRequest, count - notes.length)
     const page: NotePage = await device.read('GET /v1/notes', {
       ...filter,

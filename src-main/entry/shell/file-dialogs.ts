@@ -31,7 +31,7 @@ export async function askWhereToSave(
   const freeName = numberUntilFree(portableFileName(proposed), (each) =>
     existsSync(join(folder, each)),
   )
-  for (let defaultPath = join(folder, freeName); ; ) {
+  for (let defaultPath = join(folder, freeName); ;) {
     const window = shownWindow(owner)
     const { canceled, filePath } = await dialog.showSaveDialog(window, {
       title: t('Save'),

@@ -114,7 +114,7 @@ export async function readPicked(
   if (file === null) return null
   try {
     const bytes = new Uint8Array(length)
-    for (let done = 0; done < length; ) {
+    for (let done = 0; done < length;) {
       const { bytesRead } = await file.read(bytes, done, length - done, from + done)
       if (bytesRead === 0) return null
       done += bytesRead

@@ -19,8 +19,14 @@ export const keyLiesOpen = message(
   'Quire can’t use the system’s keyring, so this device’s key is stored in a file that only your account can read. Quire moves it to the keyring once one is available.',
 )
 
-/** Electron 41 has only the synchronous calls. Later versions add the asynchronous ones, and deprecate the others. */
-export type Storage = Partial<SafeStorage>
+interface SyncCalls {
+  isEncryptionAvailable(): boolean
+  encryptString(text: string): Buffer
+  decryptString(sealed: Buffer): string
+}
+
+/** Electron 41 has only the synchronous calls, Electron 46 only the asynchronous ones, and some versions between have both. */
+export type Storage = Partial<SafeStorage & SyncCalls>
 
 /** One kind of `safeStorage` calls. Both kinds use the same key and format. */
 interface Cipher {
@@ -79,7 +85,7 @@ function asyncCipher(storage: Storage): Cipher | null {
 
 function syncCipher(storage: Storage): Cipher | null {
   if (storage.encryptString === undefined) return null
-  const calls = storage as SafeStorage
+  const calls = storage as SyncCalls
   return {
     isAvailable: async () => calls.isEncryptionAvailable(),
     encrypt: async (text) => calls.encryptString(text),

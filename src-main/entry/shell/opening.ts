@@ -50,7 +50,7 @@ export async function openWithRetry(
   const ask = async (question: Question<Choice>, details: string) =>
     askChoice(question, { notes: dataDir, details }, await parent())
   let hasJustAgreed = false
-  for (let isKeyLost = false; ; ) {
+  for (let isKeyLost = false; ;) {
     const { vault, caution } = await keyRing(safeStorage, process.platform, report)
     const isUnprotected =
       caution !== null && (isKeyLost || !(await isKeyLocked(dataDir, vault, encryption.key)))

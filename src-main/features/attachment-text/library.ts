@@ -45,16 +45,6 @@ export function limitStreams(bytesMax: number, onTooLong: () => void): void {
   Object.assign(globalThis, { DecompressionStream: Inflater })
 }
 
-/** Node 20 lacks this method, with which pdf.js shortens a font's buffer. Without it, a scan that names a font has no picture. */
-function addBufferTransfer(): void {
-  if ('transferToFixedLength' in ArrayBuffer.prototype) return
-  Object.defineProperty(ArrayBuffer.prototype, 'transferToFixedLength', {
-    value(this: ArrayBuffer, length: number): ArrayBuffer {
-      return this.slice(0, length)
-    },
-  })
-}
-
 /** What is used of pdf.js's internal `PartialEvaluator`, which lists the steps of a page. */
 interface Evaluator {
   readonly options: { readonly maxImageSize: number }
@@ -87,7 +77,6 @@ export async function loadLibrary(decodesPictures = true): Promise<OpenPdf> {
   // pdf.js makes one matrix as it loads, and looks for a native canvas. Only drawing would use them.
   Object.assign(globalThis, { DOMMatrix: class {}, fetch: undefined })
   Object.assign(process, { getBuiltinModule: undefined })
-  addBufferTransfer()
   // The parser announces itself in a global, and then runs in this thread.
   await import(/* @vite-ignore */ files.parser)
   const { getDocument }: typeof import('pdfjs-dist') = await import(/* @vite-ignore */ files.api)

@@ -59,7 +59,7 @@ function readingOrder(block: readonly (readonly Run[])[]): string[] {
 /** Some programs draw Arabic and Hebrew from the left, a letter or a word at a time. Such pieces become one, in reading order. */
 function* rightToLeftJoined(pieces: readonly TextPiece[]): Iterable<TextPiece> {
   const xOf = ({ transform }: TextPiece): number => transform[4] ?? 0
-  for (let from = 0; from < pieces.length; ) {
+  for (let from = 0; from < pieces.length;) {
     const first = pieces[from] as TextPiece
     let last = first
     let to = from + 1

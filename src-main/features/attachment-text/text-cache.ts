@@ -74,8 +74,7 @@ interface Job {
 
 /** PDFs with a text of their own, these and all pictures and scans, or one picture. */
 type Wanted =
-  | { readonly kind: 'pdfs' | 'all' }
-  | { readonly kind: 'picture'; readonly hash: string }
+  { readonly kind: 'pdfs' | 'all' } | { readonly kind: 'picture'; readonly hash: string }
 
 const failure: Extracted = { pages: 0, reason: 'failed', text: null }
 

@@ -6,7 +6,7 @@ export const chunkBytes = 256 * 1024
 
 /** The bytes of a file, in chunks. */
 export async function* chunksOf(disk: Disk, name: string): AsyncGenerator<Uint8Array> {
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const bytes = await disk.read(name, at, at + chunkBytes)
     if (bytes.length === 0) return
     yield bytes

@@ -70,7 +70,7 @@ export function dataReader(disk: Disk, { pieces }: Manifest, cipher: Cipher | nu
   let last: { readonly number: number; readonly bytes: Uint8Array } | null = null
   return async (from, to) => {
     const parts: Uint8Array[] = []
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       const number = Math.floor(at / blockBytes)
       if (last?.number !== number) last = { number, bytes: await load(number) }
       const part = last.bytes.subarray(at - number * blockBytes, to - number * blockBytes)

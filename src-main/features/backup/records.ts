@@ -38,7 +38,7 @@ export function encodeRecord(record: DataRecord): readonly [header: Buffer, payl
 
 /** The caller has checked the hash of the data. */
 export async function* readRecords(read: ReadData): AsyncGenerator<RecordWithOffset> {
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const header = await read(at, at + headerBytes)
     if (header.length === 0) return
     const from = at + headerBytes

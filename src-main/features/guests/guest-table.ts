@@ -14,8 +14,7 @@ export interface Served {
 
 /** `merging`: the guest leaves the copy `from`, or hands over what it has taken from there. `overtaken`: it must move before it hands anything over. */
 export type MergeTurn =
-  | { readonly kind: 'merging'; readonly from: string }
-  | { readonly kind: 'overtaken' }
+  { readonly kind: 'merging'; readonly from: string } | { readonly kind: 'overtaken' }
 
 export interface GuestRecord {
   readonly id: DeviceId

@@ -123,7 +123,7 @@ export class HistoryFetcher {
   /** Downloads a history file in chunks. Resolves to null if the member lacks it, or its response is missing, invalid or too large. */
   async #read(from: DeviceId, id: NoteId, bytesMax: number): Promise<Uint8Array | null> {
     const chunks: Buffer[] = []
-    for (let received = 0; ; ) {
+    for (let received = 0; ;) {
       const response = await this.#answering.request(
         from,
         historyRequest,

@@ -27,7 +27,7 @@ function numbersAround(text: string, at: number): readonly ItemNumber[] {
   const indent = indentOf(item[0])
   const walk = (first: number, next: (line: Span) => number): ItemNumber[] => {
     const found: ItemNumber[] = []
-    for (let position = first; position >= 0 && position <= text.length; ) {
+    for (let position = first; position >= 0 && position <= text.length;) {
       const line = lineAt(text, position)
       const content = text.slice(line.from, line.to)
       position = next(line)

@@ -90,7 +90,7 @@ export class TextTrace {
   /** Records each line of the part separately, because some lines of a moved passage may have been edited. */
   #recordAdded(part: AddedPart, edit: Span): void {
     const text = this.#text
-    for (let from = part.from; from < part.to; ) {
+    for (let from = part.from; from < part.to;) {
       const lineEnd = text.indexOf('\n', from) + 1 || text.length
       const lineStart = from === 0 ? 0 : text.lastIndexOf('\n', from - 1) + 1
       const start = Math.max(edit.from, lineStart)

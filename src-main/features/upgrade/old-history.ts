@@ -71,7 +71,7 @@ async function readWhole(disk: Disk, name: string): Promise<Uint8Array | null> {
 /** The valid prefix of a file. */
 function* framesIn(bytes: Uint8Array): Iterable<HistoryFrame> {
   if (versionIn(bytes) === null) return
-  for (let at = headerBytes; ; ) {
+  for (let at = headerBytes; ;) {
     const read = readFrame(bytes, at, (tuple) => commandFromOldTuple(tuple, () => null))
     if (read.kind !== 'frame') return
     yield read.frame

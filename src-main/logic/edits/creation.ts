@@ -24,7 +24,7 @@ function splitIntoChunks(text: string): readonly string[] {
   if (fitsInBytes(text, bodyBytesMax)) return [text]
   const lengthMax = Math.floor(bodyBytesMax / 3) // A UTF-16 unit takes at most three bytes.
   const found: string[] = []
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     let to = Math.min(text.length, from + lengthMax)
     if (isInsidePair(text, to)) to--
     found.push(text.slice(from, to))

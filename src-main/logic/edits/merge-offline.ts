@@ -70,7 +70,7 @@ export function rebaseOnRemote(
   let { text, foreign, isGuess } = remote
   const isAllMerged = mergesLiveEdits(commands, remote, known)
   const upTo = isAllMerged ? Number.POSITIVE_INFINITY : remote.offlineUpTo
-  for (let at = 0; at < commands.length; ) {
+  for (let at = 0; at < commands.length;) {
     const batch = batchAt(commands, at, upTo)
     const current = batch.length > 0 ? batch : commands.slice(at, at + 1)
     const merged =

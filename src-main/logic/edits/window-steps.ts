@@ -3,7 +3,7 @@
  */
 
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { fitsInBytes, isWellFormed } from '../../../src-shared/basics/utf8.ts'
+import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
 import type { StepConflict, TextStep } from '../../../src-shared/ipc/steps.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax, mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -100,7 +100,7 @@ export function pushRestored(
 
 /** A step may have split a surrogate pair that an earlier step inserted. */
 function insertsWellFormed(section: Section): boolean {
-  return typeof section === 'number' || isWellFormed(insertedTextOf(section))
+  return typeof section === 'number' || insertedTextOf(section).isWellFormed()
 }
 
 const tooLarge = { kind: 'too-large' } as const
@@ -127,5 +127,5 @@ export function recordOfStepConflict(
     text = textAfter(text, [command])
     if (text === base) rev = pending.base + at + 1
   }
-  return conflictRecordSince(pending, isWellFormed(ours) ? rev : null, boundedDiff(base, ours))
+  return conflictRecordSince(pending, ours.isWellFormed() ? rev : null, boundedDiff(base, ours))
 }

@@ -37,12 +37,7 @@ function write(value: Value, linkText: (link: Link) => string): string {
 }
 
 export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [key: string]: Json }
+  null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }
 
 /** A duration is its milliseconds. Whatever else JSON lacks is its text. */
 export function jsonOf(value: Value): Json {

@@ -1,7 +1,6 @@
 /** Validates and parses the fields of snapshot records. Each reader returns null for malformed input. */
 import { isDeviceId, isNoteId } from '../../../src-shared/basics/ids.ts'
 import { isCount, isFields, isWallTime } from '../../../src-shared/basics/json.ts'
-import { isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import { readFieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import { bundlePartsMax, entryBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -36,7 +35,7 @@ export function readNote(fields: Fields, body: string): Note | null {
   const noteFields = readFieldMap(fields.fields)
   const historyStart = fields.kept === undefined ? undefined : readHistoryStart(fields.kept, rev)
   if (historyStart === null || noteFields === null) return null
-  if (origin === undefined || seqs === null || recent === null || !isWellFormed(body)) return null
+  if (origin === undefined || seqs === null || recent === null || !body.isWellFormed()) return null
   return {
     id,
     rev,

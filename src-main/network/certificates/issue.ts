@@ -1,6 +1,5 @@
 /** Issues the three certificates of the chain. */
 import 'reflect-metadata'
-import { webcrypto } from 'node:crypto'
 import { AsnConvert } from '@peculiar/asn1-schema'
 import {
   GeneralName,
@@ -40,7 +39,7 @@ const authorityValidity = {
 }
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
-const { subtle } = webcrypto
+const { subtle } = crypto
 const signsCertificates = new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign, true)
 const serversOnly = new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth])
 
@@ -123,7 +122,9 @@ export async function issueLeaf(
     subject: `O=${name}, CN=${name}`,
     issuer: intermediate.subjectName,
     publicKey: keys.publicKey,
-    signingKey: await subtle.importKey('pkcs8', authority.key, algorithm, false, ['sign']),
+    signingKey: await subtle.importKey('pkcs8', new Uint8Array(authority.key), algorithm, false, [
+      'sign',
+    ]),
     signingAlgorithm: algorithm,
     notBefore: new Date(nowMs - backdatedMs),
     notAfter: new Date(nowMs - backdatedMs + leafLifeMs),

@@ -13,7 +13,7 @@ export const chunkBytes = 256 * 1024
 /** Whether the content exists and matches its hash. Read-only. */
 export async function isSoundIn(disk: Disk, hash: string): Promise<boolean> {
   const running = createHash('sha256')
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const bytes = await readIfThere(disk, fileOf(hash), at, at + chunkBytes)
     if (bytes === null) return false
     if (bytes.length === 0) return running.digest('hex') === hash
@@ -36,7 +36,7 @@ export async function* chunksOf(
   from: number,
   to: number,
 ): AsyncGenerator<Uint8Array> {
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const bytes = await disk.read(file, at, Math.min(to, at + chunkBytes))
     if (bytes.length === 0)
       throw new DiskFailed('broken', file, 'the file was truncated while it was read')

@@ -8,7 +8,7 @@ export async function writeAll(
   bytes: Uint8Array,
 ): Promise<void> {
   if (bytes.length === 0) await disk.write(name, at, bytes) // Creates the empty file.
-  for (let written = 0; written < bytes.length; ) {
+  for (let written = 0; written < bytes.length;) {
     const rest = written === 0 ? bytes : bytes.subarray(written)
     const count = await disk.write(name, at + written, rest)
     if (count <= 0) throw new DiskFailed('full', name, 'the disk accepted no more bytes')

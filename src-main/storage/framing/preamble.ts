@@ -18,8 +18,7 @@ export function putPreamble(into: Buffer, at: number, magic: Magic): void {
 }
 
 export type PreambleError =
-  | { readonly kind: 'damaged' }
-  | { readonly kind: 'newer-format'; readonly version: number }
+  { readonly kind: 'damaged' } | { readonly kind: 'newer-format'; readonly version: number }
 
 export function checkPreamble(bytes: Buffer, magic: Magic): Outcome<void, PreambleError> {
   if (bytes.length < preambleBytes) return fail({ kind: 'damaged' })

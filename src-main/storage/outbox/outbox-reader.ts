@@ -164,7 +164,7 @@ export async function* framesIn(
   file: LogFile,
   bytes = new ReadBuffer(disk, file),
 ): AsyncIterable<{ readonly at: number; readonly frame: Frame | null }> {
-  for (let at = headerBytes; at < file.size; ) {
+  for (let at = headerBytes; at < file.size;) {
     const frame = await readFrame(bytes, file.generation, at)
     yield { at, frame }
     if (frame === null) at = await nextFrameHeader(bytes, file.generation, at + 1)

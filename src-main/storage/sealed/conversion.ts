@@ -102,7 +102,7 @@ async function moveDir(move: Move, dir: string): Promise<void> {
     .filter((name) => dir !== '' || isOwn(name))
     .map((name) => (dir === '' ? name : `${dir}/${name}`))
   const files = paths.filter((path) => !path.endsWith('/') && path !== stub.name)
-  for (let next = 0; next < files.length; ) {
+  for (let next = 0; next < files.length;) {
     const first = next
     for (
       let bytes = 0;
@@ -125,7 +125,7 @@ async function copyFile({ from, to, onCopied }: Move, name: string): Promise<num
   // An earlier attempt's copy may be torn, or may lie only in the page cache.
   await removeForGood(to, name)
   let size = 0
-  for (let isWhole = false; !isWhole; ) {
+  for (let isWhole = false; !isWhole;) {
     const bytes = await from.read(name, size, size + copiedBytes)
     await writeAll(to, name, size, bytes)
     size += bytes.length

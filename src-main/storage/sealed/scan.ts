@@ -84,7 +84,7 @@ async function findGap(
   for (let at = start + 1; ; at += searchedBytes) {
     const bytes = await file.read(at, at + searchedBytes + lostRun.length)
     let next: Header | null = null
-    for (let found = bytes.indexOf(marker); found >= 0 && next === null; ) {
+    for (let found = bytes.indexOf(marker); found >= 0 && next === null;) {
       next = await acceptedAt(at + found)
       found = bytes.indexOf(marker, found + 1)
     }

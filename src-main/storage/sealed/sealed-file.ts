@@ -106,7 +106,7 @@ export class SealedFile {
   }
 
   async #append(bytes: Uint8Array): Promise<number> {
-    for (let length = bytes.length; length > 0; ) {
+    for (let length = bytes.length; length > 0;) {
       const missing = await this.#put(this.#framesFor(length), bytes)
       if (missing === 0) return length
       length -= missing
@@ -118,7 +118,7 @@ export class SealedFile {
   #framesFor(length: number): readonly Frame[] {
     const frames: Frame[] = []
     const end = this.size + length
-    for (let from = this.size, at = this.#index.storedSize; from < end; ) {
+    for (let from = this.size, at = this.#index.storedSize; from < end;) {
       const room = frameContentBytesMax - (from % frameContentBytesMax)
       const frame = frameAt(at, from, Math.min(room, end - from))
       frames.push(frame)

@@ -111,7 +111,7 @@ export async function readChain(
 ): Promise<Chain> {
   const chain: SnapshotFile[] = []
   const onLiveRecord = onRecord === null ? undefined : onlyLive(onRecord)
-  for (let next: Pointer | null = pointer; next !== null; ) {
+  for (let next: Pointer | null = pointer; next !== null;) {
     const first = snapshotName(next)
     const name: string =
       !known.sizes.has(first) && known.sizes.has(otherNameOf(first)) ? otherNameOf(first) : first

@@ -15,8 +15,7 @@ export type RecordKind = keyof typeof versions
 
 /** newer: intact, but written by a later version. */
 export type RecordError =
-  | { readonly kind: 'damaged' }
-  | { readonly kind: 'newer'; readonly version: number }
+  { readonly kind: 'damaged' } | { readonly kind: 'newer'; readonly version: number }
 
 export function encodeRecord(kind: RecordKind, data: unknown): Uint8Array {
   const start = `quire-${kind} ${versions[kind]}`

@@ -232,7 +232,7 @@ function endOf(at: number, head: RecordHead | null): number {
 
 /** Whether a sector that overlaps [at, end) is all zeros. Sectors are written atomically, so each is checked to its own end. */
 function lacksSector(bytes: Buffer, at: number, end: number): boolean {
-  for (let from = at; from < end; ) {
+  for (let from = at; from < end;) {
     const to = (Math.floor(from / tornSectorBytes) + 1) * tornSectorBytes
     if (bytes.subarray(from, to).every((byte) => byte === 0)) return true
     from = to

@@ -80,7 +80,7 @@ export function linesForCell(text: string, html: string): string {
 /** A cell with a line break, a tab or a quotation mark stands in quotation marks. */
 function parseQuotedRows(text: string): string[][] {
   const rows: string[][] = [[]]
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const quoted = text[at] === '"' ? closingQuote(text, at) : -1
     const length = quoted < 0 ? text.slice(at).search(/[\t\n]|$/) : quoted + 1 - at
     const written = text.slice(at, at + length)

@@ -26,7 +26,7 @@ export const replaceAllCounted: Command = (view) => {
   const query = getSearchQuery(view.state)
   if (!query.valid) return false
   let count = 0
-  for (const cursor = query.getCursor(view.state); cursor.next().done !== true; ) count += 1
+  for (const cursor = query.getCursor(view.state); cursor.next().done !== true;) count += 1
   replaceCounted(view, count, () => replaceAll(view))
   return true
 }

@@ -117,7 +117,7 @@ class Drawing implements InlineDraw {
   }
 
   eachLine(from: number, to: number, visit: (layout: LineLayout, line: Line) => void): void {
-    for (let at = Math.max(from, this.part.from); at <= Math.min(to, this.part.to); ) {
+    for (let at = Math.max(from, this.part.from); at <= Math.min(to, this.part.to);) {
       const line = this.layouts.get(at)?.line ?? this.state.doc.lineAt(at)
       const layout = this.layouts.get(line.from) ?? emptyLayout(line)
       this.layouts.set(line.from, layout)

@@ -12,7 +12,7 @@ const reportMs = 150
 
 addEventListener('message', ({ data }: MessageEvent<LayoutRequest>) => {
   const layout = startLayout(data)
-  for (let isSettled = false; !isSettled; ) {
+  for (let isSettled = false; !isSettled;) {
     isSettled = runSlice(performance, reportMs, () => layout.step())
     postMessage({ positions: layout.positions(), isSettled } satisfies LayoutProgress)
   }

@@ -61,7 +61,7 @@ export function highlightsIn(state: EditorState, range: Span): readonly Span[] {
   const spans: Span[] = []
   for (const mark of markStateOf(state).marks) {
     const end = Math.min(mark.to, range.to, state.doc.length)
-    for (let at = Math.max(mark.from, range.from); at < end; ) {
+    for (let at = Math.max(mark.from, range.from); at < end;) {
       const line = state.doc.lineAt(at)
       const from = Math.max(mark.from, line.from + line.text.search(/[^ \t]|$/))
       const to = Math.min(mark.to, line.to)

@@ -76,7 +76,7 @@ export async function countDocument(
       for (const child of part.children)
         if (!signal.aborted) total = joined(total, await count(child))
     } else {
-      for (let from = 0; from < part.length && !signal.aborted; ) {
+      for (let from = 0; from < part.length && !signal.aborted;) {
         const chunk = part.sliceString(from, from + chunkLengthMax)
         const isLast = from + chunk.length === part.length
         const end = isLast ? chunk.length : chunk.lastIndexOf(' ') + 1 || chunk.length

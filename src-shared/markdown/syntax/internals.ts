@@ -52,7 +52,7 @@ export interface OpenBracket {
 /** The `[` or `![` that the next `]` closes. */
 export function openBracket(context: InlineContext): OpenBracket | null {
   let holdsMarks = false
-  for (let index = (context as unknown as { parts: unknown[] }).parts.length; index-- > 0; ) {
+  for (let index = (context as unknown as { parts: unknown[] }).parts.length; index-- > 0;) {
     const delimiter = context.getDelimiterAt(index)
     if (delimiter === null) continue
     const { type, to } = delimiter

@@ -33,7 +33,7 @@ export function isBlankOrComment(line: string): boolean {
 
 export function linesIn(source: string, from: number, to: number): readonly Line[] {
   const lines: Line[] = []
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const found = source.indexOf('\n', at)
     const end = found < 0 || found > to ? to : found
     lines.push({ from: at, text: source.slice(at, source[end - 1] === '\r' ? end - 1 : end) })

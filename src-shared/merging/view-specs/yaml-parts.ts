@@ -93,7 +93,7 @@ export function readBlock(lines: readonly string[], start: number): Collection |
   let end = starts[0] ?? 0
   const parts = starts.map((from, at): Part => {
     const lead = lines.slice(end, from)
-    for (end = starts[at + 1] ?? lines.length; isBetween(lines[end - 1]); ) end--
+    for (end = starts[at + 1] ?? lines.length; isBetween(lines[end - 1]);) end--
     const key = keys[at] ?? null
     const own = lines.slice(from, end)
     return { key, lead, lines: own, start: start + from, data: childOf(data, key ?? at) }

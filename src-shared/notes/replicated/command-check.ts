@@ -1,5 +1,5 @@
 /** Validation that does not depend on the state. It runs before a device queues a command, and again when members apply it. */
-import { fitsInBytes, isWellFormed } from '../../basics/utf8.ts'
+import { fitsInBytes } from '../../basics/utf8.ts'
 import type { ChangeNote, ForgetHistory, NoteCommand } from './command.ts'
 import type { FieldValue } from './field-map.ts'
 import {
@@ -57,7 +57,7 @@ function validateBody(body: string): string | null {
 }
 
 export function validateText(text: string): string | null {
-  return isWellFormed(text) ? null : 'the text contains an unpaired surrogate'
+  return text.isWellFormed() ? null : 'the text contains an unpaired surrogate'
 }
 
 // Uses only Unicode categories that never change, because every app version must give the same result.
@@ -100,20 +100,20 @@ function validateTags(tags: readonly string[]): string | null {
 
 function validateLine(line: string, what: string): string | null {
   if (breaksOrControls.test(line)) return `${what} contains a line break or a control character`
-  return isWellFormed(line) ? null : `${what} contains an unpaired surrogate`
+  return line.isWellFormed() ? null : `${what} contains an unpaired surrogate`
 }
 
 function validateOrigin(origin: Origin | null): string | null {
   if (origin === null) return null
   const { path, imported } = origin
   if (path === '' || path.length > pathLengthMax) return 'the path is empty or too long'
-  if (!isWellFormed(path)) return 'the path contains an unpaired surrogate'
+  if (!path.isWellFormed()) return 'the path contains an unpaired surrogate'
   return validateImportState(imported)
 }
 
 function validateImportState({ source, text, rev, changes }: ImportState): string | null {
   if (source.length > pathLengthMax) return 'the name of the source is too long'
-  if (!isWellFormed(source)) return 'the name of the source contains an unpaired surrogate'
+  if (!source.isWellFormed()) return 'the name of the source contains an unpaired surrogate'
   if (!isDigestHex(text) || rev === 0) return 'the hash or revision of the imported text is invalid'
   const isLong = (changes ?? null) !== null && weightOf(changes as Changes) > importChangesLengthMax
   return isLong ? 'the changes from the imported file are too long' : null
@@ -123,7 +123,7 @@ function validateChanges(changes: Changes): string | null {
   if (changes.length > sectionsMax) return `more than ${sectionsMax} sections`
   for (const section of changes) {
     if (typeof section === 'number') continue
-    if (section.every((line) => typeof line === 'number' || isWellFormed(line))) continue
+    if (section.every((line) => typeof line === 'number' || line.isWellFormed())) continue
     return 'an insertion contains an unpaired surrogate'
   }
   return insertsWithin(changes, bodyBytesMax) ? null : `it inserts more than ${bodyMaxLabel}`

@@ -8,7 +8,7 @@
  */
 import { assert } from '../../basics/assert.ts'
 import { isCount } from '../../basics/json.ts'
-import { isWellFormed, utf8Length } from '../../basics/utf8.ts'
+import { utf8Length } from '../../basics/utf8.ts'
 import { sectionsMax } from './limits.ts'
 
 /**
@@ -41,7 +41,7 @@ function isReplaced(section: unknown): boolean {
 }
 
 function isLine(line: unknown): boolean {
-  return typeof line === 'string' && !line.includes('\n') && isWellFormed(line)
+  return typeof line === 'string' && !line.includes('\n') && line.isWellFormed()
 }
 
 /** Parses and normalizes a change set from a window or script. Null if malformed. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { pack, unpack } from '../../../src-main/app/threads/packing.ts'
 
@@ -21,7 +21,7 @@ test('a long list that is not an insertion arrives unchanged', () => {
   }
 })
 
-test('any other value arrives as its structured clone', () => {
+test('any other value arrives as its structured clone', async () => {
   const values = fc.anything({ withMap: true, withSet: true, withTypedArray: true })
-  fc.assert(fc.property(values, (value) => void expect(sent(value)).toEqual(value)))
+  await fc.assert(fc.property(values, (value) => void expect(sent(value)).toEqual(value)))
 })

@@ -71,7 +71,7 @@ async function committedText(device: HeadlessDevice, id: string): Promise<string
 async function countVersions(device: HeadlessDevice, id: string): Promise<number> {
   type Page = { versions: unknown[]; cursor: string | null }
   let count = 0
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const path = `/v1/notes/${id}/history?limit=100&cursor=${cursor}`
     const page: Page = (await device.call<Page>('GET', path)).body
     count += page.versions.length

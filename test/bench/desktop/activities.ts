@@ -206,7 +206,7 @@ async function snapshotOf(api: ApiClient) {
 /** Edits the notes in turn. A snapshot holds only those that have changed. */
 async function editUntilNearlyDue({ api }: Setting): Promise<void> {
   const ids: string[] = []
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const page = await api.call('GET /v1/notes', { limit: 500, cursor })
     ids.push(...page.notes.filter(({ title }) => title.startsWith('Note ')).map(({ id }) => id))
     if (page.cursor === null) break

@@ -12,15 +12,7 @@ import { importVault, vaultFiles, vaultZip } from '../speed/vault.ts'
 
 /** The steps of a start. `asked`: the lock window has got the recovery code. `editor`: list and editor are there. `first-key`: the key that was typed at that moment is in the text. */
 type Step =
-  | 'asked'
-  | 'entered'
-  | 'ready'
-  | 'window'
-  | 'shown'
-  | 'scripts'
-  | 'list'
-  | 'editor'
-  | 'first-key'
+  'asked' | 'entered' | 'ready' | 'window' | 'shown' | 'scripts' | 'list' | 'editor' | 'first-key'
 
 /** A line of the probes. `at` is the wall time; for a block, that of its end. */
 type Report = { readonly at: number } & (

@@ -29,7 +29,7 @@ export function meter(pids: readonly number[]) {
 /** Resolves when the processes have done what they put off: a device writes its files a second after the last edit. */
 export async function quiet(pids: readonly number[], forMs = 250): Promise<void> {
   await wait(1_000)
-  for (let isBusy = true; isBusy; ) {
+  for (let isBusy = true; isBusy;) {
     const before = cpuMsOf(pids)
     await wait(forMs)
     isBusy = cpuMsOf(pids) - before > forMs / 10
@@ -70,7 +70,7 @@ function machine(): { busyMs: number; allMs: number } {
 /** Waits for three seconds in which the device hardly uses the processor. Returns how long it worked before. */
 export async function untilIdle(device: { readonly pid: number }): Promise<number> {
   const begun = performance.now()
-  for (let used = cpuMsOf([device.pid]); ; ) {
+  for (let used = cpuMsOf([device.pid]); ;) {
     const waited = performance.now() - begun
     await wait(3_000)
     const before = used

@@ -38,7 +38,7 @@ export async function inPage<T>(
 
 /** Until the parser has reached the cursor. */
 export async function idle(page: Page, usedMs: Meter): Promise<void> {
-  for (let before = Number.NEGATIVE_INFINITY; (await usedMs()) - before > 15; ) {
+  for (let before = Number.NEGATIVE_INFINITY; (await usedMs()) - before > 15;) {
     before = await usedMs()
     await page.waitForTimeout(1_000)
   }

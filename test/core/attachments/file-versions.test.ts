@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   commonVersions,
@@ -13,7 +13,7 @@ async function baseOf(ours: string[], theirs: string[]): Promise<string | undefi
 }
 
 test('[P9] the base is the version at which two sides have parted', async () => {
-  const parted = fc.asyncProperty(
+  const parted = fc.property(
     saves('5 mg', '50 mg', '15 mg'),
     saves('5 mg', '50 mg', '15 mg', '20 mg'),
     saves('25 mg', '30 mg'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { FormerPaths, shownFiles } from '../../../src-main/core/attachments/former-paths.ts'
 import { applyToFiles } from '../../../src-main/logic/replicated/files/apply.ts'
@@ -48,7 +48,7 @@ test('a marker of version 1 is read, and counts only while its file is there', (
   ])
 })
 
-test('[F30] after renames on two devices at once, each file is shown once', () => {
+test('[F30] after renames on two devices at once, each file is shown once', async () => {
   const rename = fc.tuple(fc.nat(1), fc.constantFrom('a', 'b', 'c', 'd', 'x/a'))
   const rounds = fc.array(fc.tuple(fc.array(rename, { maxLength: 2 }), fc.boolean()))
   const property = fc.property(rounds, (rounds) => {
@@ -75,5 +75,5 @@ test('[F30] after renames on two devices at once, each file is shown once', () =
       ).toEqual(['0', '1'])
     }
   })
-  fc.assert(property, cases(300))
+  await fc.assert(property, cases(300))
 })

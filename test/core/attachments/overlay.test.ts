@@ -1,5 +1,5 @@
 /** [P22] The overlay that each pending change updates, against one that is made from scratch. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import type { FileChange } from '../../../src-main/core/attachments/changes/change.ts'
 import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
@@ -152,30 +152,25 @@ const rareStories = [
 test('after every step of any story, the overlay shows what applying all pending changes anew shows', async () => {
   let changedFiles = 0
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(step, { minLength: 10, maxLength: 40, size: 'max' }),
-      async (story) => {
-        const world = await World.of(2)
-        const [device] = world.devices
-        for (const path of ['a.png', 'b.png']) world.add(fileOf(path, path))
-        device.catchUp()
-        for (const { name, ...values } of story) {
-          await world.finish(steps[name]({ world, device, ...values }))
-          const { overlay, changes, naming } = device.attachments.pending
-          const expected = fromScratch(overlay.unchanged.records(), changes.pending)
-          expect([...overlay.records()].map(summaryOf)).toEqual(expected.files.map(summaryOf))
-          for (const key of keys) {
-            expect(summaryOf(overlay.changedAt(key)), key).toEqual(
-              summaryOf(expected.changedAt(key)),
-            )
-            expect(naming.recordAt(key) ?? undefined).toBe(
-              naming.records.find((each) => fileKey(each) === key),
-            )
-          }
-          changedFiles += overlay.changed.shown.size
+    fc.property(fc.array(step, { minLength: 10, maxLength: 40, size: 'max' }), async (story) => {
+      const world = await World.of(2)
+      const [device] = world.devices
+      for (const path of ['a.png', 'b.png']) world.add(fileOf(path, path))
+      device.catchUp()
+      for (const { name, ...values } of story) {
+        await world.finish(steps[name]({ world, device, ...values }))
+        const { overlay, changes, naming } = device.attachments.pending
+        const expected = fromScratch(overlay.unchanged.records(), changes.pending)
+        expect([...overlay.records()].map(summaryOf)).toEqual(expected.files.map(summaryOf))
+        for (const key of keys) {
+          expect(summaryOf(overlay.changedAt(key)), key).toEqual(summaryOf(expected.changedAt(key)))
+          expect(naming.recordAt(key) ?? undefined).toBe(
+            naming.records.find((each) => fileKey(each) === key),
+          )
         }
-      },
-    ),
+        changedFiles += overlay.changed.shown.size
+      }
+    }),
     { ...cases(100), examples: rareStories.map((story) => [story]) },
   )
   expect(changedFiles).toBeGreaterThan(0)

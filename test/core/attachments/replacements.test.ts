@@ -1,5 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DataFiles } from '../../../src-main/core/attachments/data-notes/data-files.ts'
 import { PendingChanges } from '../../../src-main/core/attachments/pending/pending-changes.ts'
@@ -91,7 +91,7 @@ const step = fc.record({
 })
 
 test('[F4] [P5] whatever is delayed, repeated or restarted, every saved content is kept, once and in order', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(step, { maxLength: 40, size: 'max' }),
     fc.boolean(),
     async (steps, isAlone) => {
@@ -124,48 +124,45 @@ test('[F4] [P5] whatever is delayed, repeated or restarted, every saved content 
 })
 
 test('[P5] [F6] whatever is delayed, repeated or restarted, the saves of a canvas merge, and no deleted card returns', async () => {
-  const property = fc.asyncProperty(
-    fc.array(step, { maxLength: 30, size: 'max' }),
-    async (steps) => {
-      const texts: string[] = []
-      const contentOf = (text: string) => {
-        const number = texts.includes(text) ? texts.indexOf(text) : texts.push(text) - 1
-        return { ...fileWith(number), path: 'board.canvas' }
-      }
-      const contents = {
-        read: async (hash: string) => Buffer.from(texts[Number(hash)]),
-        add: async (_: string, [bytes]) => ok(contentOf(Buffer.from(bytes).toString())),
-        unpin: () => undefined,
-      }
-      const first = contentOf(canvasText([]))
-      const { world, devices } = newWorld(first, { contents })
-      const cardsOn = ({ hash }) => readCanvas(texts[Number(hash)]).nodes
-      const expected = new Set<string>()
-      for (const device of devices) await device.restart()
-      for (const [at, { action, device, number }] of steps.entries()) {
-        const { replacements, state } = devices[device]
-        if (action === 'save') {
-          const shown = replacements.latestAt(first.path) ?? state.files.get(first.path)
-          const cards = [...cardsOn(shown), card(`card ${at}`)]
-          expected.add(`card ${at}`)
-          if (number < 2 && cards.length > 1) expected.delete(cards.shift().id)
-          await replacements.add(contentOf(canvasText(cards)), shown.hash)
-        } else if (action !== 'commit') await devices[device][action]()
-        else if (world.sent.length > 0)
-          world.log.push(world.sent.at(-1 - (number % world.sent.length)))
-        if (number % 2 === 0) await turn()
-      }
-      for (let round = 0; devices.some(({ replacements }) => replacements.size > 0); round++) {
-        expect(round).toBeLessThan(10 * steps.length)
-        world.log.push(...world.sent.splice(0))
-        for (const device of devices) device.catchUp()
-        await turn()
-      }
-      devices[0].catchUp()
-      const active = [...devices[0].state.files.values()].filter(({ state }) => state === 'active')
-      expect(active.map((file) => new Set(cardsOn(file).map(({ id }) => id)))).toEqual([expected])
-    },
-  )
+  const property = fc.property(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
+    const texts: string[] = []
+    const contentOf = (text: string) => {
+      const number = texts.includes(text) ? texts.indexOf(text) : texts.push(text) - 1
+      return { ...fileWith(number), path: 'board.canvas' }
+    }
+    const contents = {
+      read: async (hash: string) => Buffer.from(texts[Number(hash)]),
+      add: async (_: string, [bytes]) => ok(contentOf(Buffer.from(bytes).toString())),
+      unpin: () => undefined,
+    }
+    const first = contentOf(canvasText([]))
+    const { world, devices } = newWorld(first, { contents })
+    const cardsOn = ({ hash }) => readCanvas(texts[Number(hash)]).nodes
+    const expected = new Set<string>()
+    for (const device of devices) await device.restart()
+    for (const [at, { action, device, number }] of steps.entries()) {
+      const { replacements, state } = devices[device]
+      if (action === 'save') {
+        const shown = replacements.latestAt(first.path) ?? state.files.get(first.path)
+        const cards = [...cardsOn(shown), card(`card ${at}`)]
+        expected.add(`card ${at}`)
+        if (number < 2 && cards.length > 1) expected.delete(cards.shift().id)
+        await replacements.add(contentOf(canvasText(cards)), shown.hash)
+      } else if (action !== 'commit') await devices[device][action]()
+      else if (world.sent.length > 0)
+        world.log.push(world.sent.at(-1 - (number % world.sent.length)))
+      if (number % 2 === 0) await turn()
+    }
+    for (let round = 0; devices.some(({ replacements }) => replacements.size > 0); round++) {
+      expect(round).toBeLessThan(10 * steps.length)
+      world.log.push(...world.sent.splice(0))
+      for (const device of devices) device.catchUp()
+      await turn()
+    }
+    devices[0].catchUp()
+    const active = [...devices[0].state.files.values()].filter(({ state }) => state === 'active')
+    expect(active.map((file) => new Set(cardsOn(file).map(({ id }) => id)))).toEqual([expected])
+  })
   await fc.assert(property, cases(60, 66))
 })
 

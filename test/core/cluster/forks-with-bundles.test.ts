@@ -1,5 +1,5 @@
 /** A bundle's commands get indices that have passed, so two devices with one log can differ in what they have up to an index. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { contradictsMarks, markLog } from '../../../src-main/core/cluster/forks/log-marks.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
@@ -83,9 +83,9 @@ test('[E34] no two points of one log with bundles look forked', async () => {
     maxLength: 4,
   })
   const note = fc.record({ turns: fc.array(writes, { maxLength: 4 }), isPurged: fc.boolean() })
-  const picks = fc.infiniteStream(fc.nat(1))
+  const picks = fc.iterator(fc.nat(1), { minLength: Number.POSITIVE_INFINITY })
   await fc.assert(
-    fc.asyncProperty(note, note, picks, async (a, b, picked) => {
+    fc.property(note, note, picks, async (a, b, picked) => {
       const write = writer()
       const entriesOf = (name, { turns, isPurged }) =>
         [...turns, ...(isPurged && turns.length > 0 ? [[[one, 'purge']]] : [])].flatMap((each) =>

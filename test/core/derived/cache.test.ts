@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { deriveQuietMs, eraseMs } from '../../../src-main/core/derived/derived-cache.ts'
 import { manyTextsMin } from '../../../src-main/core/derived/note-texts.ts'
@@ -53,33 +53,30 @@ test('[Z1] search and facts equal a full scan under edits, evictions, purges and
     'kill',
   )
   const step = fc.record({ kind, note: put, queries: fc.array(query, { maxLength: 3 }) })
-  const property = fc.asyncProperty(
-    fc.array(step, { minLength: 20, maxLength: 40 }),
-    async (steps) => {
-      const shelf = new Shelf()
-      shelf.cache.start()
-      for (const { kind, note, queries } of steps) {
-        if (kind === 'put') shelf.put(note)
-        if (kind === 'type' && shelf.notes.has(note.id)) shelf.type(note.id, note.text)
-        if (kind === 'evict') shelf.evictAll()
-        if (kind === 'purge') shelf.purge(note.id)
-        if (kind === 'idle') await shelf.pass(deriveQuietMs)
-        if (kind === 'facts') await expectRightFacts(shelf)
-        if (kind === 'restart') await shelf.cache.close()
-        if (kind === 'restart' || kind === 'kill') shelf.restart()
-        await expectFullScan(shelf, queries)
-      }
-      await expectFullScan(await derivedAndRestarted(shelf), sampleQueries)
-      await expectRightFacts(shelf)
-      expect(shelf.failures).toEqual([])
-    },
-  )
+  const property = fc.property(fc.array(step, { minLength: 20, maxLength: 40 }), async (steps) => {
+    const shelf = new Shelf()
+    shelf.cache.start()
+    for (const { kind, note, queries } of steps) {
+      if (kind === 'put') shelf.put(note)
+      if (kind === 'type' && shelf.notes.has(note.id)) shelf.type(note.id, note.text)
+      if (kind === 'evict') shelf.evictAll()
+      if (kind === 'purge') shelf.purge(note.id)
+      if (kind === 'idle') await shelf.pass(deriveQuietMs)
+      if (kind === 'facts') await expectRightFacts(shelf)
+      if (kind === 'restart') await shelf.cache.close()
+      if (kind === 'restart' || kind === 'kill') shelf.restart()
+      await expectFullScan(shelf, queries)
+    }
+    await expectFullScan(await derivedAndRestarted(shelf), sampleQueries)
+    await expectRightFacts(shelf)
+    expect(shelf.failures).toEqual([])
+  })
   await fc.assert(property, cases(25))
 })
 
 test('a search gives correct results for the other notes when one is changed or purged during it', async () => {
   const notes = fc.uniqueArray(put, { selector: (note) => note.id, minLength: 4 })
-  const property = fc.asyncProperty(
+  const property = fc.property(
     notes,
     query,
     put,

@@ -1,7 +1,7 @@
 /** The cache under a real device, whose texts are evicted at each restart. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { deriveText } from '../../../src-main/core/derived/derive-text.ts'
 import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
@@ -96,7 +96,7 @@ test('search, links, tags and tasks equal a full scan under edits, purges and re
   const dir = await house.newDir()
   let device = await house.start('Laptop', dir)
   const notes = new Map<string, { id: string; text: string }>()
-  for (const { kind, title, text, queries } of fc.sample(step, scaled(60))) {
+  for (const { kind, title, text, queries } of await fc.sample(step, { numRuns: scaled(60) })) {
     const id = notes.get(title)?.id
     if (kind === 'put' && id !== undefined)
       value(await device.notes.putText(id, { body: text, baseRev: null }, wait))

@@ -1,5 +1,5 @@
 /** What the cache and the search must agree with: every text read and parsed. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { deriveText } from '../../../src-main/core/derived/derive-text.ts'
 import { byAge } from '../../../src-shared/notes/list-order.ts'

@@ -1,6 +1,6 @@
 /** The limits on what is listed of one note, at their edges, and renames beyond them. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { deriveText } from '../../../src-main/core/derived/derive-text.ts'
 import { sitesIn } from '../../../src-main/core/link-keeping/anchors.ts'
@@ -90,7 +90,7 @@ function viewWith(title: string) {
   return { names, from: names.get(exampleNote(0, {}).id) }
 }
 
-test('a rename changes each of very many links as it does a few, also from its stored plan', () => {
+test('a rename changes each of very many links as it does a few, also from its stored plan', async () => {
   const context = { before: viewWith('Plan'), after: viewWith('New plan'), isFile: () => false }
   const links = [
     '[[Plan]]',
@@ -113,7 +113,7 @@ test('a rename changes each of very many links as it does a few, also from its s
     expect(applyEdits(many, repairEdits(many, plan)) === expected).toBe(true)
     expect(repairEdits(expected, plan)).toEqual([])
   })
-  fc.assert(property, { ...cases(3), endOnFailure: true })
+  await fc.assert(property, { ...cases(3), endOnFailure: true })
 })
 
 test('more edits than one change set holds are all made', () => {
@@ -158,7 +158,7 @@ test('joined edits may insert more than one change holds', () => {
   expect(withEachReplaced(text, () => '→'.repeat(30))).toBeLessThan(separateEditsMax)
 })
 
-test('joined edits give the same text as separate ones', () => {
+test('joined edits give the same text as separate ones', async () => {
   const gaps = fc.constantFrom(
     '',
     ' ',
@@ -173,7 +173,7 @@ test('joined edits give the same text as separate ones', () => {
     const text = line.repeat(Math.ceil((separateEditsMax + 1) / between.length))
     withEachReplaced(text, (at) => inserted[at % inserted.length])
   })
-  fc.assert(property, { ...cases(3), endOnFailure: true })
+  await fc.assert(property, { ...cases(3), endOnFailure: true })
 })
 
 test.each(['before', 'after'])(

@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Linkers } from '../../../src-main/core/link-index/linkers.ts'
 import { cases } from '../../support/volume.ts'
 
 const keyOfLink = { wPlan: 'plan', 'mWork/Plan.md': 'plan', 'wPlan (2)': 'plan', wTrip: 'trip' }
 
-test('after any edits, a key has each note with such a link once, and no other', () => {
+test('after any edits, a key has each note with such a link once, and no other', async () => {
   const edit = fc.tuple(fc.constantFrom('a', 'b', 'c'), fc.subarray(Object.keys(keyOfLink)))
   const property = fc.property(fc.array(edit), (edits) => {
     const linkers = new Linkers()
@@ -23,5 +23,5 @@ test('after any edits, a key has each note with such a link once, and no other',
     }
     expect(linkers.isEmpty).toBe([...notes.values()].flat().length === 0)
   })
-  fc.assert(property, cases(200))
+  await fc.assert(property, cases(200))
 })

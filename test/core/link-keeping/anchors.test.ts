@@ -1,5 +1,5 @@
 /** How a link is recognized in a later version of its text. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   type IsRewrite,
@@ -57,7 +57,7 @@ test('a rewritten link is the same link, also if it gets the spelling of its nei
 const names = fc.constantFrom('Plan', 'Trip', 'Plan (2)')
 const listOf = (lines: readonly string[]) => lines.join('\n')
 
-test('each link whose line has words of its own is found again, whatever happens to other lines', () => {
+test('each link whose line has words of its own is found again, whatever happens to other lines', async () => {
   const line = fc.record({
     name: names,
     place: fc.nat(20),
@@ -79,10 +79,10 @@ test('each link whose line has words of its own is found again, whatever happens
     for (const [at, each] of later.entries())
       if (each.fate !== 'added') expect(origins[at]).toBe(earlier.indexOf(each))
   })
-  fc.assert(property, cases(200))
+  await fc.assert(property, cases(200))
 })
 
-test('among repeated lines, no link is paired twice or with another path, and an unchanged text pairs in order', () => {
+test('among repeated lines, no link is paired twice or with another path, and an unchanged text pairs in order', async () => {
   const line = fc.tuple(fc.constantFrom('- ', 'See ', ''), names, fc.constantFrom('', ' today'))
   const text = fc
     .array(line, { maxLength: 8 })
@@ -93,7 +93,7 @@ test('among repeated lines, no link is paired twice or with another path, and an
     for (const [now, was] of pairs) expect(now.link.path).toBe(was.link.path)
     expect(originsIn(before, before)).toEqual([...sitesIn(before).keys()])
   })
-  fc.assert(property, cases(200))
+  await fc.assert(property, cases(200))
 })
 
 test.for([

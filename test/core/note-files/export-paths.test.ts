@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   exportPaths,
@@ -113,7 +113,7 @@ test('naming a thousand notes of one title does not take quadratic time', () => 
   expect(paths).toContain('Same (5000).md')
 })
 
-test('every exported path is unique and valid for import', () => {
+test('every exported path is unique and valid for import', async () => {
   const path = fc.oneof(
     fc.constantFrom('a.md', 'A.md', 'a (2).md', 'a/b.md', 'a.md/c.md', '../x.md', 'x'),
     fc.string({ unit: 'grapheme', maxLength: 8 }).map((name) => `${name}.md`),
@@ -128,7 +128,7 @@ test('every exported path is unique and valid for import', () => {
     }),
     { maxLength: 30 },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(notes, (parts) => {
       const made = exportPaths(
         parts.map(({ number, title, path }) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   checkNotePath,
@@ -9,7 +9,7 @@ import { nameBytesMax } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax, pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { cases } from '../../support/volume.ts'
 
-test('valid UTF-8 round-trips byte for byte', () => {
+test('valid UTF-8 round-trips byte for byte', async () => {
   const text = fc.string({
     unit: fc.constantFrom(
       'a',
@@ -25,7 +25,7 @@ test('valid UTF-8 round-trips byte for byte', () => {
       '---\n',
     ),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(text, (written) => {
       const bytes = new TextEncoder().encode(written)
       const decoded = decodeMarkdown(bytes)
@@ -37,8 +37,8 @@ test('valid UTF-8 round-trips byte for byte', () => {
   )
 })
 
-test('arbitrary bytes either round-trip or are rejected', () => {
-  fc.assert(
+test('arbitrary bytes either round-trip or are rejected', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
       const decoded = decodeMarkdown(bytes)
       return (

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { countedMatchesMax, rankedWordsMax } from '../../../src-main/core/search/ranked-words.ts'
 import { scoredHitsMax } from '../../../src-main/core/search/ranking.ts'
@@ -160,7 +160,7 @@ test('the same notes match, and each page is the start of one order, counted or 
   const notes = fc.array(fc.record({ title, text: sampleText }), { minLength: 90, maxLength: 120 })
   const queries = fc.array(fc.constantFrom(...sampleQueries), { minLength: 6, maxLength: 6 })
   const limits = fc.integer({ min: 1, max: scoredHitsMax + 10 })
-  const property = fc.asyncProperty(notes, queries, limits, async (samples, some, limit) => {
+  const property = fc.property(notes, queries, limits, async (samples, some, limit) => {
     const shelf = await indexed(samples)
     shelf.type('3', 'oat milk')
     for (const query of ['e', 'milk OR oat', ...some]) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { signedLengthMax } from '../../../src-main/core/derived/derive-text.ts'
 import { deriveQuietMs, deriveWaitMsMax } from '../../../src-main/core/derived/derived-cache.ts'
@@ -47,7 +47,7 @@ test('indexed search equals a full scan, after any changes and at any stage of i
     from: fc.nat(6),
     other: fc.string({ unit, maxLength: 3 }),
   })
-  const property = fc.asyncProperty(fc.array(step), async (steps) => {
+  const property = fc.property(fc.array(step), async (steps) => {
     const texts = new Map<string, string>()
     const { shelf, find, sign } = indexOf(texts)
     for (const { id, body, isSigned, from, other } of steps) {
@@ -167,7 +167,7 @@ const fragment = fc.constantFrom(
 
 test('all visible text is found, with and without the index', async () => {
   const body = fc.array(fragment, { maxLength: 8 }).map((fragments) => fragments.join(''))
-  const property = fc.asyncProperty(body, fc.nat(8), fc.nat(8), async (text, from, length) => {
+  const property = fc.property(body, fc.nat(8), fc.nat(8), async (text, from, length) => {
     const seen = [...plainTextOf(text)]
       .slice(from, from + length + 1)
       .join('')

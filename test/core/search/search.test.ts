@@ -6,7 +6,6 @@ import {
   searchBudgetMs,
 } from '../../../src-main/core/search/search.ts'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
-import { isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import { searchLimitMax } from '../../../src-shared/ipc/contract.ts'
 import { highlightPatterns, readQuery } from '../../../src-shared/notes/query.ts'
 import {
@@ -143,7 +142,7 @@ test('an excerpt never begins or ends with half a character', async () => {
   for (let shift = 0; shift < 4; shift += 1) {
     const shifted = 'a'.repeat(shift % 2) + text + 'a'.repeat(shift >> 1)
     const [hit] = await search([note('a', '', shifted)], { query: 'needle', limit: 1 }, free)
-    expect(isWellFormed(hit?.excerpt ?? '')).toBe(true)
+    expect((hit?.excerpt ?? '').isWellFormed()).toBe(true)
     expect(hit?.excerpt.length).toBeLessThanOrEqual(161)
   }
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   suggest,
@@ -65,7 +65,7 @@ test('any single typing error leads back to the word', async () => {
   const words = fc.stringMatching(/^[a-h]{5,12}$/)
   const errors = fc.constantFrom('add', 'drop', 'replace', 'swap')
   await fc.assert(
-    fc.asyncProperty(words, errors, fc.nat(), async (word, error, place) => {
+    fc.property(words, errors, fc.nat(), async (word, error, place) => {
       const at = place % (word.length - 1)
       const a = word[at]
       const b = word[at + 1]

@@ -1,5 +1,5 @@
 /** The other forms of a word, and the notes that have only some words. The invariants are in the module's README. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formLengthMin } from '../../../src-main/core/search/inflections.ts'
 import { partialHitsMax } from '../../../src-main/core/search/partial-hits.ts'
@@ -202,7 +202,7 @@ const queryOf = (term) => fc.array(term, { minLength: 1, maxLength: 2 }).map((al
 test('forms only add hits, exact queries keep theirs, and signatures change nothing [WF1, WF2, WF3]', async () => {
   const mixed = queryOf(fc.oneof(word, word, exactTerm, fc.constant('(wifi OR Häuser)')))
   await fc.assert(
-    fc.asyncProperty(notes, mixed, queryOf(exactTerm), async (all, query, exact) => {
+    fc.property(notes, mixed, queryOf(exactTerm), async (all, query, exact) => {
       const shelf = shelfOf(all)
       const hitsOf = async (sought: string, forms: boolean) =>
         idsOf((await shelf.search({ query: sought, limit: 99, forms })).hits).sort()
@@ -212,18 +212,18 @@ test('forms only add hits, exact queries keep theirs, and signatures change noth
       expect(scanned).toEqual(expect.arrayContaining(await hitsOf(query, false)))
       expect(await hitsOf(exact, true)).toEqual(await hitsOf(exact, false))
     }),
-    { numRuns: cases(100) },
+    cases(100),
   )
 })
 
-test('any query can be widened, and still finds its own text', () => {
+test('any query can be widened, and still finds its own text', async () => {
   const signs = fc.constantFrom(...'aesüß1-_.?’(\\[+$安ーʼİǆ\u0301😀')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: signs, maxLength: 8 }), (query) => {
       const isExactHit = isFound({ ...noFields, text: query }, readQuery(query))
       expect(finds(query, query) || !isExactHit).toBe(true)
     }),
-    { numRuns: cases(200) },
+    cases(200),
   )
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { emptyConfState } from '../../../src-main/consensus/raft/log/memory-storage.ts'
 import { idleMs, loadedLengthMax, pollMs } from '../../../src-main/core/state/text-eviction.ts'
@@ -165,7 +165,7 @@ test('[W2] under any evictions, restarts and faults, texts and digests match tho
     word: fc.string({ minLength: 1, maxLength: 8, unit: fc.constantFrom('a', '\n', 'ü', '😀') }),
   })
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 40 }), async (steps) => {
       const bench = await EvictionBench.begin()
       for (const { kind, number, word } of steps) {
         const id = noteId(number)

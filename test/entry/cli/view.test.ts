@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { alignGrid, csvLine } from '../../../src-main/entry/cli/grid-text.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
@@ -132,9 +132,9 @@ test.each([
   })
 })
 
-test('any text comes back from CSV whole, and never starts as a formula', () => {
+test('any text comes back from CSV whole, and never starts as a formula', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'=+-@＝ \t\r\n",;\'a1\u200b'), maxLength: 5 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text, { minLength: 1, maxLength: 3 }), (cells) => {
       const [fields] = parse(`${csvLine(cells)}\n`, { record_delimiter: '\n' })
       expect(fields).toHaveLength(cells.length)

@@ -13,7 +13,7 @@ const locked = {
 }
 const current = { 'node_modules/a': { version: '1.0.0' } }
 
-function project(installed: object | null, node = '>=20.19'): string {
+function project(installed: object | null, node = '>=26'): string {
   const folder = mkdtempSync(join(tmpdir(), 'quire-install-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ engines: { node } }))

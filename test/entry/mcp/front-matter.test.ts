@@ -1,5 +1,5 @@
 /** What the tools make of a value for a property, and what they say of broken front matter. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   earlierLinesMax,
@@ -75,7 +75,7 @@ test('a string keeps its words, gets the type that the answer names, and changes
   const types = fc.constantFrom(null, 'number', 'list', 'text', 'checkbox', 'date')
   const wordsIn = (text: string) => text.match(/\w+/g)
   await fc.assert(
-    fc.asyncProperty(lines, types, spelled, async (line, others, sent) => {
+    fc.property(lines, types, spelled, async (line, others, sent) => {
       const { text, type } = await set(line, others, sent)
       const [property] = readProperties(text).list
       expect(typeOf(property).replace('date', 'text')).toBe(type)

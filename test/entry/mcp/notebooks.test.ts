@@ -1,6 +1,6 @@
 /** `--notebook`. The calls follow from the listed tools' schemas, so a new tool is covered as it is. */
 import type { Tool } from '@modelcontextprotocol/sdk/types.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { limitNotebooksMax } from '../../../src-main/core/requests/notebook-limit.ts'
 import { findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
@@ -258,7 +258,7 @@ function valuesOf(name: string, schema, samples: Samples): readonly unknown[] {
 }
 
 /** Each value of each argument with each choice of an enumeration, and then random combinations. */
-function callsOf({ inputSchema }: Tool, samples: Samples): readonly object[] {
+async function callsOf({ inputSchema }: Tool, samples: Samples): Promise<readonly object[]> {
   const { properties = {}, required = [] } = inputSchema
   const table = Object.entries(properties).map(([name, schema]) => ({
     name,
@@ -280,7 +280,9 @@ function callsOf({ inputSchema }: Tool, samples: Samples): readonly object[] {
   )
   return [
     ...each(table).flatMap((one) => choices.map((choice) => ({ ...plain, ...one, ...choice }))),
-    ...fc.sample(fc.record(any, { requiredKeys: required }), randomCallsPerTool),
+    ...(await fc.sample(fc.record(any, { requiredKeys: required }), {
+      numRuns: randomCallsPerTool,
+    })),
   ]
 }
 
@@ -291,7 +293,7 @@ test('no answer of any tool shows anything of another note, and none changes one
   const { tools } = await limited.client.listTools()
   expect(JSON.stringify([tools, limited.client.getInstructions()])).not.toMatch(hidden)
   for (const tool of tools) {
-    const calls = callsOf(tool, await samplesFor(tool.name, hiddenId))
+    const calls = await callsOf(tool, await samplesFor(tool.name, hiddenId))
     let hasWorked = false
     let wouldShow = !tool.annotations?.readOnlyHint
     for (const args of calls) {

@@ -1,6 +1,6 @@
 /** [LK8] Every row of the tables is tried on a locked device, over the transports that people use. */
 import { once } from 'node:events'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
@@ -153,23 +153,20 @@ test('in any order of locking, unlocking and asking, the lock decides each answe
     'lock while unlocking': () => Promise.all([unlock(), lock()]),
     nothing: () => undefined,
   }
-  const property = fc.asyncProperty(
-    fc.array(step, { minLength: 1, maxLength: 5 }),
-    async (steps) => {
-      for (const { act, route, call } of steps) {
-        const wasLocked = device.lock.isLocked
-        await acts[act]()
-        const { isLocked } = await (await request('GET /v1/lock')).json()
-        const expected = { unlock: false, nothing: wasLocked, 'lock while unlocking': isLocked }
-        expect(isLocked).toBe(expected[act] ?? true)
-        expect((await request('GET /v1/notes/{id}')).status).toBe(isLocked ? 423 : 200)
-        if (!isLocked) continue
-        expect((await request(route)).status).toBe(423)
-        const result = await inWindow(call, null, 'w').catch((error) => error)
-        expect(result.error?.kind ?? result.name).toBeOneOf(['locked', 'LockedOut'])
-      }
-    },
-  )
+  const property = fc.property(fc.array(step, { minLength: 1, maxLength: 5 }), async (steps) => {
+    for (const { act, route, call } of steps) {
+      const wasLocked = device.lock.isLocked
+      await acts[act]()
+      const { isLocked } = await (await request('GET /v1/lock')).json()
+      const expected = { unlock: false, nothing: wasLocked, 'lock while unlocking': isLocked }
+      expect(isLocked).toBe(expected[act] ?? true)
+      expect((await request('GET /v1/notes/{id}')).status).toBe(isLocked ? 423 : 200)
+      if (!isLocked) continue
+      expect((await request(route)).status).toBe(423)
+      const result = await inWindow(call, null, 'w').catch((error) => error)
+      expect(result.error?.kind ?? result.name).toBeOneOf(['locked', 'LockedOut'])
+    }
+  })
   await fc.assert(property, cases(20))
 })
 

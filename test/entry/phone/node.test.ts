@@ -1,7 +1,7 @@
 /** The stand-ins for Node's modules must agree with Node, or a phone could not read what its host sends. */
 import { createHash } from 'node:crypto'
 import { crc32 } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Buffer as OwnBuffer } from '../../../src-main/entry/phone/node/buffer.ts'
 import { createHash as ownHash } from '../../../src-main/entry/phone/node/crypto.ts'
@@ -13,8 +13,8 @@ const bytes = fc
   .tuple(fc.uint8Array({ size: 'medium' }), fc.nat(3))
   .map(([all, at]) => all.subarray(at))
 
-test('checksums and hashes equal those of Node, also in parts', () => {
-  fc.assert(
+test('checksums and hashes equal those of Node, also in parts', async () => {
+  await fc.assert(
     // For no bytes at all, zlib may forget the preceding checksum.
     fc.property(
       fc.oneof(text, bytes),
@@ -30,9 +30,9 @@ test('checksums and hashes equal those of Node, also in parts', () => {
   )
 })
 
-test('a Buffer encodes and decodes as that of Node does', () => {
+test('a Buffer encodes and decodes as that of Node does', async () => {
   const encoding = fc.constantFrom(undefined, 'utf8', 'latin1', 'hex', 'base64', 'base64url')
-  fc.assert(
+  await fc.assert(
     fc.property(text, bytes, encoding, fc.nat(9), fc.nat(99), (words, data, as, from, to) => {
       const resultsOf = (Each: typeof Buffer) => [
         [...Each.from(words)],
@@ -46,8 +46,8 @@ test('a Buffer encodes and decodes as that of Node does', () => {
   )
 })
 
-test('a Buffer is compared with, joined to and copied into plain bytes, as a disk reads them', () => {
-  fc.assert(
+test('a Buffer is compared with, joined to and copied into plain bytes, as a disk reads them', async () => {
+  await fc.assert(
     fc.property(bytes, bytes, (one, other) => {
       const resultsOf = (Each: typeof Buffer) => {
         const buffer = Each.from(one)

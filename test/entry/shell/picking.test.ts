@@ -10,7 +10,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { askForFolder, askWhereToSave } from '../../../src-main/entry/shell/file-dialogs.ts'
@@ -67,7 +67,7 @@ test('a save replaces only the file that the user agreed to replace', async () =
   const tries = fc.array(fc.record({ name: fc.constantFrom(...names), agrees: fc.boolean() }), {
     maxLength: 3,
   })
-  const property = fc.asyncProperty(fc.subarray(names), tries, async (existing, typed) => {
+  const property = fc.property(fc.subarray(names), tries, async (existing, typed) => {
     reset()
     for (const name of existing) write(name, 'mine')
     const left = [...typed]

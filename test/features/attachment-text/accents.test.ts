@@ -1,5 +1,5 @@
 /** Accents that TeX draws apart from their letters, through pdf.js and a device's search. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { withAccentsJoined, withAccentsOnLetters } from '../../../src-shared/files/pdf-accents.ts'
@@ -55,7 +55,7 @@ test.each([
   expect(await pagesWith(query)).toEqual(pages)
 })
 
-test('every piece keeps its length, and the page its letters and digits in their order', () => {
+test('every piece keeps its length, and the page its letters and digits in their order', async () => {
   const piece = fc.record({
     str: fc.string({ unit: fc.constantFrom(...'aeC7 ´`¸˛~.😀'), maxLength: 4 }),
     hasEOL: fc.boolean(),
@@ -64,7 +64,7 @@ test('every piece keeps its length, and the page its letters and digits in their
     height: fc.constantFrom(0, 10, 10),
   })
   const letters = (text: string): string => text.replace(/[\p{M} ´`¸˛~]/gu, '')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       const before = pieces.map(({ str }) => str)
       const after = withAccentsOnLetters(pieces).map(({ str }) => withAccentsJoined(str))

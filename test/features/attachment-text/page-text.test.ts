@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { linesOf } from '../../../src-main/features/attachment-text/page-lines.ts'
 import { pageTextOf, readingsOf } from '../../../src-shared/files/page-text.ts'
@@ -42,10 +42,10 @@ test('Hebrew and Arabic are in reading order, from whichever side they are drawn
   expect(drawn(5, ...'ﺎﺒﺣﺮﻣ')).toBe('مرحبا')
 })
 
-test('every reading is one line with the letters and digits of the page, in their order', () => {
+test('every reading is one line with the letters and digits of the page, in their order', async () => {
   const line = fc.string({ unit: fc.constantFrom(...'ab7é房- \u00ad\n.') })
   const letters = (text: string) => text.replace(/[^\p{L}\p{N}]/gu, '')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), (lines) => {
       for (const reading of readingsOf(pageTextOf(lines))) {
         expect(letters(reading)).toBe(letters(lines.join('')))

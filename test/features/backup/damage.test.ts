@@ -2,7 +2,7 @@
 
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { unlock } from '../../../src-main/features/backup/identity-file.ts'
@@ -144,7 +144,7 @@ function expectationOf(kind: string, path: string) {
 test.each(['plain', 'encrypted'])(
   'a damaged %s backup gives exactly its undamaged part, names the rest, and restores twice as once',
   async (kind) => {
-    const property = fc.asyncProperty(damages, async (all) => {
+    const property = fc.property(damages, async (all) => {
       const scratch = new Household()
       try {
         const set = await scratch.newDir()

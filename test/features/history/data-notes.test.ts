@@ -1,5 +1,5 @@
 /** Reviews, undoing and deleted text in canvases and bases. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { unreadableData } from '../../../src-main/core/notes/writes/data-checks.ts'
 import { reinsertInCanvas } from '../../../src-main/features/history/deleted/canvas-reinsertion.ts'
@@ -91,7 +91,7 @@ const laterEdits: ((text: string) => string)[] = [
 
 test('[H17] a choice in a card keeps undisputed and later edits', async () => {
   const plan = (dose: number, more = '') => board(`Morning\n\nDose ${dose} mg\n\n- water${more}`)
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(fc.constantFrom(...laterEdits), { maxLength: 4 }),
     async (edits) => {
       const later = (text: string) => edits.reduce((each, edit) => edit(each), text)

@@ -1,5 +1,5 @@
 /** Pending commands and parcels as versions on top of a note's history. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withPendingVersions } from '../../../src-main/features/history/pending-versions.ts'
 import type { Document } from '../../../src-main/logic/edits/document.ts'
@@ -53,27 +53,22 @@ test('[H18] the newest version is the text on screen, and no text before a delet
     'buy milk and some tea',
   )
   const step = fc.record({ by: fc.nat(1), at: fc.nat(5), line, meets: fc.boolean() })
-  const property = fc.asyncProperty(
-    fc.array(step, { minLength: 1, maxLength: 6 }),
-    async (steps) => {
-      const { stage, a, b } = await Stage.withNote(
-        'buy milk and some eggs\nbuy milk and some eggs\n',
-      )
-      for (const { by, at, line, meets } of steps) {
-        const device = [a, b][by]
-        device.open(id)
-        const before = device.documents.get(id).text
-        const lines = before.split('\n')
-        const removes = at < lines.length - 1
-        const after = (removes ? lines.toSpliced(at, 1) : [line, ...lines]).join('\n')
-        await stage.write(device, () => after)
-        const document = device.documents.get(id)
-        const texts = [document.note.body, ...(await pendingOf(document)).map(([, text]) => text)]
-        expect(texts.at(-1)).toBe(after)
-        if (removes) expect(texts.at(-2)).toBe(before)
-        if (meets) await stage.meet(a, b)
-      }
-    },
-  )
+  const property = fc.property(fc.array(step, { minLength: 1, maxLength: 6 }), async (steps) => {
+    const { stage, a, b } = await Stage.withNote('buy milk and some eggs\nbuy milk and some eggs\n')
+    for (const { by, at, line, meets } of steps) {
+      const device = [a, b][by]
+      device.open(id)
+      const before = device.documents.get(id).text
+      const lines = before.split('\n')
+      const removes = at < lines.length - 1
+      const after = (removes ? lines.toSpliced(at, 1) : [line, ...lines]).join('\n')
+      await stage.write(device, () => after)
+      const document = device.documents.get(id)
+      const texts = [document.note.body, ...(await pendingOf(document)).map(([, text]) => text)]
+      expect(texts.at(-1)).toBe(after)
+      if (removes) expect(texts.at(-2)).toBe(before)
+      if (meets) await stage.meet(a, b)
+    }
+  })
   await fc.assert(property, cases(20, 7))
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { revertChange } from '../../../src-main/features/history/revert-change.ts'
 import { recordRewrites, rewritesIn } from '../../../src-main/logic/edits/rewrites/records.ts'
@@ -75,8 +75,8 @@ function edit(text: string[], { at, remove, add }, prefix = 0, suffix = 0): Chan
   return replacing(length, from, from + lengthOf(text.splice(index, remove, ...add)), add.join(''))
 }
 
-test('with later edits elsewhere or none, the result is exactly the old text with those edits', () => {
-  fc.assert(
+test('with later edits elsewhere or none, the result is exactly the old text with those edits', async () => {
+  await fc.assert(
     fc.property(someWords(12), someWords(12), someWords(12), edits, edits, edits, (...given) => {
       const [top, middle, bottom] = given.slice(0, 3).map((part) => [...part])
       const [, , , old, above, below] = given
@@ -100,8 +100,8 @@ test('with later edits elsewhere or none, the result is exactly the old text wit
   )
 })
 
-test('what was written after the change is neither lost nor doubled, wherever it stands', () => {
-  fc.assert(
+test('what was written after the change is neither lost nor doubled, wherever it stands', async () => {
+  await fc.assert(
     fc.property(someWords(25), edits, edits, (start, old, newer) => {
       const text = [...start]
       const change = old.map((each) => edit(text, each))

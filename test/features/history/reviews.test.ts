@@ -1,5 +1,5 @@
 /** What a review shows of a merge, and how a choice changes the text. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { reviewedElsewhere } from '../../../src-main/core/notes/writes/write-requests.ts'
 import { withMerges } from '../../../src-main/features/history/recorded-merges.ts'
@@ -143,22 +143,17 @@ test('[H10] edits that were taken back change neither a review nor what its choi
     .map(([a, b, insert]) => text.slice(0, Math.min(a, b)) + insert + text.slice(Math.max(a, b)))
   const detours = fc.array(fc.oneof(typedOver, fc.constantFrom(body, '')), { maxLength: 3 })
   const heading = fc.constantFrom('', 'Shopping\n')
-  const property = fc.asyncProperty(
-    detours,
-    heading,
-    fc.boolean(),
-    async (texts, top, isSynced) => {
-      const [direct, indirect] = [[], texts].map((between) => {
-        const { mine } = merged()
-        for (const next of [...between, text, top + text]) {
-          if (next !== mine.text) mine.edit(diff(mine.text, next))
-          if (isSynced) mine.settle()
-        }
-        return mine
-      })
-      expect(await reviewsAt(indirect)).toEqual(await reviewsAt(direct))
-    },
-  )
+  const property = fc.property(detours, heading, fc.boolean(), async (texts, top, isSynced) => {
+    const [direct, indirect] = [[], texts].map((between) => {
+      const { mine } = merged()
+      for (const next of [...between, text, top + text]) {
+        if (next !== mine.text) mine.edit(diff(mine.text, next))
+        if (isSynced) mine.settle()
+      }
+      return mine
+    })
+    expect(await reviewsAt(indirect)).toEqual(await reviewsAt(direct))
+  })
   await fc.assert(property, cases(20))
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { originPauseMsMax, textOrigins } from '../../../src-main/features/history/text-origins.ts'
 import { movedLengthMin } from '../../../src-main/features/history/text-trace.ts'
@@ -87,7 +87,7 @@ test('text is not credited to a version that may not have added it', async () =>
 test('every character is traced to the revision that added it', async () => {
   const edits = fc.array(fc.tuple(fc.nat(), fc.nat(3), fc.nat(6)), { maxLength: 12 })
   await fc.assert(
-    fc.asyncProperty(edits, async (steps) => {
+    fc.property(edits, async (steps) => {
       // The letter names its revision.
       const texts = ['一一一一']
       for (const [position, removed, added] of steps) {

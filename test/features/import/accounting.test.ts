@@ -1,5 +1,5 @@
 /** Nothing that goes into an import disappears without a line in the report. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { frontMatterMetadataOf } from '../../../src-main/core/note-files/reading/front-matter-metadata.ts'
 import { validMetadata } from '../../../src-main/core/note-files/reading/note-metadata.ts'
@@ -30,7 +30,7 @@ test('[I41] among any exports, each other file is a note, an attachment or a lin
     fc.constantFrom('', 'source/', 'trash/', 'logseq/', 'pages/', 'Items/Note/', 'A.textbundle/'),
     fc.constantFrom('txt', 'md', 'html', 'json', 'enex', 'png', 'csv', 'docx', 'org'),
   )
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.subarray([...exports], { minLength: 1 }),
     fc.array(stray, { maxLength: 6 }),
     async (chosen, strays) => {

@@ -1,7 +1,7 @@
 /** Importing a vault again after its canvases and bases were changed in Quire. */
 
 import { buffer } from 'node:stream/consumers'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { pack } from 'tar-stream'
 import { expect, test } from 'vitest'
 import { readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
@@ -141,7 +141,7 @@ test.for(forms)(
   '%s: repeated imports lose no card of either side, and bring no deleted one back',
   async (form, context) => {
     const step = fc.record({ isInQuire: fc.boolean(), deletes: fc.boolean() })
-    const histories = fc.sample(fc.array(step, { minLength: 5, maxLength: 5 }), cases(2))
+    const histories = await fc.sample(fc.array(step, { minLength: 5, maxLength: 5 }), cases(2))
     await playHistories(await opened(context, form), histories)
   },
 )
@@ -338,7 +338,7 @@ test('[I46] an undo keeps the cards from Quire, and the next import brings all o
   const name = 'Board.canvas'
   const cards = async () => new Set<string>(nodeValues((await read(name)).text))
   const step = fc.record({ deletes: fc.boolean(), edits: fc.boolean(), repeats: fc.boolean() })
-  const steps = fc.sample(step, scaled(10, 5))
+  const steps = await fc.sample(step, { numRuns: scaled(10, 5) })
   const inVault = ['first']
   const inQuire: string[] = []
   let imported = [...inVault]

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseWellFormed } from '../../../src-main/features/import/text/light-dom.ts'
 import { elementToMarkdown, htmlToMarkdown } from '../../../src-shared/html/to-markdown.ts'
@@ -48,8 +48,8 @@ const page = several(
   ),
 )
 
-test('gives the same Markdown as the full parser', () => {
-  fc.assert(
+test('gives the same Markdown as the full parser', async () => {
+  await fc.assert(
     fc.property(page, (html) => {
       const root = parseWellFormed(html)
       expect(root && elementToMarkdown(root)).toBe(htmlToMarkdown(html))

@@ -1,5 +1,5 @@
 /** [I49] Importing a vault again after its files were renamed, and their names given to new ones. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { replaceText } from '../../../src-main/core/attachments/text-files.ts'
@@ -301,7 +301,10 @@ test.for(Object.keys(kinds))(
   { timeout: 180_000 },
   async (kind, context) => {
     const device = await household(context).start('Laptop')
-    const histories = fc.sample(fc.array(anyRound, { minLength: 4, maxLength: 4 }), cases(2, 94))
+    const histories = await fc.sample(
+      fc.array(anyRound, { minLength: 4, maxLength: 4 }),
+      cases(2, 94),
+    )
     for (const [run, rounds] of histories.entries()) {
       const story = new Story(device, `v${run}x`, kind)
       await story.take({ action: 'new and written', pick: 0 })

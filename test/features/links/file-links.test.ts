@@ -1,6 +1,6 @@
 /** The links to files that are renamed, without a device. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { FileMoves, fileLinkEdits } from '../../../src-main/features/links/renaming/file-links.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
@@ -39,7 +39,7 @@ test('[E31] a bare name that would find its moved file only by the former path g
   expect(repaired('![x](scan.png)', 'Work', paths, 'Pics/scan.png')).toBe('![x](Pics/scan.png)')
 })
 
-test('[E31] every link finds its file without a former path, and all other text stays', () => {
+test('[E31] every link finds its file without a former path, and all other text stays', async () => {
   const folder = fc.constantFrom('', 'Work', 'Work/2026', 'My pics')
   const name = fc.constantFrom(
     'scan 1.png',
@@ -79,7 +79,7 @@ test('[E31] every link finds its file without a former path, and all other text 
       expect(meant(repaired(after, folder, moved, paths[0]), paths)).toEqual(meant(text, paths))
     },
   )
-  fc.assert(property)
+  await fc.assert(property)
 })
 
 test('a former path goes before a file that only shares the name', () => {

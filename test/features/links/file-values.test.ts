@@ -1,6 +1,6 @@
 /** Properties that name a file, as in `cover: Covers/dune.png`, without a device. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { FileMoves, fileLinkEdits } from '../../../src-main/features/links/renaming/file-links.ts'
@@ -130,7 +130,7 @@ function valuesIn(text: string): string[] {
   return leaves(others).filter((value) => String(value).endsWith('.png'))
 }
 
-test('[E44] after a move every value names its file, in valid YAML, and all other bytes stay', () => {
+test('[E44] after a move every value names its file, in valid YAML, and all other bytes stay', async () => {
   const pick = fc.record({
     file: fc.nat(),
     spelling: fc.nat(3),
@@ -187,5 +187,5 @@ test('[E44] after a move every value names its file, in valid YAML, and all othe
       expect(meant(repairOf(after, moved, paths[0], folder)(after), paths)).toEqual(before)
     },
   )
-  fc.assert(property, cases(200))
+  await fc.assert(property, cases(200))
 })

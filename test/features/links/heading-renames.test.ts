@@ -1,5 +1,5 @@
 /** Renaming a heading: on a device, and its invariant (src-main/features/links/README.md) on random notes. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { linkEdits, planHeading } from '../../../src-main/features/links/renaming/heading-plan.ts'
 import { followChain } from '../../../src-shared/links/anchors.ts'
@@ -99,7 +99,7 @@ test.each([
   },
 )
 
-test('every link keeps its heading, and nothing else changes, unless the rename is refused', () => {
+test('every link keeps its heading, and nothing else changes, unless the rename is refused', async () => {
   const words = fc.constantFrom(
     'Notes',
     'notes',
@@ -169,6 +169,6 @@ test('every link keeps its heading, and nothing else changes, unless the rename 
     const now = reached(after)
     expect(now).toEqual(reached(text).map((was, each) => was ?? now[each]))
   }
-  fc.assert(fc.property(scenario, holds), cases(200))
+  await fc.assert(fc.property(scenario, holds), cases(200))
   expect(updates).toBeGreaterThan(0)
 })

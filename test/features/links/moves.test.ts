@@ -1,6 +1,6 @@
 /** The invariant of moves (src-shared/links/README.md), on random trees, links and batches. */
 import { posix } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { exportFiles } from '../../../src-main/core/note-files/export-files.ts'
 import { ExportLinks, withOriginalLinks } from '../../../src-main/core/note-files/export-links.ts'
@@ -119,7 +119,7 @@ function moved(notes: ExportedNote[], { notebook: [old, now], moves }): Exported
   })
 }
 
-test('after a batch of moves every link means its note, in Quire and as a path in an export', () => {
+test('after a batch of moves every link means its note, in Quire and as a path in an export', async () => {
   const check = (given) => {
     const { notes, files } = vaultOf(given)
     const after = moved(notes, given)
@@ -173,5 +173,5 @@ test('after a batch of moves every link means its note, in Quire and as a path i
       }
     }
   }
-  fc.assert(fc.property(scenario, check), cases(200, 44))
+  await fc.assert(fc.property(scenario, check), cases(200, 44))
 })

@@ -1,6 +1,6 @@
 /** `RUNS=500 SEED=7 npx vitest run test/features/mirror/canvas-model.test.ts` tries other seeds. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { canvasText, card } from '../../support/canvases.ts'
@@ -86,8 +86,7 @@ test(
   '[I7] [I13] a canvas stays one readable note, and a save loses no card or word without a conflict',
   { timeout: 3_600_000 },
   () =>
-    fc.assert(fc.asyncProperty(fc.array(step, { minLength: 3, maxLength: 10 }), run), {
+    fc.assert(fc.property(fc.array(step, { minLength: 3, maxLength: 10 }), run), {
       ...cases(25),
-      includeErrorInReport: true,
     }),
 )

@@ -1,5 +1,5 @@
 /** [I10] [I16] `RUNS=200 SEED=7 npx vitest run test/features/mirror/group-names.test.ts` tries other seeds. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { test } from 'vitest'
 import { cases } from '../../support/volume.ts'
 import { runApart, runSynced, syncedSteps, timesApart } from './support/group-names-model.ts'
@@ -10,11 +10,11 @@ const kinds = fc.constantFrom(
   ['note from a template with prose', 'md', diary] as const,
   ['canvas from a template', 'canvas', board] as const,
 )
-const options = { ...cases(20), includeErrorInReport: true }
+const options = cases(20)
 
 test('files of three names in two mirrors each stay their own note', { timeout: 3_600_000 }, () =>
   fc.assert(
-    fc.asyncProperty(kinds, timesApart, ([, ending, textWith], times) =>
+    fc.property(kinds, timesApart, ([, ending, textWith], times) =>
       runApart(ending, textWith, times),
     ),
     options,
@@ -32,7 +32,7 @@ test('a new file from a template is not folded into a namesake whose file has a 
 
 test('each file of two mirrors that another tool syncs is one note', { timeout: 3_600_000 }, () =>
   fc.assert(
-    fc.asyncProperty(kinds, syncedSteps, ([, ending, textWith], steps) =>
+    fc.property(kinds, syncedSteps, ([, ending, textWith], steps) =>
       runSynced(ending, textWith, steps),
     ),
     options,

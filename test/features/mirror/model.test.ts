@@ -1,7 +1,7 @@
 /** `RUNS=2000 SEED=7 npx vitest run test/features/mirror/model.test.ts` tries other seeds. */
 
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { test } from 'vitest'
 import { cases } from '../../support/volume.ts'
 import { Model } from './support/model.ts'
@@ -12,10 +12,9 @@ test.for([
   ['[I15] unreadable files change none of that, stop nothing, and are left alone', cloudSteps],
 ] as const)('%s', { timeout: 3_600_000 }, ([, input]) =>
   fc.assert(
-    fc.asyncProperty(disk, input, (kind, all) => Model.run(kind, all)),
+    fc.property(disk, input, (kind, all) => Model.run(kind, all)),
     {
       ...cases(100),
-      includeErrorInReport: true,
     },
   ),
 )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { mirrorPaths } from '../../../src-main/features/mirror/note-paths.ts'
 import { cases } from '../../support/volume.ts'
@@ -12,7 +12,7 @@ const step = fc.record({
   notebook,
 })
 
-test('[I6] only a change of a note in Quire changes its path, and no path changes its note', () => {
+test('[I6] only a change of a note in Quire changes its path, and no path changes its note', async () => {
   const run = (steps) => {
     const notes = new Map()
     const owners = new Map()
@@ -42,5 +42,5 @@ test('[I6] only a change of a note in Quire changes its path, and no path change
       )
     }
   }
-  fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), run), cases(500))
+  await fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), run), cases(500))
 })

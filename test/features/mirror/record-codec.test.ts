@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeRecord, encodeRecord } from '../../../src-main/features/mirror/record-codec.ts'
 import { cases } from '../../support/volume.ts'
@@ -12,14 +12,14 @@ const entryOf = (text, at) => ({
   base: text === null ? null : { text, links: [] },
 })
 
-test('a record gives back each of its past texts', () => {
+test('a record gives back each of its past texts', async () => {
   const text = fc.option(fc.string({ unit: fc.constantFrom('a', '\n', '😀', '😁') }))
   const check = (now, texts) => {
     const past = texts.map((each, at) => ({ ...entryOf(each, at), until: at + 1 }))
     const record = { path: 'a.md', now: now === null ? null : entryOf(now, 99), past }
     expect(decodeRecord(encodeRecord(record), 0)).toEqual(record)
   }
-  fc.assert(fc.property(text, fc.array(text), check), cases(300))
+  await fc.assert(fc.property(text, fc.array(text), check), cases(300))
 })
 
 test('a stored record of version 2 opens', () => {

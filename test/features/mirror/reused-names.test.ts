@@ -1,6 +1,6 @@
 /** [I16] `RUNS=500 SEED=7 npx vitest run test/features/mirror/reused-names.test.ts` tries other seeds. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import {
   creationOf,
@@ -214,12 +214,11 @@ test(
   { timeout: 3_600_000 },
   () =>
     fc.assert(
-      fc.asyncProperty(fc.constantFrom(...newFiles), nameSteps, ([, ending, textWith], steps) =>
+      fc.property(fc.constantFrom(...newFiles), nameSteps, ([, ending, textWith], steps) =>
         NamesModel.run(ending, textWith, steps),
       ),
       {
         ...cases(40),
-        includeErrorInReport: true,
       },
     ),
 )

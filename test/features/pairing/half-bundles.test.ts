@@ -2,7 +2,7 @@
  * Two logs part in the middle of a bundle. In the log that completes it, its first commands get indices before the split.
  * The other log has never had its words, so a join brings them, also after a permanent deletion there.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sideOf } from '../../../src-main/core/notes/diverged/note-side.ts'
 import { lostParcels } from '../../../src-main/features/guests/fork/lost-parcels.ts'
@@ -94,14 +94,14 @@ const stories = fc
   .array(fc.constantFrom<Act>('write', 'pin'), { minLength: 2, maxLength: 5 })
   .chain((acts) => fc.tuple(fc.constant(acts), fc.nat(acts.length), fc.boolean()))
 
-function forAllStories(check: (story: ReturnType<typeof parted>) => void): void {
+async function forAllStories(check: (story: ReturnType<typeof parted>) => void): Promise<void> {
   const examples = [[[['write', 'pin'], 1, false]], [[['write', 'pin', 'pin'], 2, false]]]
   const property = fc.property(stories, (story) => check(parted(...story)))
-  fc.assert(property, { ...cases(200), examples })
+  await fc.assert(property, { ...cases(200), examples })
 }
 
-test('[E10] a joiner brings all of a bundle that the group has only begun', () => {
-  forAllStories(({ whole, half, side, split }) => {
+test('[E10] a joiner brings all of a bundle that the group has only begun', async () => {
+  await forAllStories(({ whole, half, side, split }) => {
     const relation = { split, isSameGroup: false, parentIndex: 0 }
     const theirSide = sideIn(half)
     const shown = { id: noteId, ...withPendingCommands(side.note, null) }
@@ -117,24 +117,24 @@ test('[E10] a joiner brings all of a bundle that the group has only begun', () =
   })
 })
 
-test('[E25] a joiner brings back a deleted note only if the group has not had the words of its bundle', () => {
-  forAllStories(({ side, tombstone, split, hasUnseenWords }) => {
+test('[E25] a joiner brings back a deleted note only if the group has not had the words of its bundle', async () => {
+  await forAllStories(({ side, tombstone, split, hasUnseenWords }) => {
     const ours = { members, committed: side }
     const verdict = judgeCommitted({ ours, theirs: { tombstone }, split, parentIndex: 0 })
     expect(verdict).toBe(hasUnseenWords ? 'edited' : 'unchanged')
   })
 })
 
-test('[E25] a joiner repeats its deletion if it has had the group’s bundle, and never if it lacks its words', () => {
-  forAllStories(({ side, tombstone, split, isWhole, hasUnseenWords }) => {
+test('[E25] a joiner repeats its deletion if it has had the group’s bundle, and never if it lacks its words', async () => {
+  await forAllStories(({ side, tombstone, split, isWhole, hasUnseenWords }) => {
     const plan = planPurge(tombstone, { id: noteId, note: side.note }, side, split)
     if (hasUnseenWords) expect(plan).toEqual([])
     if (isWhole) expect(plan).toMatchObject([{ kind: 'purge' }])
   })
 })
 
-test('[V21] a phone brings back a deleted note only if its host has not had the words of its bundle', () => {
-  forAllStories(({ side, tombstone, split, hasUnseenWords }) => {
+test('[V21] a phone brings back a deleted note only if its host has not had the words of its bundle', async () => {
+  await forAllStories(({ side, tombstone, split, hasUnseenWords }) => {
     const { note } = side
     const document = openDocument({ noteId, client: one, note, pending: null, version: 0 })
     const host = { theirs: null, purged: tombstone, shared: split.index, isSameGroup: true }

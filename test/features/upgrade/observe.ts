@@ -58,7 +58,7 @@ export interface Version {
 export async function versionsOf(device: HeadlessDevice, id: string): Promise<Version[]> {
   const { members } = await get(device, '/v1/status')
   const versions: Version[] = []
-  for (let cursor = ''; cursor !== null; ) {
+  for (let cursor = ''; cursor !== null;) {
     const page = await get(device, `/v1/notes/${id}/history?limit=100&cursor=${cursor}`)
     if (!page.complete) throw new Error(`the history of ${id} is incomplete on ${device.name}`)
     for (const { rev, at, deviceId, deviceName } of page.versions) {

@@ -126,7 +126,7 @@ export async function fullTunnel(lan: Lan, machine: number): Promise<Tunnel> {
   const child = lan.program(machine, 'socat', ['-u', options, '-'])
   let leaked = 0
   child.stdout?.on('data', (data: Buffer) => {
-    for (let at = 0; at + 20 <= data.length; ) {
+    for (let at = 0; at + 20 <= data.length;) {
       const version = (data[at] ?? 0) >> 4
       const length = version === 4 ? data.readUInt16BE(at + 2) : 40 + data.readUInt16BE(at + 4)
       const header = version === 4 ? 4 * ((data[at] ?? 0) & 15) : 40

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { cachedByPrefix, uncachedCommandsMax } from '../../../src-main/logic/edits/long-queues.ts'
 import { change } from '../replicated/commands.ts'
@@ -8,9 +8,9 @@ const queueOf = (length: number) => Array.from({ length }, (_, seq) => commandOf
 const seqsOf = (commands) => commands.map(({ seq }) => seq)
 const concat = (first, second) => [...first, ...second]
 
-test('the cached result is the computed one, whatever is added, replaced or removed', () => {
+test('the cached result is the computed one, whatever is added, replaced or removed', async () => {
   const splices = fc.array(fc.tuple(fc.integer({ min: -20, max: 5 }), fc.nat(2), fc.nat(3)))
-  fc.assert(
+  await fc.assert(
     fc.property(splices, (edits) => {
       const cached = cachedByPrefix(seqsOf, concat)
       let queue = queueOf(uncachedCommandsMax + 2)

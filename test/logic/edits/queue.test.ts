@@ -1,5 +1,5 @@
 /** The queue of pending commands: which are combined, which are not, and which a purge may drop. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { shownNoteOf } from '../../../src-main/logic/edits/document.ts'
 import { mapBoth } from '../../../src-main/logic/edits/mapping.ts'
@@ -142,7 +142,7 @@ test.each<[string, Changes, string]>([
   expect(inBothOrders('top\none\ntwo\n', added, replaced)).toEqual([text, text])
 })
 
-test('mapped changes fit their text, split no letter, and lead to one text', () => {
+test('mapped changes fit their text, split no letter, and lead to one text', async () => {
   const letters = fc.array(fc.constantFrom('a', '\n', '\n', '😀'), { maxLength: 8 })
   const fates = fc.array(fc.constantFrom(null, null, '', 'y', 'new\n'), { maxLength: 17 })
   // Even places are the gaps between letters.
@@ -164,7 +164,7 @@ test('mapped changes fit their text, split no letter, and lead to one text', () 
     expect(misfit(mapped.foreign, splice(text, local))).toBeNull()
     expect(new Set(inBothOrders(text, local, foreign)).size).toBe(1)
   })
-  fc.assert(property, cases(2_000))
+  await fc.assert(property, cases(2_000))
 })
 
 test.each([
@@ -191,7 +191,7 @@ test.each<[string, string, Changes, Changes, string]>([
   expect(inBothOrders(text, local, foreign)).toEqual([expected, expected])
 })
 
-test('a line that is added where someone types stays a line of its own', () => {
+test('a line that is added where someone types stays a line of its own', async () => {
   const words = fc.stringMatching(/^[a-z ]{1,6}$/)
   const property = fc.property(words, words, words, fc.boolean(), (start, typed, line, isOpen) => {
     const text = isOpen ? start : `${start}\n`
@@ -201,7 +201,7 @@ test('a line that is added where someone types stays a line of its own', () => {
     expect(inBothOrders(text, typing, adding)).toEqual([expected, expected])
     expect(inBothOrders(text, adding, typing)).toEqual([expected, expected])
   })
-  fc.assert(property, cases(100, 7))
+  await fc.assert(property, cases(100, 7))
 })
 
 test('a conflict record that names a dropped pending change stays valid', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { rebaseEdit } from '../../../src-main/logic/edits/rebase.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -16,7 +16,7 @@ function put(base: string, screen: string, body: string): string {
   return splice(screen, rebase(base, screen, body).changes)
 }
 
-test('[D11] two texts from one revision keep each new word, and make none up', () => {
+test('[D11] two texts from one revision keep each new word, and make none up', async () => {
   const word = fc.constantFrom(
     'Monday',
     'Tuesday',
@@ -36,8 +36,9 @@ test('[D11] two texts from one revision keep each new word, and make none up', (
   })
   const textOf = (words: string[]) => `Plan\n\n${words.join(' ')}\n`
   const wordsOf = (text: string) => text.match(/\w+/g)
-  fc.assert(
-    fc.property(fc.array(word, { minLength: 1, maxLength: 5 }), edit, edit, (words, ...edits) => {
+  await fc.assert(
+    fc.property(fc.array(word, { minLength: 1, maxLength: 5 }), edit, edit, (words, one, other) => {
+      const edits = [one, other]
       const base = textOf(words)
       const sides = edits.map(({ at, removed, added }) =>
         textOf(words.toSpliced(at, removed, ...added)),
@@ -59,11 +60,11 @@ test('an invalid `base` fence elsewhere does not keep a valid one from merging',
   expect(put(note(''), note('limit: 5\n'), note('limit: 9\n'))).toBe(note('limit: 9\n'))
 })
 
-test('a text that edits a sentence which was just removed brings the whole sentence back', () => {
+test('a text that edits a sentence which was just removed brings the whole sentence back', async () => {
   const sentence = 'The plumber comes at nine.'
   const edits = fc.constantFrom(['nine', 'ten'], ['The', 'Our'], ['comes', 'never comes'])
   const others = fc.array(fc.constantFrom('Intro.', 'Pay 15.', '- eggs'), { maxLength: 3 })
-  fc.assert(
+  await fc.assert(
     fc.property(others, others, edits, (above, below, [word, replacement]) => {
       const base = ['Plan', ...above, sentence, ...below].join('\n\n')
       const body = base.replace(word, replacement)

@@ -1,5 +1,5 @@
 /** A merge whose result is pending is redone from its inputs, wherever the catching up is interrupted. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import { seal } from '../../../src-main/logic/edits/parcels/carrying.ts'
@@ -134,7 +134,7 @@ test('[D12] catching up gives one merge of the last texts, with any batches, res
     hasTitle: fc.boolean(),
   })
   await fc.assert(
-    fc.asyncProperty(story, async ({ rows, filler, own, others, steps, hasTitle }) => {
+    fc.property(story, async ({ rows, filler, own, others, steps, hasTitle }) => {
       const base = [...rows, filler].join('\n')
       const mine = textsAfter(base, own)
       const theirs = textsAfter(base, others).map((text, at) => [text, steps[at]] as const)

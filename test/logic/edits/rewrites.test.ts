@@ -1,5 +1,5 @@
 /** Automatic rewrites of links and tags, merged with what people wrote. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withRepairs, withRewrites } from '../../../src-main/core/notes/writes/rewrites.ts'
 import { remerge } from '../../../src-main/features/history/remerge.ts'
@@ -377,7 +377,7 @@ function editing([kind, place, added]: LineEdit): Step {
   })
 }
 
-test('merging a rewrite gives what rewriting the merged text gives', () => {
+test('merging a rewrite gives what rewriting the merged text gives', async () => {
   const renames = fc.subarray([
     yard,
     gear,
@@ -387,7 +387,7 @@ test('merging a rewrite gives what rewriting the merged text gives', () => {
   ])
   const edits = fc.array(edit, { maxLength: 3 })
   const scene = fc.tuple(fc.array(line, { maxLength: 6 }), renames, edits, edits, fc.boolean())
-  fc.assert(
+  await fc.assert(
     fc.property(scene, ([lines, automatic, own, other, isRenamerFirst]) => {
       // The renamer keeps one link of each kind. Without one, a rename does not touch the note.
       const top = '---\ntags: [home, work]\n---'

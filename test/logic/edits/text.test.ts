@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   compose,
@@ -43,8 +43,8 @@ function plain(before: string, changes: Changes): string {
   return after.join('')
 }
 
-test('splice matches the change set for every UTF-16 unit, lone CRs and surrogate pairs included', () => {
-  fc.assert(
+test('splice matches the change set for every UTF-16 unit, lone CRs and surrogate pairs included', async () => {
+  await fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       expect(splice(before, changes)).toBe(plain(before, changes))
       expect(lengthBefore(changes)).toBe(before.length)
@@ -54,8 +54,8 @@ test('splice matches the change set for every UTF-16 unit, lone CRs and surrogat
   )
 })
 
-test('[X1] generated change sets are canonical, and the canonical form parses to itself', () => {
-  fc.assert(
+test('[X1] generated change sets are canonical, and the canonical form parses to itself', async () => {
+  await fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       expect(parseChanges(JSON.parse(JSON.stringify(changes)))).toEqual(changes)
       expect(normalize(changes)).toEqual(changes)
@@ -64,8 +64,8 @@ test('[X1] generated change sets are canonical, and the canonical form parses to
   )
 })
 
-test('inverting a change with its removed text restores the original', () => {
-  fc.assert(
+test('inverting a change with its removed text restores the original', async () => {
+  await fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       const back = invert(changes, removedTextOf(before, changes))
       expect(splice(splice(before, changes), back)).toBe(before)
@@ -75,11 +75,11 @@ test('inverting a change with its removed text restores the original', () => {
   )
 })
 
-test('a composed change equals applying both in turn', () => {
+test('a composed change equals applying both in turn', async () => {
   const two = edit().chain(({ before, changes }) =>
     changesOf(splice(before, changes)).map((second) => ({ before, first: changes, second })),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(two, ({ before, first, second }) => {
       const both = compose(first, second)
       expect(splice(before, both)).toBe(splice(splice(before, first), second))
@@ -94,8 +94,8 @@ const pair = text().chain((before) =>
   fc.record({ before: fc.constant(before), a: changesOf(before), b: changesOf(before) }),
 )
 
-test('concurrent edits converge in either order (TP1), and split no surrogate pair', () => {
-  fc.assert(
+test('concurrent edits converge in either order (TP1), and split no surrogate pair', async () => {
+  await fc.assert(
     fc.property(pair, ({ before, a, b }) => {
       const one = splice(splice(before, a), map(b, a))
       const other = splice(splice(before, b), map(a, b, true))
@@ -191,8 +191,8 @@ test('the number of sections in a change set is limited at the exact bound', () 
   expect(parseChanges(row(sectionsMax + 1))).toBe(null)
 })
 
-test('a change set of many sections splits into several with the same effect', () => {
-  fc.assert(
+test('a change set of many sections splits into several with the same effect', async () => {
+  await fc.assert(
     fc.property(edit(), fc.integer({ min: 3, max: 6 }), ({ before, changes }, max) => {
       const chunks = split(changes, max)
       expect(chunks.reduce(splice, before)).toBe(splice(before, changes))
@@ -215,7 +215,7 @@ test('no-op and equal change sets are recognized', () => {
   expect(insertedLength([3, 'ab', '', 'c'])).toBe(5)
 })
 
-test('`spliceAll` gives the text of single splices, below and above `splicedLengthMax`', () => {
+test('`spliceAll` gives the text of single splices, below and above `splicedLengthMax`', async () => {
   const steps = fc.array(fc.tuple(fc.nat(40), fc.nat(5), fc.constantFrom('', 'a', '\r\n', '\n\n')))
   const lengths = fc.constantFrom(0, 50, splicedLengthMax / 4)
   const property = fc.property(lengths, steps, (length, edits) => {
@@ -229,5 +229,5 @@ test('`spliceAll` gives the text of single splices, below and above `splicedLeng
     })
     expect(spliceAll(first, all) === last).toBe(true)
   })
-  fc.assert(property)
+  await fc.assert(property)
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Document } from '../../../src-main/logic/edits/document.ts'
 import { openDocument } from '../../../src-main/logic/edits/opening.ts'
@@ -56,7 +56,7 @@ test('[G14] parcels that a group cannot take, because it lacks their base, stay 
   ])
 })
 
-test('[G14] however two devices write and meet, unsealing keeps the text, and the author and time of each parcel', () => {
+test('[G14] however two devices write and meet, unsealing keeps the text, and the author and time of each parcel', async () => {
   const step = fc.record({
     device: fc.nat(1),
     at: fc.nat(6),
@@ -86,5 +86,5 @@ test('[G14] however two devices write and meet, unsealing keeps the text, and th
       expect(plain.commands).toMatchObject(sealed.map(({ client, at }) => ({ client, at })))
     }
   })
-  fc.assert(property)
+  await fc.assert(property)
 })

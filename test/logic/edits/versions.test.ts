@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { advance, needsLongMerge, withLaterTyping } from '../../../src-main/logic/edits/advance.ts'
 import { inheritPending } from '../../../src-main/logic/edits/inherit.ts'
@@ -150,9 +150,9 @@ function textsAfter(start: string, edits): string[] {
 
 const sortedLines = (text: string) => text.split('\n').filter(Boolean).sort()
 
-test('[D10] each version is merged from the common base, and the last as if it were the only one', () => {
+test('[D10] each version is merged from the common base, and the last as if it were the only one', async () => {
   const edits = fc.array(textEdit, { minLength: 1, maxLength: 6 })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(line, { minLength: 2, maxLength: 8 }),
       edits,

@@ -1,6 +1,6 @@
 /** The invariant of src-main/logic/evaluator/README.md: no expression and no base hangs or crashes the evaluator. */
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { overloadsOf } from '../../../src-main/logic/evaluator/functions/table.ts'
 import { plainView } from '../../../src-main/logic/evaluator/plain-result.ts'
@@ -152,9 +152,9 @@ const baseWith = (it: string, other = '1') => ({
   ],
 })
 
-test('any well-formed expression ends with a value or a fault', () => {
+test('any well-formed expression ends with a value or a fault', async () => {
   let answered = 0
-  fc.assert(
+  await fc.assert(
     fc.property(expression, expressionOf(1), (it, other) => {
       const { failure, problems } = check(baseWith(it, other))
       if (failure === null && problems.length === 0) answered++
@@ -165,12 +165,12 @@ test('any well-formed expression ends with a value or a fault', () => {
   expect(answered).toBeGreaterThan(options.numRuns / 3)
 })
 
-test('every function ends with a value or a fault for every kind of value', () => {
+test('every function ends with a value or a fault for every kind of value', async () => {
   const calls = fc.oneof(
     joined('(', pick(atoms), ').', callOf(false, pick(atoms))),
     callOf(true, pick(atoms)),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(calls, (it) => void check(baseWith(it))),
     options,
   )
@@ -189,15 +189,15 @@ const damaged = (text, signs: readonly string[]) =>
       }, whole),
     )
 
-test('any damaged expression ends with a value or a fault', () => {
+test('any damaged expression ends with a value or a fault', async () => {
   const signs = ['', ...'()[]{}.,;?:"\'/\\=&|!\n\0é'.split(''), '?.', '\ud83d', '()']
-  fc.assert(
+  await fc.assert(
     fc.property(damaged(expressionOf(2), signs), (it) => void check(baseWith(it))),
     options,
   )
 })
 
-test('any damaged base ends with rows or a fault', () => {
+test('any damaged base ends with rows or a fault', async () => {
   const signs = [
     '',
     ...'[]{}:-"\'#|>!&*?%@\n\t\r'.split(''),
@@ -209,7 +209,7 @@ test('any damaged base ends with rows or a fault', () => {
     '!!set ',
     '<<: ',
   ]
-  fc.assert(
+  await fc.assert(
     fc.property(
       damaged(pick(examples.map(({ source }) => source)), signs),
       (base) => void check(base),

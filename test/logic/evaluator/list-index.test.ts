@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { hasItem } from '../../../src-main/logic/evaluator/equality.ts'
 import { indexedLengthMin, listHas } from '../../../src-main/logic/evaluator/list-index.ts'
@@ -30,7 +30,7 @@ test.each([
   expect(plain(large, { filters, views: [{ limit: 1 }] })).toMatchObject({ value: { total } })
 })
 
-test('a list has the same items with an index as without, below and above the length that is indexed', () => {
+test('a list has the same items with an index as without, below and above the length that is indexed', async () => {
   const environment = environmentOf({ 'A.md': '', 'Shelf/B.md': '' })
   const { vault } = environment
   const texts: Value[] = ['A', 'a', 'A.md', '[[A]]', 'gone', '1', '', null]
@@ -39,7 +39,7 @@ test('a list has the same items with an index as without, below and above the le
   const all: Value[] = [...texts, ...targets, 1, { kind: 'tag', text: 'a/b' }, ['A']]
   const items = fc.oneof(...[texts, targets, all].map((of) => fc.subarray(of, { minLength: 1 })))
   const length = fc.constantFrom(indexedLengthMin - 1, indexedLengthMin)
-  fc.assert(
+  await fc.assert(
     fc.property(items, length, (some, count) => {
       const list = Array.from({ length: count }, (_, at) => some[at % some.length] ?? null)
       const { scope } = new Run(environment, [])

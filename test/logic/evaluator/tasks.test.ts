@@ -1,5 +1,5 @@
 /** The `tasks` fences of docs/task-queries.md. Today is Saturday, 2025-03-15. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { queryPage, showQuery } from '../../../src-main/logic/evaluator/dataview/results.ts'
 import { dateLengthMax, readDayRange } from '../../../src-main/logic/evaluator/tasks/day-range.ts'
@@ -225,10 +225,10 @@ test.each([
   expect(shown(queryOf(max + 1)).failure.message).toContain(name)
 })
 
-test('any damaged query ends with rows or a fault', () => {
+test('any damaged query ends with rows or a fault', async () => {
   const sources = fc.constantFrom(...answers.map(([source]) => source))
   const signs = fc.constantFrom('', ...'()[]{}"\\/#\n 9', ' OR ', 'NOT ', '99999 years ago', '0000')
-  fc.assert(
+  await fc.assert(
     fc.property(sources, fc.nat(40), fc.nat(12), signs, (source, at, length, sign) => {
       const page = shown(source.slice(0, at) + sign + source.slice(at + length))
       expect(JSON.parse(JSON.stringify(page))).toStrictEqual(page)

@@ -1,5 +1,5 @@
 /** Whole views: their YAML, rows, groups and summaries, what fails, and the note that "New" makes. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { prefillFor } from '../../../src-main/logic/evaluator/prefill.ts'
@@ -96,9 +96,9 @@ test('the limit comes before groups and summaries, and the total counts beyond i
   })
 })
 
-test('a limit keeps the first rows of the whole order', () => {
+test('a limit keeps the first rows of the whole order', async () => {
   const ranks = fc.array(fc.constantFrom('1', '2', 'a', ''), { maxLength: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(
       ranks,
       fc.integer({ min: 1, max: 13 }),
@@ -311,7 +311,7 @@ test('a new note gets the tags of the filters and the value of its group', () =>
 const read = (yaml: string) =>
   jsonOf({ kind: 'object', entries: readProperties(`---\n${yaml}---\n`, null) })
 
-test('properties are read as YAML reads them', () => {
+test('properties are read as YAML reads them', async () => {
   const word = fc.constantFrom(
     ...'a|Größe|#|-|:|,|[|]|"|\'|1|.5|e3|true|null|~| | |\\|\n|{|&|http://x'.split('|'),
   )
@@ -323,7 +323,7 @@ test('properties are read as YAML reads them', () => {
     defaultStringType: fc.constantFrom('PLAIN', 'QUOTE_SINGLE', 'QUOTE_DOUBLE'),
     indentSeq: fc.boolean(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, style, (one, other, options) => {
       const field = (key, each) => {
         const isFlow = options.collectionStyle === 'flow' && typeof each === 'object'

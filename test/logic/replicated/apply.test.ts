@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -218,26 +218,32 @@ test('[A4] the ring of recent changes is bounded in count and size, and has no g
   expect(log.note).toMatchObject({ body: '', recent: [] })
 })
 
-test('the ring of recent changes can rebuild every text that it covers', () => {
-  fc.assert(
-    fc.property(text(), fc.infiniteStream(fc.nat(1000)), (body, dice) => {
-      const log = new Log()
-      log.apply(create({ body }))
-      const texts = [body]
-      for (let seq = 2; seq < 8; seq++) {
-        const changes = fc.sample(changesOf(log.note.body), {
-          numRuns: 1,
-          seed: dice.next().value,
-        })[0]
-        log.apply(change({ seq, base: log.note.rev, changes: changes ?? [] }))
-        texts.push(log.note.body)
-      }
-      let back = log.note.body
-      for (const applied of log.note.recent.toReversed()) {
-        back = splice(back, invert(applied.changes, applied.removed))
-        expect(back).toBe(texts[applied.rev - 2])
-      }
-    }),
+test('the ring of recent changes can rebuild every text that it covers', async () => {
+  await fc.assert(
+    fc.property(
+      text(),
+      fc.iterator(fc.nat(1000), { minLength: Number.POSITIVE_INFINITY }),
+      async (body, dice) => {
+        const log = new Log()
+        log.apply(create({ body }))
+        const texts = [body]
+        for (let seq = 2; seq < 8; seq++) {
+          const changes = (
+            await fc.sample(changesOf(log.note.body), {
+              numRuns: 1,
+              seed: dice.next().value,
+            })
+          )[0]
+          log.apply(change({ seq, base: log.note.rev, changes: changes ?? [] }))
+          texts.push(log.note.body)
+        }
+        let back = log.note.body
+        for (const applied of log.note.recent.toReversed()) {
+          back = splice(back, invert(applied.changes, applied.removed))
+          expect(back).toBe(texts[applied.rev - 2])
+        }
+      },
+    ),
     cases(50),
   )
 })

@@ -1,5 +1,5 @@
 /** Invalid input that no correct device sends. Every member rejects it alike, however it reached its state. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Applied, applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
@@ -127,7 +127,7 @@ test('any time is accepted, even one in the far future', () => {
   expect(sameOnAll(entry)).toMatchObject(['note', { kind: 'applied', rev: 2 }])
 })
 
-test('commands with arbitrary field values get the same result on all devices and crash none', () => {
+test('commands with arbitrary field values get the same result on all devices and crash none', async () => {
   const sound = JSON.parse(
     JSON.stringify([
       'change',
@@ -143,7 +143,7 @@ test('commands with arbitrary field values get the same result on all devices an
     fc.jsonValue({ maxDepth: 3 }),
     fc.constantFrom(null, -1, 1.5, 2 ** 53, '', '\u0000', '\ud800', [], {}, [[]], '__proto__'),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(sound.length - 1), odd, fc.boolean(), (position, value, isCut) => {
       const fields = isCut ? sound.slice(0, position) : sound.with(position, value)
       sameOnAll(tuple(...fields))

@@ -1,7 +1,7 @@
 /** Format 6: bundles. The fixture has the entries of one, and the snapshot before its last entry. It never changes. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { encodeBundle } from '../../../src-main/logic/replicated/bundle-codec.ts'
@@ -52,9 +52,9 @@ test('[A9] nothing of a bundle shows before its last entry, and then every versi
   expect(note().recent.map(({ index }) => index)).toEqual([2, 3, 4])
 })
 
-test('[A9] a bundle leaves the note that its commands would leave one by one', () => {
+test('[A9] a bundle leaves the note that its commands would leave one by one', async () => {
   const lines = fc.array(fc.constantFrom('milk\n', 'é😀\n', '"x"', ''), { maxLength: 4 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(lines, { minLength: 1, maxLength: 12 }), (drawn) => {
       const commands = versions(...drawn.map((each) => each.join('')))
       const bundled = group()

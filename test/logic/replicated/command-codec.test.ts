@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   commandVersion,
@@ -98,8 +98,8 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
   }),
 )
 
-test('[C2] every command round-trips through the codec', () => {
-  fc.assert(
+test('[C2] every command round-trips through the codec', async () => {
+  await fc.assert(
     fc.property(anyCommand, (command) => {
       expect(through(command)).toEqual(command)
     }),
@@ -157,8 +157,8 @@ test('a command longer than any buffer is rejected before it is sent', () => {
   })
 })
 
-test('damaged bytes are rejected, and a newer version is reported as newer', () => {
-  fc.assert(
+test('damaged bytes are rejected, and a newer version is reported as newer', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const decoded = decodeEntry(bytes)
       if (decoded.ok) throw new Error('nothing made of dice is a command')

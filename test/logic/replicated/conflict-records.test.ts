@@ -1,5 +1,5 @@
 /** Conflict records: which offline merges get one, and how a review ends. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { advance } from '../../../src-main/logic/edits/advance.ts'
 import { type ReviewResult, resolve } from '../../../src-main/logic/edits/resolving.ts'
@@ -341,7 +341,7 @@ test('sequential renames, or two before the first is sent, lose no title (siyuan
   expect(log.note.conflicts).toMatchObject([{ kind: 'title', lost: 'B' }])
 })
 
-test('a title that arrived while another was typed is the title or a conflict, connected or apart', () => {
+test('a title that arrived while another was typed is the title or a conflict, connected or apart', async () => {
   const name = fc.constantFrom('Plan', 'Roof', 'Attic', null)
   const timing = fc.record({
     isSameDevice: fc.boolean(),
@@ -349,7 +349,7 @@ test('a title that arrived while another was typed is the title or a conflict, c
     hasArrived: fc.boolean(),
     isTypedFirst: fc.boolean(),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(name, name, name, timing, (before, given, typed, when) => {
       const { log, mine, theirs } = begun()
       mine.editMetadata({ kind: 'title', title: before }).settle()
@@ -438,8 +438,8 @@ function typed(
   }
 }
 
-test('any offline edits converge, with conflict records in order', () => {
-  fc.assert(
+test('any offline edits converge, with conflict records in order', async () => {
+  await fc.assert(
     fc.property(spell, spell, (ours, others) => {
       const { log, mine, theirs } = begun()
       typed(theirs, others)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { applyNote } from '../../../src-main/logic/replicated/apply.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
@@ -68,8 +68,8 @@ function read(records: Iterable<Uint8Array>) {
 const partsOf = (state: NotesState) => Buffer.concat(state.series.get(one)?.parts ?? [])
 const bytesOf = (state: NotesState) => [...encodeState(freeze(state))].map((record) => record.bytes)
 
-test('[S2] a state round-trips with its digest, and encodes to the same bytes again', () => {
-  fc.assert(
+test('[S2] a state round-trips with its digest, and encodes to the same bytes again', async () => {
+  await fc.assert(
     fc.property(text(), (body) => {
       const state = fullState(body)
       const back = read(bytesOf(state))
@@ -164,9 +164,9 @@ test('a note whose ring of changes has a gap or ends at another revision is reje
   expect([reads(ring.slice(0, 2)), reads(ring.toSpliced(1, 1))]).toEqual([false, false])
 })
 
-test('any wrong byte in a header is detected or harmless, and never throws', () => {
+test('any wrong byte in a header is detected or harmless, and never throws', async () => {
   const whole = bytesOf(fullState())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(whole.length - 1), fc.nat(), fc.nat(255), (at, position, byte) => {
       const record = (whole[at] as Uint8Array).slice()
       record[position % record.length] = byte

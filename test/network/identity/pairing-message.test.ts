@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { messageBytesMax } from '../../../src-main/network/identity/pairing.ts'
 import {
@@ -46,9 +46,11 @@ test('every message round-trips through the codec', () => {
   for (const message of examples) expect(decodePairing(encodePairing(message))).toEqual(message)
 })
 
-test('decoding arbitrary bytes never throws', () => {
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => void decodePairing(bytes)))
-  fc.assert(
+test('decoding arbitrary bytes never throws', async () => {
+  await fc.assert(
+    fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => void decodePairing(bytes)),
+  )
+  await fc.assert(
     fc.property(fc.json({ depthSize: 'small' }), (json) => {
       decodePairing(new TextEncoder().encode(json))
     }),

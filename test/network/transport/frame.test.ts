@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   decodeFrame,
@@ -68,8 +68,8 @@ test('invalid uptime hours are dropped, and the rest of the table is kept', () =
   }
 })
 
-test('decoding arbitrary bytes never throws or yields a wrong frame', () => {
-  fc.assert(
+test('decoding arbitrary bytes never throws or yields a wrong frame', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 255 }),
       fc.uint8Array({ maxLength: 64 }),

@@ -1,6 +1,6 @@
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
 import { blockBuilder } from '../../../src-renderer/editor/preview/block-builder.ts'
@@ -62,7 +62,7 @@ const text = (maxLength: number) =>
     .map((parts) => parts.join(''))
 const step = fc.record({ at: fc.nat(), cut: fc.nat(6), insert: text(2), cursor: fc.nat() })
 
-test('drawing only the changed blocks equals drawing everything', () => {
+test('drawing only the changed blocks equals drawing everything', async () => {
   const mode = fc.constantFrom('live' as const, 'reading' as const)
   const property = fc.property(
     text(20),
@@ -89,7 +89,7 @@ test('drawing only the changed blocks equals drawing everything', () => {
       }
     },
   )
-  fc.assert(property, { ...cases(700), endOnFailure: true })
+  await fc.assert(property, { ...cases(700), endOnFailure: true })
 })
 
 test('a footnote is numbered in a note of up to `numberedLengthMax` characters, and shows its label in a longer one', () => {

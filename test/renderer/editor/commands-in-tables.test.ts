@@ -1,7 +1,7 @@
 /** Runs every key binding and every writing command of the editor in tables, so a new one is covered without being named here. */
 import { EditorState, type Transaction, type TransactionSpec } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { editorExtensions } from '../../../src-renderer/editor/editor-setup.ts'
 import { propertiesPanel } from '../../../src-renderer/editor/properties/properties.ts'
@@ -86,7 +86,7 @@ test.each(notes)('no command breaks the table in %j', (note) => {
   }
 })
 
-test('no series of commands that begin in a cell breaks a table', () => {
+test('no series of commands that begin in a cell breaks a table', async () => {
   const step = fc.tuple(fc.constantFrom(...commands.keys()), fc.nat(), fc.nat())
   const holds = (note: string, steps: [string, number, number][]): void => {
     let state = stateOf(note)
@@ -99,7 +99,7 @@ test('no series of commands that begin in a cell breaks a table', () => {
     }
   }
   const series = fc.array(step, { maxLength: 5 })
-  fc.assert(fc.property(fc.constantFrom(...notes), series, holds), cases(200))
+  await fc.assert(fc.property(fc.constantFrom(...notes), series, holds), cases(200))
 })
 
 test.each([

@@ -1,5 +1,5 @@
 import { EditorState } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
 import { asEmbed, asLink } from '../../../src-renderer/editor/media/embed-switch.ts'
@@ -28,12 +28,12 @@ test.each([
   ['<img src="a.pdf">', '<img src="a.pdf">'],
 ])('%s becomes %s', (before, after) => expect(switched(before)).toBe(after))
 
-test('a switch changes whether the file is embedded, and keeps the destination and the text around it', () => {
+test('a switch changes whether the file is embedded, and keeps the destination and the text around it', async () => {
   const words = fc.constantFrom('', 'See ', '- ', '> ', 'Look! ', '[x] ', '房租', '**b** ')
   const link = fc.constantFrom('[[a.pdf]]', '[[a.pdf#page=2|it]]', '[it](a.pdf)', '[](<a b.pdf>)')
   const name = fc.string({ unit: fc.constantFrom(...'a []\\`<!(') }).map((stem) => `${stem}.pdf`)
   const mark = fc.constantFrom('', '!', '!!')
-  fc.assert(
+  await fc.assert(
     fc.property(words, mark, link, words, name, (before, mark, link, after, name) => {
       const doc = `${before}${mark}${link} ${after}`
       const next = switched(doc, name)

@@ -1,5 +1,5 @@
 /** Folds at random, selects, and runs any key or command. The judge knows only which characters were hidden before the key. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { editsOf } from '../../../src-renderer/editor/changes.ts'
 import { toggleFoldAt } from '../../../src-renderer/editor/folding/fold-ranges.ts'
@@ -155,9 +155,9 @@ function harm(editor: ScreenlessEditor, before: string, span: Span): string | nu
 }
 
 /** The story of the first harm, or else how many keys changed a note that had hidden text. */
-function play(seed: number): string | number {
+async function play(seed: number): Promise<string | number> {
   const story = fc.tuple(note, fc.array(step, { minLength: 6, maxLength: 6 }))
-  const [text, steps] = fc.sample(story, { seed, numRuns: 1, unbiased: true })[0]!
+  const [text, steps] = (await fc.sample(story, { seed, numRuns: 1, plugins: [fc.unbiased()] }))[0]!
   const editor = new ScreenlessEditor(text)
   let edits = 0
   for (const each of steps) {
@@ -183,9 +183,9 @@ function play(seed: number): string | number {
   return edits
 }
 
-test('[W3] no key changes text that was hidden before it, and no typed text is dropped', () => {
+test('[W3] no key changes text that was hidden before it, and no typed text is dropped', async () => {
   const seeds = seedRange(300)
-  const results = seeds.map(play)
+  const results = await Array.fromAsync(seeds, play)
   const failures = results.filter((result) => typeof result === 'string')
   expect(failures.slice(0, 12), `${failures.length} of ${seeds.length} seeds`).toEqual([])
   const edits = results.reduce((sum: number, result) => sum + Number(result), 0)

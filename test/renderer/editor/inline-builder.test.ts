@@ -1,7 +1,7 @@
 import { ensureSyntaxTree } from '@codemirror/language'
 import { EditorState, type Transaction } from '@codemirror/state'
 import type { DecorationSet } from '@codemirror/view'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
 import { blockBuilder } from '../../../src-renderer/editor/preview/block-builder.ts'
@@ -73,7 +73,7 @@ const pieces = [
 const texts = fc.array(fc.constantFrom(...pieces), { maxLength: 30, size: 'max' })
 const keys = fc.array(fc.constantFrom('', '', '', '', ...'aaa1  \n*`[]^:$%#->=|'))
 
-test('drawing only the edited block equals drawing everything', () => {
+test('drawing only the edited block equals drawing everything', async () => {
   let shortcuts = 0
   const property = fc.property(texts, fc.nat(), keys, (parts, at, typed) => {
     const doc = parts.join('')
@@ -94,7 +94,7 @@ test('drawing only the edited block equals drawing everything', () => {
       )
     }
   })
-  fc.assert(property, cases(500))
+  await fc.assert(property, cases(500))
   expect(shortcuts).toBeGreaterThan(expectedAtLeast(0.6, runCount(500)))
 })
 

@@ -1,5 +1,5 @@
 import { EditorState, type TransactionSpec } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { insertFootnote } from '../../../src-renderer/editor/formatting/insert-footnote.ts'
 import { renderMarkdown } from '../../../src-renderer/editor/preview/render-markdown.ts'
@@ -140,10 +140,10 @@ function isSubsequence(part: string, whole: string): boolean {
   return at === part.length
 }
 
-test('a new footnote only adds itself, gets what is typed, and the same keys come back behind it', () => {
+test('a new footnote only adds itself, gets what is typed, and the same keys come back behind it', async () => {
   const options = cases(400)
   let inserted = 0
-  fc.assert(
+  await fc.assert(
     fc.property(note, fc.nat(), fc.constantFrom(0, 0, 5, 40), (text, place, length) => {
       const whole = (at: number) => (text[at - 1] === '\r' ? at - 1 : at)
       const anchor = whole(place % (text.length + 1))

@@ -1,5 +1,5 @@
 import { EditorState, type StateCommand } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
 import { enter } from '../../../src-renderer/editor/enter-key.ts'
@@ -113,12 +113,12 @@ test('a code block and a callout enclose the selected lines, and a divider makes
   expect(after('a‸', insertDivider)).toBe('a\n\n---\n‸')
 })
 
-test('none of these edits loses or reorders words', () => {
+test('none of these edits loses or reorders words', async () => {
   const part = fc.constantFrom('a', 'b', ' ', '\n', '\n', '> ', '- ', '- [ ] ', '## ', '**', '```')
   const text = fc.array(part, { maxLength: 6 }).map((parts) => parts.join(''))
   const command = fc.constantFrom(enter, deleteMarker, picture, insertCallout, insertCodeBlock)
   const words = (marked: string): string => marked.replace(/[^ab]/g, '')
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, text, command, (left, middle, right, run) => {
       const isEnclosing = run === insertCallout || run === insertCodeBlock
       const marked = `${left}‸${middle}${isEnclosing ? '‸' : ''}${right}`

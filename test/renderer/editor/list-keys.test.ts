@@ -2,7 +2,7 @@ import { moveLineUp } from '@codemirror/commands'
 import { markdown, markdownLanguage } from '@codemirror/lang-markdown'
 import { syntaxTreeAvailable } from '@codemirror/language'
 import { EditorSelection, EditorState, type StateCommand } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { pastedItems } from '../../../src-renderer/editor/clipboard/pasted-items.ts'
 import { isRightToLeft } from '../../../src-renderer/editor/line-direction.ts'
@@ -195,7 +195,7 @@ test('an item moves with its nested items, past its whole neighbor', () => {
   expect(after(moveUp, '- a\n  one\n  two|')).toBe('- a\n  two|\n  one')
 })
 
-test('moving only changes the order of the lines, and the cursor stays in its own', () => {
+test('moving only changes the order of the lines, and the cursor stays in its own', async () => {
   const line = fc.constantFrom(
     '- a',
     '- b',
@@ -208,7 +208,7 @@ test('moving only changes the order of the lines, and the cursor stays in its ow
     '- - f',
     '- ',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(line, { minLength: 1, maxLength: 8 }),
       fc.nat(),
@@ -250,7 +250,7 @@ test.each([
   expect(after(enter, after(shiftEnter, before).replace('|', 'more|'))).toBe(result)
 })
 
-test('Shift-Enter and Enter keep all words in their order', () => {
+test('Shift-Enter and Enter keep all words in their order', async () => {
   const line = fc.constantFrom(
     '- a b',
     '1. c',
@@ -263,7 +263,7 @@ test('Shift-Enter and Enter keep all words in their order', () => {
     'j',
   )
   const words = (text: string) => text.replace(/[^a-z]/g, '')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 6 }), fc.nat(), fc.boolean(), (lines, seed, shift) => {
       const text = lines.join('\n')
       const at = seed % (text.length + 1)
@@ -299,11 +299,11 @@ test.each([
   expect(after(pasting(list), before)).toBe(result)
 })
 
-test('a list pasted on an empty item keeps its lines and their words, with one marker each', () => {
+test('a list pasted on an empty item keeps its lines and their words, with one marker each', async () => {
   const line = fc.constantFrom('- a', '7. b', '  - c', '\t- d', '   e', 'f', '- [x] g', '* h')
   const target = fc.constantFrom('- |', '1. |', '- [ ] |', '> - |', '10) |')
   const words = (text: string) => text.split('\n').map((each) => each.replace(/[^a-z]/g, ''))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 6 }), target, (lines, marked) => {
       const list = ['- p', ...lines].join('\n')
       const pasted = after(pasting(list), marked)
@@ -335,10 +335,10 @@ test('Toggle checkbox repeats each of the selected tasks', async () => {
   )
 })
 
-test('Toggle checkbox on lines without a task adds only boxes and their bullets', () => {
+test('Toggle checkbox on lines without a task adds only boxes and their bullets', async () => {
   const line = fc.constantFrom('- a', '1. b', '  c', '> d', '# e', '', '```', 'f')
   const bare = (text: string) => text.replace(/(?:- )?\[ \] |- |\|/g, '')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 6 }), (lines) => {
       const marked = `|${lines.join('\n')}|`
       expect(bare(after(toggleTask, marked))).toBe(bare(marked))

@@ -1,5 +1,5 @@
 import { EditorState } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import {
   matchPattern,
@@ -51,10 +51,10 @@ test('more matches than the limit are an error, so that Replace all never replac
   expect(replaced('a'.repeat(patternMatchesMax + 1), 'a', '')).toBe('too-many')
 })
 
-test('replacing gives what JavaScript gives, and splits no character', () => {
+test('replacing gives what JavaScript gives, and splits no character', async () => {
   const text = fc.array(fc.constantFrom('a', 'b', ' ', '\n', '😀', 'é')).map((all) => all.join(''))
   const pattern = fc.constantFrom('(a*)', '(.)', '^(.)', '(\\s+)', '(b|)$', '([^a])\\1')
-  fc.assert(
+  await fc.assert(
     fc.property(text, pattern, fc.constantFrom('', '<$1>', '$&$&', '$$'), (doc, source, insert) => {
       expect(replaced(doc, source, insert)).toBe(doc.replace(new RegExp(source, 'gimu'), insert))
     }),

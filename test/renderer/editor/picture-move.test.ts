@@ -1,6 +1,6 @@
 import { syntaxTree } from '@codemirror/language'
 import { EditorState, type Transaction } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
 import { pictureMove } from '../../../src-renderer/editor/media/picture-move.ts'
@@ -107,7 +107,7 @@ const meaning = (text: string) => ({
   code: codeOf(text),
 })
 
-test('moves change only the picture’s place and white space, and each is one step of Undo', () => {
+test('moves change only the picture’s place and white space, and each is one step of Undo', async () => {
   let moveCount = 0
   const drags = fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 3 })
   const property = fc.property(note, drags, (doc, steps) => {
@@ -139,6 +139,6 @@ test('moves change only the picture’s place and white space, and each is one s
       expect(state.doc.toString()).toBe(text)
     }
   })
-  fc.assert(property, cases(150))
+  await fc.assert(property, cases(150))
   expect(moveCount).toBeGreaterThan(expectedAtLeast(1 / 3, runCount(150)))
 })

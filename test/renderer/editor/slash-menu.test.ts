@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   clearLengthMin,
@@ -13,9 +13,9 @@ test('a slash is a command at the start of a line or a cell, or before a clear n
   expect(isClearCommand('Dig ', 'table'.slice(0, clearLengthMin))).toBe(true)
 })
 
-test('after words, Enter never accepts a menu entry for a slash with only a few letters', () => {
+test('after words, Enter never accepts a menu entry for a slash with only a few letters', async () => {
   const typed = fc.string({ unit: fc.constantFrom(...'hnot'), maxLength: clearLengthMin - 1 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.stringMatching(/^[\w ]*\w $/), typed, (before, letters) => {
       expect(isClearCommand(before, letters)).toBe(false)
     }),

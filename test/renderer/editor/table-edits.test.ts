@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   addColumn,
@@ -74,7 +74,7 @@ const tables = [
   '| only |\n| --- |',
 ]
 
-test('any sequence of operations gives the expected cells, and leaves the text around the table', () => {
+test('any sequence of operations gives the expected cells, and leaves the text around the table', async () => {
   const steps = fc.array(fc.tuple(fc.constantFrom(...operations), fc.nat(), fc.nat()), {
     maxLength: 6,
   })
@@ -99,7 +99,7 @@ test('any sequence of operations gives the expected cells, and leaves the text a
       table = done.table
     }
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...tables), fc.constantFrom('\n', '\r\n'), steps, holds),
     cases(600),
   )
@@ -134,7 +134,7 @@ test.each([1, -1] as const)(
   },
 )
 
-test('sorting only reorders whole rows, keeps equal ones in order, and the cursor follows its row', () => {
+test('sorting only reorders whole rows, keeps equal ones in order, and the cursor follows its row', async () => {
   const cell = fc.constantFrom('', '1', '2', '10', 'tea', 'Tea', '`x\\|y`', '- a')
   const rows = fc.array(fc.array(cell, { minLength: 1, maxLength: 3 }), { maxLength: 8 })
   const holds = (cells: string[][], prefix: string, end: string, direction: 1 | -1, at: number) => {
@@ -151,7 +151,7 @@ test('sorting only reorders whole rows, keeps equal ones in order, and the curso
     expect(sortRows(direction)(done.table, done.address)?.changes.empty).toBe(true)
   }
   const ends = fc.constantFrom('\n', '\r\n')
-  fc.assert(
+  await fc.assert(
     fc.property(rows, fc.constantFrom('', '> '), ends, fc.constantFrom(1, -1), fc.nat(), holds),
     cases(150),
   )

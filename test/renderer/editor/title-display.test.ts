@@ -1,6 +1,6 @@
 import { codeFolding, foldEffect } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { modes, setMode } from '../../../src-renderer/editor/preview/mode.ts'
 import { propertiesField } from '../../../src-renderer/editor/properties/properties-state.ts'
@@ -75,7 +75,7 @@ test.for([null, 'Plums'])('the title %j stays above the properties while its lin
   }
 })
 
-test('a rename changes only the words of a line that repeats the title, and can be taken back', () => {
+test('a rename changes only the words of a line that repeats the title, and can be taken back', async () => {
   const line = fc.constantFrom(
     '',
     'Plums',
@@ -99,7 +99,7 @@ test('a rename changes only the words of a line that repeats the title, and can 
     '%% a',
   )
   const lines = fc.array(line, { maxLength: 4 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('', matter), lines, title, (head, lines, title) => {
       const before = stateOf(head + lines.join('\n'), 'Plums')
       const changes = repeatingEdit(before, 'Plums', title)
@@ -117,7 +117,7 @@ test('a rename changes only the words of a line that repeats the title, and can 
   )
 })
 
-test('a hidden line has only the words of the title', () => {
+test('a hidden line has only the words of the title', async () => {
   const line = fc.constantFrom(
     '',
     'Plums',
@@ -130,7 +130,7 @@ test('a hidden line has only the words of the title', () => {
     '- Plums',
   )
   const letters = (text: string) => text.replace(/[\s#*=]/g, '')
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom('', matter),
       fc.array(line, { maxLength: 4 }),

@@ -2,7 +2,7 @@
 import { markdown, markdownLanguage } from '@codemirror/lang-markdown'
 import { syntaxTree } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { enter } from '../../../src-renderer/editor/enter-key.ts'
 import { wrapping } from '../../../src-renderer/editor/pairs.ts'
@@ -39,8 +39,8 @@ function letters(state: EditorState): string[] {
   })
 }
 
-test('Enter keeps every letter, and whether it is bold, italic, struck or code', () => {
-  fc.assert(
+test('Enter keeps every letter, and whether it is bold, italic, struck or code', async () => {
+  await fc.assert(
     fc.property(text, fc.nat(), (doc, seed) => {
       const before = stateOf(doc, seed % (doc.length + 1))
       let after = before
@@ -51,8 +51,8 @@ test('Enter keeps every letter, and whether it is bold, italic, struck or code',
   )
 })
 
-test('a mark that is typed over a selection removes nothing, and the words stay selected', () => {
-  fc.assert(
+test('a mark that is typed over a selection removes nothing, and the words stay selected', async () => {
+  await fc.assert(
     fc.property(text, fc.nat(), fc.nat(), fc.constantFrom(...'[({"*_`~='), (doc, a, b, typed) => {
       const state = stateOf(doc, a % (doc.length + 1), b % (doc.length + 1))
       const selected = ({ selection: { main }, doc }) => doc.sliceString(main.from, main.to).trim()

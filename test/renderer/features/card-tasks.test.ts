@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { checkTask } from '../../../src-main/features/tasks/task-changes.ts'
 import {
@@ -22,8 +22,8 @@ const ticks = fc
     at: [...above, '- '].join('\n').length,
   }))
 
-test('[F31] a tick in a card changes only its box, also when it is repeated or taken back', () => {
-  fc.assert(
+test('[F31] a tick in a card changes only its box, also when it is repeated or taken back', async () => {
+  await fc.assert(
     fc.property(ticks, ({ open, done, at }) => {
       expect(checkCardTask(open, at, true, calendar)).toBe(done)
       expect(checkCardTask(done, at, true, calendar)).toBe(done)
@@ -33,8 +33,8 @@ test('[F31] a tick in a card changes only its box, also when it is repeated or t
   )
 })
 
-test('[F31] a tick in a note’s section changes only its box, though other sections are the same', () => {
-  fc.assert(
+test('[F31] a tick in a note’s section changes only its box, though other sections are the same', async () => {
+  await fc.assert(
     fc.property(ticks, ({ open, done, at }) => {
       const noteWith = (section: string) =>
         `---\na: 1\n---\n# Mon\n${open}\n# Tue\n${section}\n# Wed\n${open}`

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { placementOf } from '../../../src-renderer/editor/preview/drawings.ts'
 import { linkOf } from '../../../src-renderer/features/drawings/element-links.ts'
@@ -106,13 +106,13 @@ test.each([
   expect(saved.ok || places(stored({ text: saved.error }))).toEqual({ shape001: 0, shape002: 0 })
 })
 
-test('two editors that draw, move, delete and undo in any order end with the same drawing, and lose nothing', () => {
+test('two editors that draw, move, delete and undo in any order end with the same drawing, and lose nothing', async () => {
   const step = fc.record({
     side: fc.constantFrom(0, 1),
     action: fc.constantFrom('add', 'move', 'toggle', 'save', 'sync'),
     pick: fc.nat(20),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
       const note = { text: drawingText([shape('0-first0'), shape('1-first0')]) }
       const editors = [new Editor(note), new Editor(note)]

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { notePage, type PagePorts } from '../../../src-renderer/features/export/note-page.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
@@ -108,7 +108,7 @@ test.each([
 
 test('citations never change the quoted words, and a quote ends with one', async () => {
   const part = fc.tuple(fc.constantFrom('a', 'a b', '(b)', 'c.'), fc.integer({ min: 1, max: 3 }))
-  const property = fc.asyncProperty(fc.array(part, { minLength: 1 }), async (parts) => {
+  const property = fc.property(fc.array(part, { minLength: 1 }), async (parts) => {
     const page = await pageOf(`> ${parts.map(([words, at]) => `${words} ${link(at)}`).join(' ')}`)
     const [read = ''] = textsOf(page, 'blockquote')
     expect(read).toMatch(/\d\)$/)

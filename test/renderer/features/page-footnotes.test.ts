@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { notePage, type PagePorts } from '../../../src-renderer/features/export/note-page.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
@@ -115,7 +115,7 @@ test('every reference leads to the definition in its own chapter, and new number
   const chapter = fc.record({ sections: fc.tuple(section, section), isBelow: fc.boolean() })
   const embed = fc.tuple(fc.nat(2), fc.constantFrom(null, 0, 1))
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.tuple(chapter, chapter, chapter),
       fc.array(embed, { maxLength: 5 }),
       async (chapters, embeds) => {

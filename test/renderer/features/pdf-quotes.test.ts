@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { linkToPage } from '../../../src-main/features/files/link-names.ts'
 import { quoteEdit, quoteText } from '../../../src-renderer/editor/clipboard/quote-edit.ts'
@@ -205,7 +205,7 @@ describe('a new quote', () => {
     .map((blocks) => blocks.flat().join(''))
   const visible = (text: string): string => plainTextOf(text).replace(/\s+/g, '')
 
-  test('reads back as the same words with working links, and leaves the note as it was', () => {
+  test('reads back as the same words with working links, and leaves the note as it was', async () => {
     const passages = fc.array(passage, { minLength: 1, maxLength: 2 })
     const property = fc.property(note, fc.nat(), passages, fileName, (text, at, texts, path) => {
       const file = { source: '', path, state: 'active' } as FileRecord
@@ -233,6 +233,6 @@ describe('a new quote', () => {
         visible(changed),
       )
     })
-    fc.assert(property, cases(300))
+    await fc.assert(property, cases(300))
   })
 })

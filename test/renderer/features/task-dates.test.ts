@@ -1,6 +1,6 @@
 import { CompletionContext } from '@codemirror/autocomplete'
 import { EditorState, Text, type TransactionSpec } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
 import { boundedMarkdown } from '../../../src-renderer/editor/bounded-markdown.ts'
@@ -133,7 +133,7 @@ describe('the picker’s line', () => {
     expect(followed(before, index, after)).toBe(expected)
   })
 
-  test('is never another task, however lines are moved, repeated and deleted', () => {
+  test('is never another task, however lines are moved, repeated and deleted', async () => {
     const all = [
       milk,
       eggs,
@@ -146,7 +146,7 @@ describe('the picker’s line', () => {
     ]
     const before = fc.shuffledSubarray(all, { minLength: all.length })
     const after = fc.array(fc.constantFrom(...all), { minLength: 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(before, after, fc.nat(all.length - 1), (old, fresh, index) => {
         const found = followed(old, index, fresh)
         if (found !== null) expect(fresh[found]).toBe(old[index])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import katex from 'katex'
 import { expect, test } from 'vitest'
 import { wordTex } from '../../../src-renderer/features/export/word/equations.ts'
@@ -9,7 +9,7 @@ import { cases } from '../../support/volume.ts'
 /** The production `Char` of XML 1.0. */
 const xmlCharacter = /^[\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]$/u
 
-test('every character of a text stays in its place, and changes only if XML cannot hold it', () => {
+test('every character of a text stays in its place, and changes only if XML cannot hold it', async () => {
   const unit = fc.oneof(
     fc.integer({ min: 0, max: 0x7f }),
     fc.constantFrom(0x85, 0xd7ff, 0xd83c, 0xdf5e, 0xe000, 0xfffd, 0xfffe, 0xffff),
@@ -24,7 +24,7 @@ test('every character of a text stays in its place, and changes only if XML cann
       expect(/\s/.test(written[at] ?? '')).toBe(/\s/.test(character))
     }
   })
-  fc.assert(property, cases(300))
+  await fc.assert(property, cases(300))
 })
 
 test('a long subject of a remark is cut between characters', () => {
@@ -58,7 +58,7 @@ test.each([
   expect(wordTex(tex)).toBe(tex)
 })
 
-test('an equation for Word stays valid, and has the same symbols in the same order', () => {
+test('an equation for Word stays valid, and has the same symbols in the same order', async () => {
   const symbolsOf = (tex: string): string =>
     katex
       .renderToString(tex, { output: 'mathml', strict: false })
@@ -81,5 +81,5 @@ test('an equation for Word stays valid, and has the same symbols in the same ord
   const property = fc.property(list, (tex) => {
     expect(symbolsOf(wordTex(tex))).toBe(symbolsOf(tex))
   })
-  fc.assert(property, cases(100))
+  await fc.assert(property, cases(100))
 })

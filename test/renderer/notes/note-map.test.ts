@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Filter, rowsOf, sidebarCountsOf } from '../../../src-renderer/notes/browse.ts'
 import { NoteMap, recentNotesMax } from '../../../src-renderer/notes/note-map.ts'
@@ -29,7 +29,7 @@ const filters = fc.constantFrom<Filter>(
 )
 const sorts = fc.constantFrom('edited' as const, 'created' as const, 'title' as const)
 
-test('incrementally updated rows and counts equal those computed from all notes', () => {
+test('incrementally updated rows and counts equal those computed from all notes', async () => {
   const batches = fc.array(fc.array(change, { maxLength: 4 }), { maxLength: 12 })
   const property = fc.property(batches, filters, sorts, fc.boolean(), (all, filter, sort, back) => {
     const viewOf = (byId: ReadonlyMap<string, NoteSummary>) => ({
@@ -49,7 +49,7 @@ test('incrementally updated rows and counts equal those computed from all notes'
     const visited = [...versions, ...versions.toReversed()]
     expect(visited.map(({ map }) => viewOf(map))).toEqual(visited.map(({ plain }) => viewOf(plain)))
   })
-  fc.assert(property, cases(150, 49))
+  await fc.assert(property, cases(150, 49))
 })
 
 test('an edit keeps the other rows and the counts', () => {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   AppCache,
@@ -139,7 +139,7 @@ test('whatever the host serves and however an update is cut off, the active buil
     after: fc.nat(6),
   })
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 6 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 6 }), async (steps) => {
       const world = new World()
       let activeMinor = 9
       let active = await world.install(release('0.9.0'))

@@ -1,5 +1,5 @@
 import { ChangeSet, Text } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { mapOnce } from '../../../src-renderer/session/concurrent-steps.ts'
 import { cases } from '../../support/volume.ts'
@@ -62,7 +62,7 @@ test('three windows that tick and type keep every letter, and tick each box once
     pause: fc.nat(6),
   })
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { maxLength: 20, size: 'max' }), async (actions) => {
+    fc.property(fc.array(action, { maxLength: 20, size: 'max' }), async (actions) => {
       const authority = new Authority('- [ ] \n- [ ] \n- [ ] ')
       const views = []
       for (const author of ['a', 'b', 'c']) views.push(await openView(authority, author))
@@ -89,7 +89,7 @@ test('three windows that tick and type keep every letter, and tick each box once
   )
 })
 
-test('any two changes lead to one text, with all that only one of them inserted', () => {
+test('any two changes lead to one text, with all that only one of them inserted', async () => {
   const text = Text.of(['012345'])
   const changesWith = (letter: string) =>
     fc
@@ -99,7 +99,7 @@ test('any two changes lead to one text, with all that only one of them inserted'
       .map((all) => all.map(([from, cut, insert]) => ({ from, to: from + cut, insert })))
       .map((specs) => ChangeSet.of(specs, text.length))
   const times = (doc: Text, letter: string) => doc.toString().split(letter).length
-  fc.assert(
+  await fc.assert(
     fc.property(changesWith('A'), changesWith('B'), (local, remote) => {
       const mapped = mapOnce(local, remote)
       const here = local.apply(text)

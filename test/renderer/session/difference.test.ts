@@ -1,13 +1,13 @@
 import { Text } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { difference, sizeOf } from '../../../src-renderer/session/difference.ts'
 
 const text = (value: string) => Text.of(value.split('\n'))
 
-test('the difference of two texts leads from one to the other, and splits no surrogate pair', () => {
+test('the difference of two texts leads from one to the other, and splits no surrogate pair', async () => {
   const characters = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '😀', '😁', '\r') })
-  fc.assert(
+  await fc.assert(
     fc.property(characters, characters, (from, to) => {
       const changes = difference(text(from), text(to))
       expect(changes.apply(text(from)).toString()).toBe(to)

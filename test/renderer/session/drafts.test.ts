@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { withBothChanges } from '../../../src-renderer/editor/properties/use-property-draft.ts'
 import { retryMs, storeAfterMs } from '../../../src-renderer/session/drafts/draft-storage.ts'
@@ -73,7 +73,7 @@ test('whatever is typed is saved once, discarded by the user, or stored and mark
     pause: fc.constantFrom(0, storeAfterMs),
   })
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
       const scene = new DraftScene()
       const drafts = scene.openPage()
       const inField = new Map<string, string>()
@@ -109,12 +109,12 @@ test('whatever is typed is saved once, discarded by the user, or stored and mark
   )
 })
 
-test('a typed value takes in a change of other words, and never mixes two changes of one', () => {
+test('a typed value takes in a change of other words, and never mixes two changes of one', async () => {
   expect(withBothChanges('7', '8', '75')).toBeNull()
   expect(withBothChanges('5', '5.5', '-5')).toBeNull()
   expect(withBothChanges('to do', 'to buy', '')).toBeNull()
   const word = fc.constantFrom('7', '15', 'milk')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { minLength: 1 }), fc.nat(), fc.nat(), (words, one, other) => {
       const mine = one % words.length
       const theirs = other % words.length

@@ -1,5 +1,5 @@
 import { ChangeSet, Text } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { toggleTask } from '../../../src-renderer/editor/markdown-keys.ts'
 import { textOf } from '../../../src-renderer/session/difference.ts'
@@ -510,7 +510,7 @@ test('any order of typing, disconnects, lost responses and remote changes conver
     fc.record({ kind: fc.constant('compose' as const), who: fc.nat(1) }),
   )
   await fc.assert(
-    fc.asyncProperty(fc.array(action, { maxLength: 40 }), async (actions) => {
+    fc.property(fc.array(action, { maxLength: 40 }), async (actions) => {
       const authority = new Authority('start')
       const views = [await openView(authority, 'w0'), await openView(authority, 'w1')]
       const heal = async () => {

@@ -1,7 +1,7 @@
 /** Two panes show one note, each through its own session. */
 import { isolateHistory } from '@codemirror/commands'
 import { ChangeSet, EditorState, type Transaction } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { WindowBridge } from '../../../src-renderer/bridge/bridge.ts'
 import type { NoteSession } from '../../../src-renderer/session/session.ts'
@@ -160,7 +160,7 @@ test('edits, undo and redo in two panes give the texts that they give in one edi
     length: fc.nat(6),
     insert: fc.constantFrom('', 'tea', '\n- tea'),
   })
-  const agrees = fc.asyncProperty(
+  const agrees = fc.property(
     fc.array(action, { size: 'medium', maxLength: 20 }),
     async (actions) => {
       const text = '- tea\n- milk\n- tea\n'

@@ -1,5 +1,5 @@
 /** The calendar layout, from the notes' text through the device's rows to the text after a move. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { canMove, changesFor } from '../../../src-renderer/features/views/layouts/calendar-moves.ts'
 import { daysAround } from '../../../src-renderer/ui/use-month.ts'
@@ -78,11 +78,11 @@ test('a time with a zone is moved to the day on which it is shown', () => {
   expect(moved(note('date: 2027-05-02T03:00Z'), '2027-05-10')).toBe(note('date: 2027-05-11T03:00Z'))
 })
 
-test('a move changes only the days of the start and the end, by the same number', () => {
+test('a move changes only the days of the start and the end, by the same number', async () => {
   vi.stubEnv('TZ', 'Europe/Berlin')
   const form = fc.constantFrom('_', '"_"', '_ 02:30', '_T23:59:30', '"[[_]]"', '"[[Daily/_|then]]"')
   const days = fc.integer({ min: -400, max: 400 })
-  fc.assert(
+  await fc.assert(
     fc.property(form, form, days, fc.nat(9), days, (startForm, endForm, first, length, step) => {
       const dayAt = (offset: number) => addDays('2027-03-28', first + offset)
       const textAt = (offset: number) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   type Block,
@@ -32,12 +32,12 @@ test.each<[string, boolean, Block]>([
   expect(blockOf(text, hasRows)).toEqual(block)
 })
 
-test('a copied cell is pasted as one cell with the same text', () => {
+test('a copied cell is pasted as one cell with the same text', async () => {
   const texts = fc.string({ unit: fc.constantFrom('a', '"', '\t', '\n', ' ') })
   const property = fc.property(texts, (text) => {
     expect(blockOf(clipboardText(text), false)).toEqual([[text]])
   })
-  fc.assert(property, cases(1000, 53))
+  await fc.assert(property, cases(1000, 53))
 })
 
 /** On the first row of a table whose third line is a group's heading, and whose last column is derived. */

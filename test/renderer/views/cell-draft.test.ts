@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import {
   type CellDraft,
@@ -90,7 +90,7 @@ test('German takes a comma or an unambiguous point', () => {
 
 test.each(['en', 'de', 'zh-Hans'] as const)(
   'in %s, a number is never read as another',
-  (language) => {
+  async (language) => {
     speak(language)
     const doubles = fc.double({ noNaN: true, noDefaultInfinity: true })
     const numbers = fc.oneof(
@@ -106,7 +106,7 @@ test.each(['en', 'de', 'zh-Hans'] as const)(
         if (typeof read !== 'string') expect(read).toEqual({ kind: 'set', value: whole })
       },
     )
-    fc.assert(property, cases(500, 52))
+    await fc.assert(property, cases(500, 52))
   },
 )
 
@@ -145,7 +145,7 @@ test('nested values and errors are not edited', () => {
   expect(cells.map((cell) => draftOf(cell, { type: 'text' }))).toEqual([null, null, null])
 })
 
-test('a cell that is left unchanged, or pasted onto itself, writes nothing', () => {
+test('a cell that is left unchanged, or pasted onto itself, writes nothing', async () => {
   const text = fc.string({
     unit: fc.constantFrom('a', '1', ',', ' ', '\n', '\r\n', '[[', ']]', '界'),
   })
@@ -166,7 +166,7 @@ test('a cell that is left unchanged, or pasted onto itself, writes nothing', () 
     expect(changeOf(cell, { type }, draft)).toEqual({ ok: true, value: null })
     expect(pasted(cell, type, copiedText(cell))).toBeNull()
   })
-  fc.assert(property, cases(1000, 51))
+  await fc.assert(property, cases(1000, 51))
 })
 
 test.each<[Cell, string]>([

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { createBoard } from '../../../src-renderer/features/canvas/board.ts'
 import { graphOf } from '../../../src-renderer/features/canvas/graph.ts'
@@ -177,11 +177,11 @@ test('a gesture is one step for Undo and Redo', () => {
   expect([text.get(), text.history.get()]).toEqual(['abc', { canUndo: true, canRedo: false }])
 })
 
-test('Undo and Redo change only what this window has written', () => {
+test('Undo and Redo change only what this window has written', async () => {
   const words = fc.constantFrom('Dose 15 mg', 'Dose 50 mg', 'milk\nmilk', 'milk', '')
   const edit = fc.record({ id: fc.constantFrom('a', 'b', 'theirs'), words })
   const first = canvasText(['a', 'b', 'theirs'].map((id, at) => card(id, { x: 300 * at })))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit), (edits) => {
       const { stored, text } = edited('canvas', first)
       for (const { id, words } of edits) {

@@ -1,6 +1,6 @@
 /** A program gets each quoted word as one argument, unchanged. */
 import { execFileSync } from 'node:child_process'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { quoteForShell, quoteProgram } from '../../../src-shared/basics/shell-word.ts'
 import { isInstalled, testIf } from '../../support/skipping.ts'
@@ -40,7 +40,7 @@ test('only a quoted program is called with &, and only in PowerShell', () => {
 function argumentsOf(line: string): string[] {
   const words = ['']
   let isQuoted = false
-  for (let at = 0; at < line.length; ) {
+  for (let at = 0; at < line.length;) {
     const [found, slashes] = /^(\\*)"|^./s.exec(line.slice(at))
     at += found.length
     if (slashes === undefined && found === ' ' && !isQuoted) words.push('')
@@ -56,7 +56,7 @@ function argumentsOf(line: string): string[] {
   return words
 }
 
-test('a word survives PowerShell 5.1, which only adds quotes if it sees a space outside of any', () => {
+test('a word survives PowerShell 5.1, which only adds quotes if it sees a space outside of any', async () => {
   const survives = (text: string): void => {
     const word = /^\$\(.* else \{ (.*) \}\)$/s.exec(quote(text))?.[1] ?? quote(text)
     const inner = /^['"]/.test(word) ? word.slice(1, -1) : word
@@ -64,18 +64,21 @@ test('a word survives PowerShell 5.1, which only adds quotes if it sees a space 
     const needsQuotes = value.split('"').some((part, at) => at % 2 === 0 && part.includes(' '))
     expect(argumentsOf(`${needsQuotes ? `"${value}"` : value} next`)).toEqual([text, 'next'])
   }
-  fc.assert(fc.property(fc.string({ unit }), survives), {
+  await fc.assert(fc.property(fc.string({ unit }), survives), {
     examples: examples.map((text) => [text]),
   })
 })
 
 testIf(isInstalled('pwsh'), 'it needs PowerShell')(
   'PowerShell passes the words on, in its old and its new way',
-  () => {
+  async () => {
     for (const mode of ['Legacy', 'Standard']) {
       // The old way of PowerShell 7 differs from 5.1: it does not count a quote after a backslash.
       const isComparable = (text: string) => mode === 'Standard' || !text.includes('\\"')
-      const words = [...examples, ...fc.sample(fc.string({ unit }), 100)].filter(isComparable)
+      const words = [
+        ...examples,
+        ...(await fc.sample(fc.string({ unit }), { numRuns: 100 })),
+      ].filter(isComparable)
       const print = 'console.log(JSON.stringify(process.argv.slice(2)))'
       const line = ['-e', print, 'first', ...words].map(quote).join(' ')
       const script = `$PSNativeCommandArgumentPassing = '${mode}'; ${quoteProgram(process.execPath, 'win32')} ${line}`

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { asMarkdown, projectCanvas, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
@@ -83,13 +83,13 @@ const cardText = fc
   .map(([some, lineEnd]) => some.join(lineEnd))
 const cardTexts = fc.array(cardText, { minLength: 1, maxLength: 4 })
 
-test('[F20] each card has the links, tags and tasks that it has alone', () => {
+test('[F20] each card has the links, tags and tasks that it has alone', async () => {
   const readers = [
     (text: string) => linksOf(text).map(({ path }) => path),
     (text: string) => tagsOf(text).map(({ name }) => name),
     (text: string) => tasksOf(text).map((task) => task.text),
   ]
-  fc.assert(
+  await fc.assert(
     fc.property(cardTexts, (texts) => {
       const nodes = texts.map((text, at) => card(`c${at}`, { text }))
       const markdown = asMarkdown('canvas', canvasText(nodes))
@@ -101,7 +101,7 @@ test('[F20] each card has the links, tags and tasks that it has alone', () => {
   )
 })
 
-test('[F21] edits reach their cards, every other byte stays, and they can be taken back', () => {
+test('[F21] edits reach their cards, every other byte stays, and they can be taken back', async () => {
   const layouts = [
     (nodes: object[]) => canvasText(nodes),
     (nodes: object[]) => `\ufeff${JSON.stringify({ edges: [], nodes }, null, 2)}\r\n`,
@@ -116,7 +116,7 @@ test('[F21] edits reach their cards, every other byte stays, and they can be tak
       edits.push({ from, to: from + words.length, insert })
     return applyEdits(text, sourceEdits('canvas', text, [...edits, ...edits]))
   }
-  fc.assert(
+  await fc.assert(
     fc.property(
       cardTexts,
       fc.constantFrom(...layouts),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { PeriodicNotes, periodicNoteId } from '../../../src-main/logic/periodic/periodic-notes.ts'
 import {
@@ -45,10 +45,10 @@ test.each(accepted)('$format is accepted for a $period', (setting) => {
   expect(settingProblem(setting)).toBeNull()
 })
 
-test('a name reads back as its own day or week, in any notebook and by any rule', () => {
+test('a name reads back as its own day or week, in any notebook and by any rule', async () => {
   const rules = fc.record({ firstDay: fc.nat(6), januaryDay: fc.integer({ min: 1, max: 7 }) })
   const days = fc.oneof(fc.nat(14), fc.nat(365))
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...accepted),
       rules,

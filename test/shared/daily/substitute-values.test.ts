@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { fillTemplate } from '../../../src-shared/daily/templates.ts'
@@ -52,7 +52,7 @@ const titles = fc
   .map((parts) => parts.join('').trim())
   .filter((title) => title !== '')
 
-test('any title stays that value in every style of property, and in its cell', () => {
+test('any title stays that value in every style of property, and in its cell', async () => {
   const yaml = `a: {{title}}\nb: "on {{title}}"\nc: '{{title}}'\nd: [x, {{title}}]\ne:\n- {{title}}\nf:\n  g: on {{title}}\nh: |-\n  {{title}}\n`
   const template = `---\n${yaml}---\n| {{title}} | b |\n| - | - |\n| c |{{title}}|\n`
   const holds = (title: string): void => {
@@ -69,10 +69,10 @@ test('any title stays that value in every style of property, and in its cell', (
     })
     expect(`${parseMarkdown(filled)}`.match(/TableCell/g)).toHaveLength(4)
   }
-  fc.assert(fc.property(titles, holds), cases(300))
+  await fc.assert(fc.property(titles, holds), cases(300))
 })
 
-test('any title stays within its code, formula or wiki link, and code holds it exactly', () => {
+test('any title stays within its code, formula or wiki link, and code holds it exactly', async () => {
   const template =
     '`{{title}}` $x{{title}}x$ [[a{{title}}|a{{title}}]]\n\n```\n{{title}}\n```\n\nEnd'
   const nodesOf = (text: string) => `${parseMarkdown(text)}`
@@ -83,5 +83,5 @@ test('any title stays within its code, formula or wiki link, and code holds it e
     expect(code.replace(/^ (.*) $/, '$1')).toBe(title)
     expect(filled.split('\n')[3]).toBe(title)
   }
-  fc.assert(fc.property(titles, holds), cases(500))
+  await fc.assert(fc.property(titles, holds), cases(500))
 })

@@ -1,5 +1,5 @@
 import { EditorState } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import { templateInsertion } from '../../../src-renderer/features/daily/template-insertion.ts'
@@ -140,11 +140,11 @@ test('folders that vaults use for templates are offered', () => {
   expect(offered).toEqual([true, true, true, false, false])
 })
 
-test('any title reads back from a property, and unknown commands stay whole', () => {
+test('any title reads back from a property, and unknown commands stay whole', async () => {
   const signs = fc.constantFrom(...'ab1 :#"\'[]{}*|-<%>&!,', 'tp.file.title', '<% "x" %>')
   const titles = fc.array(signs, { minLength: 1, maxLength: 8 }).map((each) => each.join(''))
   const cursors = fc.constantFrom('', '<% tp.file.cursor() %>')
-  fc.assert(
+  await fc.assert(
     fc.property(titles, cursors, fc.subarray(unknown), (title, cursor, commands) => {
       const body = commands.join('\n')
       const template = `<% "---" %>\nname: ${cursor}<% tp.file.title %>\n---\n${body}`

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { deriveId } from '../../../src-shared/drawings/element.ts'
 import { drawingStartLengthMax, isDrawing, layoutOf } from '../../../src-shared/drawings/layout.ts'
@@ -223,7 +223,7 @@ test('a plain file is read', () => {
   expect(readSceneFile('{"nodes":[]}').ok).toBe(false)
 })
 
-test('any text that is typed is read back, and leaves the others alone', () => {
+test('any text that is typed is read back, and leaves the others alone', async () => {
   const pieces = [
     'word',
     ' ',
@@ -246,7 +246,7 @@ test('any text that is typed is read back, and leaves the others alone', () => {
   ]
   const typed = fc.string({ unit: fc.constantFrom(...pieces, ...more), minLength: 1, maxLength: 8 })
   const start = drawingOf([label('first', 'One'), label('own', 'Two'), label('after', 'Three')])
-  fc.assert(
+  await fc.assert(
     fc.property(typed, (words) => {
       const text = retyping(start, 'own', words)
       expect(textsIn(text)).toEqual(['One', words, 'Three'])

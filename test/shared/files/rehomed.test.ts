@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { movedTextEdits } from '../../../src-main/core/link-keeping/meanings.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
@@ -25,7 +25,7 @@ test('only links that would reach another file are rewritten', () => {
   )
 })
 
-test('every link keeps its file, and the words stay', () => {
+test('every link keeps its file, and the words stay', async () => {
   const part = fc.constantFrom(
     '![a](assets/my%20view.png)',
     '![](<../Oslo/assets/my view.png>)',
@@ -46,5 +46,5 @@ test('every link keeps its file, and the words stay', () => {
     expect(copy.split('Plain words.')).toHaveLength(text.split('Plain words.').length)
     expect(rehomed(copy, names, none, none)).toBe(copy)
   })
-  fc.assert(property, cases(100))
+  await fc.assert(property, cases(100))
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import katex from 'katex'
 import { expect, test } from 'vitest'
 import { htmlToCells, htmlToMarkdown } from '../../../src-shared/html/to-markdown.ts'
@@ -65,7 +65,7 @@ test('a column of a spreadsheet keeps its formatting and its empty cells', () =>
   expect(htmlToCells(`<p>Words</p>${html}`)).toBeNull()
 })
 
-test('numbers that a browser shows apart stay apart, however they are nested', () => {
+test('numbers that a browser shows apart stay apart, however they are nested', async () => {
   const layouts: readonly ((a: string, b: string) => string)[] = [
     (a, b) => `<span style="white-space:pre-wrap">${a}\n${b}</span>`,
     (a, b) => `<span style="display:block">${a}</span>${b}`,
@@ -86,5 +86,5 @@ test('numbers that a browser shows apart stay apart, however they are nested', (
   const holds = (html: string): void => {
     expect(numbers(htmlToMarkdown(html))).toEqual(numbers(html.replace(/<[^>]*>/g, ' ')))
   }
-  fc.assert(fc.property(page, holds), cases(300))
+  await fc.assert(fc.property(page, holds), cases(300))
 })

@@ -1,5 +1,5 @@
 /** However a word is cut into runs of one style, and whatever invisible markup lies around them, it is written as one run. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../src-shared/html/to-markdown.ts'
 import { cases } from '../../support/volume.ts'
@@ -14,13 +14,13 @@ test.each([
   ['~~', ['s', 'del', 'span style="text-decoration:line-through"']],
   ['==', ['mark']],
   ['`', ['code']],
-])('runs of %s', (sign, tags) => {
+])('runs of %s', async (sign, tags) => {
   const run = fc.record({
     tag: fc.constantFrom(...tags),
     wrappers: fc.array(fc.constantFrom('span lang="en"', 'font color="red"'), { maxLength: 2 }),
     after: fc.constantFrom(...nothing),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(run, { minLength: 1, maxLength: 4 }), (runs) => {
       const html = runs.map(
         ({ tag, wrappers, after }) => [tag, ...wrappers].reduce(inside, 'a') + after,

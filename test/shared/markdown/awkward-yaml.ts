@@ -1,5 +1,5 @@
 /** Front matter with awkward names and values, and what the `yaml` package makes of it. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isMap, parseDocument } from 'yaml'
 import type { YamlValue } from '../../../src-shared/markdown/yaml/values.ts'
 

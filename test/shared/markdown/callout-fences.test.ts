@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
@@ -44,7 +44,7 @@ test('a nested callout has its own title', () => {
   expect(titled).toEqual([false, true])
 })
 
-test('what follows it is parsed as after a block of code', () => {
+test('what follows it is parsed as after a block of code', async () => {
   const lines = [
     'a',
     '',
@@ -69,7 +69,7 @@ test('what follows it is parsed as after a block of code', () => {
     return found
   }
   const margins = fc.constantFrom(['', ''], ['> ', '> '], ['- ', '  '])
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...lines)), margins, (inner, [first, margin]) => {
       const text = (name: string) =>
         first +

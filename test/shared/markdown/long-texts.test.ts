@@ -1,6 +1,6 @@
 /** A long text is parsed with less memory. That changes nothing that is found in it. */
 import type { Tree } from '@lezer/common'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { markedBlockLengthMax } from '../../../src-shared/markdown/long-blocks.ts'
@@ -91,7 +91,7 @@ function nodesOf(tree: Tree): string {
   return nodes.join('')
 }
 
-test('a packed tree has the same nodes, links, tags and tasks as a plain one', () => {
+test('a packed tree has the same nodes, links, tags and tasks as a plain one', async () => {
   const text = fc.array(section, { minLength: 2, maxLength: 4 }).map((all) => all.join(''))
   const found = (source: string, isPacked: boolean) => {
     const tree = parseAnew(source, isPacked)
@@ -99,7 +99,7 @@ test('a packed tree has the same nodes, links, tags and tasks as a plain one', (
     return nodesOf(tree) + JSON.stringify(readers.map((read) => read(source, () => tree)))
   }
   const isSame = (source: string) => found(source, true) === found(source, false)
-  fc.assert(fc.property(text, isSame), { ...cases(20), endOnFailure: true })
+  await fc.assert(fc.property(text, isSame), { ...cases(20), endOnFailure: true })
 })
 
 test.each(['>', '- ', '1.\t'])('the densest marks fit into a buffer: %j', (mark) => {
@@ -107,7 +107,7 @@ test.each(['>', '- ', '1.\t'])('the densest marks fit into a buffer: %j', (mark)
   expect(nodesOf(parseAnew(text, true)) === nodesOf(parseAnew(text, false))).toBe(true)
 })
 
-test('a line of any length has the links and tags of its parts', () => {
+test('a line of any length has the links and tags of its parts', async () => {
   const unit = fc
     .array(fc.constantFrom(...inline), { maxLength: 6 })
     .map((all) => `${all.join('')}[[Plan]] #tag `)
@@ -122,7 +122,7 @@ test('a line of any length has the links and tags of its parts', () => {
     const whole = sources(`a ${part.repeat(count)}`)
     return sources(`a ${part}`).every((found, at) => found.repeat(count) === whole[at])
   })
-  fc.assert(property, { ...cases(3), endOnFailure: true })
+  await fc.assert(property, { ...cases(3), endOnFailure: true })
 })
 
 test('markup that is read in batches gives the same plain text', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown, parseOnce } from '../../../src-shared/markdown/parse.ts'
@@ -99,7 +99,7 @@ test('everyday Markdown takes the fast path', () => {
   expect(oneLine(simplePlainText(text, 0, () => false))).toBe('A b d e f i_j 5% & k l *m*')
 })
 
-test('the fast path gives the parser’s result, or nothing', () => {
+test('the fast path gives the parser’s result, or nothing', async () => {
   const lead = fc.constantFrom(
     '',
     '',
@@ -158,7 +158,7 @@ test('the fast path gives the parser’s result, or nothing', () => {
     const simple = simplePlainText(text, 0, () => false)
     if (simple !== null) expect(oneLine(simple)).toBe(oneLine(plainTextOf(text)))
   })
-  fc.assert(property, cases(3_000))
+  await fc.assert(property, cases(3_000))
 })
 
 test('long runs of spaces are passed over quickly, and still make a hard break at the end of a line', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { textNamesOf } from '../../../src-shared/links/text-names.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
@@ -128,7 +128,7 @@ const typedLine = fc
   .map((words) => words.flat().join(' '))
 const neighbor = fc.constantFrom('ticket: Issue #12', 'ticket: Issue #12\nup: [[A]], [[B]]')
 
-test('an unquoted title or alias is its whole line, and an edit loses no part of it', () => {
+test('an unquoted title or alias is its whole line, and an edit loses no part of it', async () => {
   const form = fc.constantFrom(' %', '\n  - %', '\n- %\n- %', ' [%]', ' [%, %]')
   let edits = 0
   const property = fc.property(typedLine, form, neighbor, lineEnd, (line, list, other, end) => {
@@ -149,11 +149,11 @@ test('an unquoted title or alias is its whole line, and an edit loses no part of
       value: { text },
     })
   })
-  fc.assert(property, cases(300, 79))
+  await fc.assert(property, cases(300, 79))
   expect(edits).toBeGreaterThan(expectedAtLeast(0.08, runCount(300)))
 })
 
-test('each #word is a tag, and an edit keeps the other tags and the comment', () => {
+test('each #word is a tag, and an edit keeps the other tags and the comment', async () => {
   const scenario = fc.record({
     first: fc.constantFrom('home', '#home', '!urgent', '&co', '@desk', 'c#'),
     rest: fc.subarray(['#garden', '#work/2026', '#12', '#café']),
@@ -178,5 +178,5 @@ test('each #word is a tag, and an edit keeps the other tags and the comment', ()
     expect(after).toContain(comment.trim())
     if (frontMatterOf(text)?.problem === null) expect(frontMatterOf(after)?.problem).toBeNull()
   })
-  fc.assert(property, cases(300, 79))
+  await fc.assert(property, cases(300, 79))
 })

@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { viewSpecFencesIn, withoutViewFences } from '../../../src-shared/markdown/view-fences.ts'
 import { outlineOf } from '../../../src-shared/merging/outline.ts'
 import { cases } from '../../support/volume.ts'
 
-test('the fences and their YAML are those that a parse finds', () => {
+test('the fences and their YAML are those that a parse finds', async () => {
   const containers = [
     ['', ''],
     ['> ', '> '],
@@ -32,7 +32,7 @@ test('the fences and their YAML are those that a parse finds', () => {
       outlineOf(text).viewSpecs.map(({ lines }) => lines.slice(1, -1)),
     )
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(block, { maxLength: 4 }), fc.constantFrom('\n', '\r\n'), holds),
     cases(300, 51),
   )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readProperties as readCells } from '../../../src-main/logic/evaluator/properties.ts'
 import { frontMatterOf, listUnder, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
@@ -17,7 +17,7 @@ import { awkwardYaml, dataOf, lineEnd, readByPackage } from './awkward-yaml.ts'
 
 const note = (yaml: string) => `---\n${yaml}\n---\nText`
 
-test('the reader agrees with the yaml package wherever that reads a map, and else reports a problem', () => {
+test('the reader agrees with the yaml package wherever that reads a map, and else reports a problem', async () => {
   const seen = { read: 0, other: 0 }
   const property = fc.property(awkwardYaml, lineEnd, (yaml, end) => {
     const matter = frontMatterOf(`---\n${yaml}---\nText`.replaceAll('\n', end))
@@ -35,7 +35,7 @@ test('the reader agrees with the yaml package wherever that reads a map, and els
     for (const [at, name] of expected.names.entries())
       if (typeof name === 'string') expect(matter!.fields[at]!.name).toBe(name)
   })
-  fc.assert(property, cases(500, 62))
+  await fc.assert(property, cases(500, 62))
   expect(Math.min(seen.read, seen.other)).toBeGreaterThan(expectedAtLeast(0.2, runCount(500)))
   if (isRunCountGiven) process.stdout.write(`${JSON.stringify(seen)}\n`)
 })

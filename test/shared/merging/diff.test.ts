@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { map } from '../../../src-main/logic/edits/text.ts'
 import { union } from '../../../src-main/logic/edits/union.ts'
@@ -14,8 +14,8 @@ import {
 import { edit, text } from '../../logic/replicated/arbitraries.ts'
 import { cases } from '../../support/volume.ts'
 
-test('a diff leads exactly from one text to the other and never splits a pair', () => {
-  fc.assert(
+test('a diff leads exactly from one text to the other and never splits a pair', async () => {
+  await fc.assert(
     fc.property(text(20), text(20), (before, after) => {
       const changes = diff(before, after)
       expect(splice(before, changes)).toBe(after)
@@ -26,8 +26,8 @@ test('a diff leads exactly from one text to the other and never splits a pair', 
   )
 })
 
-test('a diff of an edit finds the edit and no more than its lines', () => {
-  fc.assert(
+test('a diff of an edit finds the edit and no more than its lines', async () => {
+  await fc.assert(
     fc.property(edit(), ({ before, changes }) => {
       const after = splice(before, changes)
       expect(splice(before, diff(before, after))).toBe(after)
@@ -76,9 +76,9 @@ test('a line too long to compare is never cut inside a surrogate pair', () => {
   expect(diff('a😀b', `a😀${long}😀b`)).toEqual([3, [0, `${long}😀`], 1])
 })
 
-test('a diff of texts with long lines leads exactly from one to the other and never splits a pair', () => {
+test('a diff of texts with long lines leads exactly from one to the other and never splits a pair', async () => {
   const long = '😀x'.repeat(refineLengthMax / 3)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(text(6)), fc.array(text(6)), (one, other) => {
       const before = one.join(long)
       const after = other.join(long)
@@ -115,8 +115,8 @@ test('lines that moved far apart and lines that changed everywhere stay within b
   expect(lengthAfter(diff(before, reversed))).toBe(reversed.length)
 })
 
-test('two texts without a common ancestor are both kept, line by line', () => {
-  fc.assert(
+test('two texts without a common ancestor are both kept, line by line', async () => {
+  await fc.assert(
     fc.property(text(20), text(20), (theirs, mine) => {
       const both = union(theirs, mine)
       const result = splice(theirs, both.fromTheirs)
@@ -170,8 +170,8 @@ function rewritten(): fc.Arbitrary<{ readonly before: string; readonly after: st
   })
 }
 
-test('a deletion mapped over a diff does not bring the deleted text back', () => {
-  fc.assert(
+test('a deletion mapped over a diff does not bring the deleted text back', async () => {
+  await fc.assert(
     fc.property(rewritten(), fc.nat(60), fc.nat(12), ({ before, after }, start, length) => {
       const from = Math.min(start, before.length)
       const to = Math.min(from + length, before.length)

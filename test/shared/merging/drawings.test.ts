@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { DrawingElement } from '../../../src-shared/drawings/element.ts'
 import { layoutOf } from '../../../src-shared/drawings/layout.ts'
@@ -209,12 +209,12 @@ function played(from: string, name: string, { actions, writer }): string {
   return pluginFile(read(text).elements, { isCompressed: writer === 'compressed' })
 }
 
-test('random edits on two sides lose no element and no text, and leave a valid file', () => {
+test('random edits on two sides lose no element and no text, and leave a valid file', async () => {
   const from = pluginFile([shape('a'), label('b', 'tea'), stroke('c'), label('d', 'tea')])
   const byId = (text: string) => new Map(read(text).elements.map((each) => [each.id, each]))
   const before = byId(from)
   const look = (element?: DrawingElement) => element && `${element.x} ${element.originalText}`
-  fc.assert(
+  await fc.assert(
     fc.property(side, side, (one, other) => {
       const texts = [played(from, 'one', one), played(from, 'two', other)] as const
       const text = merged(...texts, from)

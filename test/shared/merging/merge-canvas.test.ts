@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   type Canvas,
@@ -120,9 +120,9 @@ function after(canvas: Canvas, { action, at, other }, word: string): Canvas {
   }[action](canvas)
 }
 
-test('[F6] random edits on two sides lose no item and no word, and leave a valid canvas', () => {
+test('[F6] random edits on two sides lose no item and no word, and leave a valid canvas', async () => {
   const steps = fc.array(step, { maxLength: 8 })
-  const property = fc.property(steps, steps, (...both) => {
+  const property = fc.property(fc.tuple(steps, steps), (both) => {
     const sides = both.map((each, side) =>
       each.reduce((canvas, one, at) => after(canvas, one, `new${side}x${at}`), start),
     )
@@ -150,5 +150,5 @@ test('[F6] random edits on two sides lose no item and no word, and leave a valid
       }
     }
   })
-  fc.assert(property, cases(300, 66))
+  await fc.assert(property, cases(300, 66))
 })

@@ -1,6 +1,5 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isWellFormed } from '../../../src-shared/basics/utf8.ts'
 import { movedPairsMax } from '../../../src-shared/merging/blocks.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { tokensOf } from '../../../src-shared/merging/tokens.ts'
@@ -35,14 +34,14 @@ test.each([80, 81])('of two new items the deeper one comes first, at %i columns'
   expect(text).toMatch(/elm.*oak/s)
 })
 
-test('merging any three texts gives well-formed text and invents no word', () => {
+test('merging any three texts gives well-formed text and invents no word', async () => {
   const text = fc.string({
     unit: fc.oneof(fc.string({ unit: 'grapheme' }), fc.constantFrom(...' \n|-#[x].*`')),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, text, (base, committed, ours) => {
       const merged = merge(base, committed, ours).text
-      expect(isWellFormed(merged)).toBe(true)
+      expect(merged.isWellFormed()).toBe(true)
       const known = new Set([...wordsOf(committed), ...wordsOf(ours)])
       expect(wordsOf(merged).filter((word) => !known.has(word))).toEqual([])
     }),
@@ -50,8 +49,8 @@ test('merging any three texts gives well-formed text and invents no word', () =>
   )
 })
 
-test('different edits are all kept, and identical edits appear once', () => {
-  fc.assert(
+test('different edits are all kept, and identical edits appear once', async () => {
+  await fc.assert(
     fc.property(editedOffline, ({ base, one, other }) => {
       const merged = merge(base, one, other).text
       const before = wordsOf(base)
@@ -70,8 +69,8 @@ test('different edits are all kept, and identical edits appear once', () => {
   )
 })
 
-test('the merged words do not depend on which side came first', () => {
-  fc.assert(
+test('the merged words do not depend on which side came first', async () => {
+  await fc.assert(
     fc.property(editedOffline, ({ base, one, other }) => {
       const there = merge(base, one, other)
       const here = merge(base, other, one)
@@ -101,8 +100,8 @@ test('a fault that occurs in one order of the sides is avoided in both, and the 
   ])
 })
 
-test('a change that both sides made is applied once', () => {
-  fc.assert(
+test('a change that both sides made is applied once', async () => {
+  await fc.assert(
     fc.property(editedOffline, ({ base, one }) => {
       expect(merge(base, one, one)).toEqual({ text: one, conflicts: [] })
       expect(merge(base, one, base)).toEqual({ text: one, conflicts: [] })
@@ -111,8 +110,8 @@ test('a change that both sides made is applied once', () => {
   )
 })
 
-test('conflicts list both sides’ text, in order', () => {
-  fc.assert(
+test('conflicts list both sides’ text, in order', async () => {
+  await fc.assert(
     fc.property(editedOffline, ({ base, one, other }) => {
       const { text, conflicts } = merge(base, one, other)
       let at = 0

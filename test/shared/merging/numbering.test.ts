@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { numbering, withoutNumbers } from '../../../src-shared/merging/numbering.ts'
 import { segmentsOf } from '../../../src-shared/merging/segments.ts'
 import { cases } from '../../support/volume.ts'
 
-test('an unchanged text keeps its numbers, whatever its lists are like', () => {
+test('an unchanged text keeps its numbers, whatever its lists are like', async () => {
   const line = fc.constantFrom(
     '1. a',
     '2. b',
@@ -24,7 +24,7 @@ test('an unchanged text keeps its numbers, whatever its lists are like', () => {
     '\t1. l',
     '---',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 12 }), (lines) => {
       const given = lines.join('\n')
       const numbered = numbering()

@@ -1,5 +1,5 @@
 /** Generated notes whose right merge is known: every line must end up in its own paragraph, list or table. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { cases } from '../../support/volume.ts'
@@ -111,8 +111,8 @@ function areSeparate(parts: readonly Part[]): boolean {
   })
 }
 
-test('every line, and both versions of a conflict, stay in their paragraph, list or table', () => {
-  fc.assert(
+test('every line, and both versions of a conflict, stay in their paragraph, list or table', async () => {
+  await fc.assert(
     fc.property(fc.array(part, { minLength: 1, maxLength: 6 }).filter(areSeparate), (parts) => {
       const { text } = merge(
         versionOf(parts, 'base'),

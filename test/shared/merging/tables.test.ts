@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { cases } from '../../support/volume.ts'
@@ -57,10 +57,10 @@ test.each([
   ['numbers', (row: number, column: number) => `${row}${column}`],
 ])(
   'a table of %s stays a table under any concurrent edits, and keeps both sides’ cell text',
-  (_, cellAt) => {
+  async (_, cellAt) => {
     const size = fc.tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 2, max: 5 }))
     const steps = fc.array(step, { minLength: 1, maxLength: 3 })
-    fc.assert(
+    await fc.assert(
       fc.property(size, steps, steps, ([width, height], one, other) => {
         const base = Array.from({ length: height }, (_, row) =>
           Array.from({ length: width }, (_, column) => cellAt(row, column)),

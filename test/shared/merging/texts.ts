@@ -1,5 +1,5 @@
 /** Generated notes, and the offline edits that two people may make to one. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const word = fc.constantFrom(
   ...'milk eggs tea call Ann mail rent tickets hotel lamp stove rain lake the a and to for'.split(

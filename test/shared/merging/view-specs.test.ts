@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { remerge } from '../../../src-main/features/history/remerge.ts'
@@ -356,7 +356,7 @@ describe('generated edits', () => {
             .sort()
         : data
 
-  test('different edits all hold without a conflict, and other lines keep their bytes', () => {
+  test('different edits all hold without a conflict, and other lines keep their bytes', async () => {
     const property = fc.property(
       steps,
       steps,
@@ -375,10 +375,10 @@ describe('generated edits', () => {
         expect(text).toContain("plugin:   { keep: 'this' }  # too")
       },
     )
-    fc.assert(property, cases(120, 51))
+    await fc.assert(property, cases(120, 51))
   })
 
-  test('any three mappings give valid YAML, also after either choice in a review', () => {
+  test('any three mappings give valid YAML, also after either choice in a review', async () => {
     const key = fc.constantFrom('a', 'name', 'filters', 'and', 'or', 'views', 'sort')
     const { map } = fc.letrec((tie) => ({
       value: fc.oneof(
@@ -394,7 +394,7 @@ describe('generated edits', () => {
       .map(([data, options]) =>
         fence(stringify(data, { ...options, aliasDuplicateObjects: false }).trimEnd()),
       )
-    const property = fc.property(version, version, version, (...texts) => {
+    const property = fc.property(fc.tuple(version, version, version), (texts) => {
       const { text } = merge(...texts)
       expect(text.match(/```/g)).toHaveLength(2)
       read(text)
@@ -408,6 +408,6 @@ describe('generated edits', () => {
             ),
           )
     })
-    fc.assert(property, cases(200, 51))
+    await fc.assert(property, cases(200, 51))
   })
 })

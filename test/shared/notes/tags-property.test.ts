@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
@@ -55,7 +55,7 @@ function valueFor(style: string, items): string {
   return style === 'lines' ? ` [${lines('  ', ',')}\n ]` : lines(style, '')
 }
 
-test('an edit leaves exactly the wanted tags, valid YAML, and all other bytes', () => {
+test('an edit leaves exactly the wanted tags, valid YAML, and all other bytes', async () => {
   const check = ({ style, items: all, end, changes, add }) => {
     const items = all.filter((each) => style !== 'scalar' || simple.includes(each.tag))
     const [head, value, tail] = [
@@ -82,5 +82,5 @@ test('an edit leaves exactly the wanted tags, valid YAML, and all other bytes', 
         expect(after.slice(head.length, -tail.length)).toContain(written(each))
     }
   }
-  fc.assert(fc.property(scenario, check), cases(500, 45))
+  await fc.assert(fc.property(scenario, check), cases(500, 45))
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { taskScanLengthMax } from '../../../src-shared/notes/preview-text.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -37,7 +37,7 @@ test('the title is the first line that is not empty, without its leading #', () 
   expect(derivedTitle('a\u0000b\tc')).toBe('a b c')
 })
 
-test('a title that is read alone is the one that is read with the preview', () => {
+test('a title that is read alone is the one that is read with the preview', async () => {
   const line = fc.constantFrom(
     '',
     ' ',
@@ -70,7 +70,7 @@ test('a title that is read alone is the one that is read with the preview', () =
     'a_b = c',
     'x'.repeat(200),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 6 }), (lines) => {
       const body = lines.join('\n')
       expect(derivedTitle(body)).toBe(headOf({ title: null, body, origin: null }).title)

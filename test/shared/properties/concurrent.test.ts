@@ -1,5 +1,5 @@
 /** Two devices set properties of one note, or change one view, before either has seen the other's edit. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { requireMerge } from '../../../src-main/logic/edits/document.ts'
@@ -96,7 +96,7 @@ test.each<[string, string, Request, Request, string, number]>([
   }
 })
 
-test('changes of different properties all hold, and a shared one gets one side’s value', () => {
+test('changes of different properties all hold, and a shared one gets one side’s value', async () => {
   const value = fc.constantFrom('todo', 'done', 'in work', 1, true, null, '[[A]]')
   const requests = (own: string) =>
     fc.array(
@@ -123,7 +123,7 @@ test('changes of different properties all hold, and a shared one gets one side�
     expect(orders.map(read)).toContainEqual(read(text))
     expect(text.replace(/^---\n.*---\n/s, '')).toBe('# Dune\n')
   })
-  fc.assert(property, cases(200, 51))
+  await fc.assert(property, cases(200, 51))
 })
 
 const fence = (yaml: string) => `Books\n\n\`\`\`base\n${yaml}\n\`\`\`\n`

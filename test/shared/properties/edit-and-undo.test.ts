@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { insertTemplate } from '../../../src-shared/daily/templates.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
@@ -132,7 +132,7 @@ test('no list that front matter can hold is too long for an undo', () => {
   expect(frontMatterOf(text)).toBeNull()
 })
 
-test('an edit changes only its own value or is refused, and its undo gives back the bytes', () => {
+test('an edit changes only its own value or is refused, and its undo gives back the bytes', async () => {
   const words = fc.uniqueArray(word, { maxLength: 3 })
   const change = fc.oneof(
     fc.oneof(word, fc.integer(), fc.boolean(), fc.constant(null), words).map(set),
@@ -192,7 +192,7 @@ test('an edit changes only its own value or is refused, and its undo gives back 
       expect(text.replaceAll(end, '')).not.toMatch(/[\r\n]/)
     },
   )
-  fc.assert(property, cases(300, 62))
+  await fc.assert(property, cases(300, 62))
   expect(seen.edited).toBeGreaterThan(expectedAtLeast(2 / 3, runCount(300)))
   expect(seen.unwritable ?? 0).toBeLessThan(seen.edited! / 50)
   if (isRunCountGiven) process.stdout.write(`${JSON.stringify(seen)}\n`)

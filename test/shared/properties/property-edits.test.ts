@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { depthMax } from '../../../src-shared/markdown/yaml/depth.ts'
@@ -55,7 +55,7 @@ test('YAML at the limit of depth is read', () => {
   expect(open(`a: ${'['.repeat(depthMax)}${']'.repeat(depthMax)}`).all.problem).toBeNull()
 })
 
-test('any text that is typed is read back, and the other lines keep their bytes', () => {
+test('any text that is typed is read back, and the other lines keep their bytes', async () => {
   const forms = [
     'a:',
     'a: ',
@@ -91,7 +91,7 @@ test('any text that is typed is read back, and the other lines keep their bytes'
     const list = open('a: [x]', lineEnd)
     expect(parse(list.after(addItem(list.all, list.property, text))!).a).toEqual(['x', text])
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...forms), fc.constantFrom('\n', '\r\n'), texts, holds),
     cases(400),
   )

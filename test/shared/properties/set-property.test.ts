@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { frontMatterLengthMax } from '../../../src-shared/markdown/front-matter.ts'
@@ -86,7 +86,7 @@ test('front matter may grow to its limit and no further', () => {
   expect(setProperty('', 'a', set('x'.repeat(room + 1)))).toEqual({ ok: false, error: 'too-long' })
 })
 
-test('any change gives the requested value and keeps every byte around it', () => {
+test('any change gives the requested value and keeps every byte around it', async () => {
   const word = fc.oneof(
     fc.constantFrom(
       'x',
@@ -138,5 +138,5 @@ test('any change gives the requested value and keeps every byte around it', () =
     const kept = before.filter((each) => !change.remove.includes(each))
     expect(new Set([key ?? []].flat())).toEqual(new Set([...kept, ...change.add]))
   })
-  fc.assert(property, cases(600, 51))
+  await fc.assert(property, cases(600, 51))
 })

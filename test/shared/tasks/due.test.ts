@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
 import { rewriteTask } from '../../../src-main/features/tasks/task-changes.ts'
@@ -108,7 +108,7 @@ test('a task that was checked or reworded meanwhile is not postponed', () => {
     expect(postponeEdits(now, key, `${day}T10:30`)).toBeNull()
 })
 
-test('postponing changes one line, which keeps its words and reminds at the new time', () => {
+test('postponing changes one line, which keeps its words and reminds at the new time', async () => {
   const words = fc.constantFrom(
     'Call Mira',
     '**pay** 12',
@@ -128,7 +128,7 @@ test('postponing changes one line, which keeps its words and reminds at the new 
     .tuple(fc.constantFrom('- ', '1. ', '> - '), words, mark, words)
     .map(([bullet, ...parts]) => `${bullet}[ ] ${parts.join(' ')}`)
   const until = fc.constantFrom(`${day}T10:30`, '2027-05-02T00:05', '2028-01-01T09:30')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { minLength: 1, maxLength: 4 }), fc.nat(), until, (lines, n, at) => {
       const text = [...lines, ...lines].join('\n\n')
       const nth = n % (2 * lines.length)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
 import { checkTask, undoTaskChange } from '../../../src-main/features/tasks/task-changes.ts'
@@ -123,7 +123,7 @@ const body = fc
   )
   .map((parts) => parts.filter(Boolean).join(' '))
 
-test('a rescheduled task reads as requested, and keeps its words and other fields', () => {
+test('a rescheduled task reads as requested, and keeps its words and other fields', async () => {
   const change = fc.record({
     day: fc.constantFrom(undefined, null, '2028-02-29'),
     time: fc.constantFrom(undefined, null, '23:30'),
@@ -133,7 +133,7 @@ test('a rescheduled task reads as requested, and keeps its words and other field
     const { due: _due, alarm: _alarm, rule: _rule, ...others } = fieldsIn(line)
     return [wordsIn(line), ...Object.values(others).map((field) => field?.text)]
   }
-  fc.assert(
+  await fc.assert(
     fc.property(body, change, (line, parts) => {
       const after = rescheduleLine(line, parts)
       const was = scheduleOf(line)
@@ -146,8 +146,8 @@ test('a rescheduled task reads as requested, and keeps its words and other field
   )
 })
 
-test('postponing, also twice, does not affect the next occurrence', () => {
-  fc.assert(
+test('postponing, also twice, does not affect the next occurrence', async () => {
+  await fc.assert(
     fc.property(body, (line) => {
       const once = postponeLine(line, '2027-03-07T10:00')
       if (once === null) return
@@ -159,11 +159,11 @@ test('postponing, also twice, does not affect the next occurrence', () => {
   )
 })
 
-test('a check touches one task, a retry adds nothing, and Undo restores the text', () => {
+test('a check touches one task, a retry adds nothing, and Undo restores the text', async () => {
   const bodies = fc.array(body, { minLength: 1, maxLength: 3 })
   const box = fc.constantFrom('- [ ] ', '1. [/] ', '> * [ ] ')
   const picks = fc.array(fc.nat(), { minLength: 1, maxLength: 3 })
-  fc.assert(
+  await fc.assert(
     fc.property(bodies, box, fc.constantFrom('\n', '\r\n'), picks, (lines, lead, end, turns) => {
       let text = [...lines, lines[0]].map((line) => lead + line + end).join('')
       for (const turn of turns) {
@@ -195,10 +195,10 @@ test.each([
   expect(replanLine(`Sow ${sign} 2027-03-01`, name, change)).toBe(`Sow ⏰ 15:00 ${sign} 2027-03-02`)
 })
 
-test('a task that is moved in the agenda stands on that day, and keeps its words', () => {
+test('a task that is moved in the agenda stands on that day, and keeps its words', async () => {
   const remindsLater = fc.constant(`${pills(1)} ⏰ 2027-03-02 09:00`)
   const day = '2027-03-04'
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof({ arbitrary: body, weight: 9 }, remindsLater),
       fc.boolean(),

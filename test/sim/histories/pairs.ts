@@ -67,7 +67,7 @@ function successionsIn(repository: string): readonly Succession[] {
 function readBlobs(repository: string, blobs: Three<string>): readonly string[] | null {
   const output = runGit(repository, ['cat-file', '--batch=%(objectsize)'], blobs.join('\n'))
   const texts: string[] = []
-  for (let at = 0; at < output.length; ) {
+  for (let at = 0; at < output.length;) {
     const from = output.indexOf('\n', at) + 1
     const size = Number(output.toString('utf8', at, from))
     if (Number.isNaN(size)) return null

@@ -127,7 +127,7 @@ export class Meetings {
     const world = this.#world
     const household = this.#household
     let since = world.schedule.now
-    for (let chores = 0; ; ) {
+    for (let chores = 0; ;) {
       await world.run(pollMs)
       for (const computer of household.present) await world.readStatus(computer)
       await this.#retireReplaced()

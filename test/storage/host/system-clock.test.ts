@@ -14,7 +14,7 @@ test.each([0, pauseMsMax])('loops that pause for %i ms let a file be read', asyn
       reading ??= stat(import.meta.dirname).then(() => {
         isRead = true
       })
-      for (const until = performance.now() + ms + 3; performance.now() < until; );
+      for (const until = performance.now() + ms + 3; performance.now() < until;);
     }
   }
   await Promise.all([loop(), loop(), loop()])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { BaseChange } from '../../../src-main/logic/edits/pending.ts'
 import { wholeLengthMax } from '../../../src-main/storage/outbox/known-notes.ts'
@@ -19,7 +19,7 @@ const step = fc.record({
 
 test('the base text is restored whether changes were passed, repeated, skipped or rejected', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 30 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 30 }), async (steps) => {
       const disk = new LyingDisk()
       const { outbox } = await opened(disk, 5 * wholeLengthMax)
       let baseText = 'a'.repeat(wholeLengthMax + 1)

@@ -80,7 +80,7 @@ function sortedById(pending: readonly (PendingNote | null | undefined)[]) {
 /** Where each frame begins. */
 function frames(): { at: number; end: number }[] {
   const found: { at: number; end: number }[] = []
-  for (let at = headerBytes; at < sound.length; ) {
+  for (let at = headerBytes; at < sound.length;) {
     const header = decodeFrameHeader(1, sound.subarray(at, at + frameHeaderBytes))
     const end = at + frameHeaderBytes + (header?.length ?? Number.NaN)
     found.push({ at, end })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import {
@@ -55,8 +55,8 @@ function stored(
   return decodeUpdates(writeJson([toStoredUpdate(update)]))[0]
 }
 
-test('any sequence of puts is reproduced by reading the updates back', () => {
-  fc.assert(
+test('any sequence of puts is reproduced by reading the updates back', async () => {
+  await fc.assert(
     fc.property(pendings, (states) => {
       let before = emptyPending(id)
       let read = emptyPending(id)

@@ -156,7 +156,7 @@ export class Story {
     // The frames of the content, without the remains of a failed write.
     const now = this.storedNow()
     let end = 0
-    for (let header = readHeader(now, 0); header !== null && header.end <= now.length; ) {
+    for (let header = readHeader(now, 0); header !== null && header.end <= now.length;) {
       end = header.end
       header = readHeader(now.subarray(end), end)
     }

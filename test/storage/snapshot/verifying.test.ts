@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { readSnapshotFile } from '../../../src-main/storage/snapshot/chain.ts'
 import { SnapshotDamaged } from '../../../src-main/storage/snapshot/frame-reader.ts'
@@ -9,7 +9,7 @@ import { entries, hardState, metadata, opened, state } from '../wal/support/open
 
 test('a snapshot is verified in two buffers, with the same result as when its records are read', async () => {
   const length = fc.oneof(fc.nat(3_000), fc.nat(130_000), fc.nat(400_000))
-  const property = fc.asyncProperty(fc.array(length), fc.nat(), async (lengths, place) => {
+  const property = fc.property(fc.array(length), fc.nat(), async (lengths, place) => {
     const disk = new LyingDisk()
     const { journal } = await opened(disk)
     const records = [200_000, ...lengths].map((size, n) => [`${n}`, ''.padEnd(size, `line ${n}\n`)])

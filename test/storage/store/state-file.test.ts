@@ -1,6 +1,6 @@
 /** [E22] Whatever the stored state holds or lacks, a start ends with the state that the log gives. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
 import { freeze, loadedNote } from '../../../src-main/logic/replicated/state.ts'
@@ -233,7 +233,7 @@ test('under any edits, snapshots, writes and crashes, a start has the right stat
     word: fc.string({ minLength: 1, maxLength: 8, unit: fc.constantFrom('a', '\n', 'ü', '😀') }),
   })
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 50 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 20, maxLength: 50 }), async (steps) => {
       const bench = await EvictionBench.begin(keepAll)
       for (const { kind, number, word } of steps) {
         const header = { ...headerOf(number), seq: nextSeq(bench, number) }

@@ -1,5 +1,5 @@
 /** [J10] A start verifies the whole log, but keeps the data only of entries after its snapshot. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import type { Disk } from '../../../src-main/storage/disk/disk.ts'
 import { snapshotName } from '../../../src-main/storage/snapshot/snapshot-set.ts'
@@ -39,7 +39,7 @@ test('the entries after the restored snapshot are whole, also if a newer one is 
     unrecorded: fc.subarray([7, 11, 20]),
   })
   await fc.assert(
-    fc.asyncProperty(scenario, async (given) => {
+    fc.property(scenario, async (given) => {
       const disk = await diskWith(given.snapshots, given.segmentBytesMax)
       const damaged = given.isNewestDamaged ? given.snapshots.slice(-1) : []
       for (const n of [...damaged, ...given.unrecorded])

@@ -104,7 +104,7 @@ test.each([
     leader.replica.campaign()
     let largest = 0
     let written = 0
-    for (let n = 0; n < count; ) {
+    for (let n = 0; n < count;) {
       if (!leader.replica.propose(new Uint8Array(bytes).fill(n)).ok) {
         await new Promise((resolve) => setImmediate(resolve)) // not elected yet
         continue

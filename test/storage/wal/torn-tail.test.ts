@@ -22,7 +22,7 @@ async function killed(): Promise<{ disk: LyingDisk; log: Buffer; lastBatchAt: nu
 
 function recordStarts(log: Buffer, from: number): number[] {
   const starts: number[] = []
-  for (let at = from; at < log.length; ) {
+  for (let at = from; at < log.length;) {
     const head = readHead(log, at)
     if (head === null || readPayload(log, head) === null) throw new Error('it is whole')
     starts.push(at)
@@ -81,7 +81,7 @@ test('[scenario 29] whichever sectors of the last write are missing, it counts a
   for (const sector of [tornSectorBytes, 512, 4096]) {
     const { disk, log, lastBatchAt } = await killed()
     const chunks: [number, number][] = []
-    for (let from = lastBatchAt; from < log.length; ) {
+    for (let from = lastBatchAt; from < log.length;) {
       const to = Math.min(log.length, (Math.floor(from / sector) + 1) * sector)
       chunks.push([from, to])
       from = to

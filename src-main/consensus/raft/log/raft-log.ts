@@ -139,7 +139,7 @@ export class RaftLog {
     pageSizeMax: number,
     visit: (entries: readonly Entry[]) => 'go on' | 'stop',
   ): Outcome<void, LogGap> {
-    for (let next = low; next < high; ) {
+    for (let next = low; next < high;) {
       const page = this.slice(next, high, pageSizeMax)
       if (!page.ok) return page
       assert(page.value.length > 0, 'a page of a scan has an entry')

@@ -3,8 +3,7 @@ import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 
 export type FileAction =
-  | { readonly kind: 'rename'; readonly to: string }
-  | { readonly kind: 'trash' | 'restore' }
+  { readonly kind: 'rename'; readonly to: string } | { readonly kind: 'trash' | 'restore' }
 
 export interface FileChange {
   /** ISO 8601 UTC. No two changes of a device have the same. */

@@ -1,5 +1,4 @@
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
-import { isWellFormed } from '../../../../src-shared/basics/utf8.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { titleLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
@@ -48,7 +47,7 @@ export function validMetadata(note: ImportedNote): ValidMetadata {
   return {
     title: title || null,
     tags,
-    text: isWellFormed(text) ? text : text.replace(/\p{Surrogate}/gu, '\ufffd'),
+    text: text.toWellFormed(),
     warnings,
   }
 }

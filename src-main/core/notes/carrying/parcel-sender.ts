@@ -215,7 +215,7 @@ function* splitIntoOffers(offered: readonly Offered[]): Generator<readonly Offer
   let offers: Offer[] = []
   let room = offerKeysMax
   for (const { document, parcels } of offered) {
-    for (let at = 0; at < parcels.length; ) {
+    for (let at = 0; at < parcels.length;) {
       const keys = parcels.slice(at, at + room).map(({ command }) => keyOf(command))
       offers.push({ id: document.noteId, index: appliedIndexOf(document.note), keys })
       at += keys.length

@@ -226,7 +226,7 @@ export class LogFollower {
 
   /** Handles a purged note that has parcels. They stay until their text is durable in another note, with anything typed meanwhile. */
   async #handlePurgeWithParcels(open: OpenNote, purged: Purged): Promise<void> {
-    for (let text: string | null = null; text !== open.document.text; ) {
+    for (let text: string | null = null; text !== open.document.text;) {
       text = open.document.text
       await this.#carried.rescuePurged(open, purged)
     }

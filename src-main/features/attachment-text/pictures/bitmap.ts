@@ -76,7 +76,7 @@ function readRuns(file: Buffer, depth: number, set: SetPixel): void {
     const at = 4 * (depth === 8 ? byte : (byte >> (nth % 2 ? 0 : 4)) & 15)
     set(x++, row, grayOf(palette[at + 2] ?? 0, palette[at + 1] ?? 0, palette[at] ?? 0, 255))
   }
-  for (let at = file.readUInt32LE(10); at + 1 < file.length; ) {
+  for (let at = file.readUInt32LE(10); at + 1 < file.length;) {
     const count = file.readUInt8(at++)
     const value = file.readUInt8(at++)
     if (count > 0) for (let nth = 0; nth < count; nth++) put(value, nth)

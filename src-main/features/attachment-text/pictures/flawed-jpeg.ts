@@ -41,7 +41,7 @@ export async function decodeFlawedJpeg(
 /** Null: it is no JPEG. Stray bytes between two segments are skipped. */
 function frameOf(file: Buffer): Frame | null {
   if (file[0] !== 0xff || file[1] !== 0xd8) return null
-  for (let at = 2; at + frameHeaderBytes <= file.length; ) {
+  for (let at = 2; at + frameHeaderBytes <= file.length;) {
     const marker = file.readUInt8(at + 1)
     if (file[at] !== 0xff || marker === 0xff || marker === 0) at++
     else if (!frameMarkers.includes(marker)) at += 2 + file.readUInt16BE(at + 2)

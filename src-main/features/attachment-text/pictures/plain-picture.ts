@@ -40,7 +40,7 @@ function plainGif(file: Buffer): PlainPicture {
 function plainPng(file: Buffer): PlainPicture {
   const depth = file.readUInt8(24)
   const hasPalette = file.readUInt8(25) === 3
-  for (let at = 8; !hasPalette && !has(file, at + 4, 'IDAT'); ) {
+  for (let at = 8; !hasPalette && !has(file, at + 4, 'IDAT');) {
     const end = at + 12 + file.readUInt32BE(at)
     if (has(file, at + 4, 'tRNS')) {
       let value = 0
@@ -59,7 +59,7 @@ function plainPng(file: Buffer): PlainPicture {
 
 /** A frame has its place, size and duration in 16 bytes, and then the chunks of a still picture. */
 function firstFrameOf(file: Buffer): Buffer {
-  for (let at = 12; at < file.length; ) {
+  for (let at = 12; at < file.length;) {
     const length = file.readUInt32LE(at + 4)
     if (has(file, at, 'ANMF')) {
       const header = Buffer.from('RIFF\0\0\0\0WEBPVP8X\x0a\0\0\0\x10\0\0\0', 'latin1')

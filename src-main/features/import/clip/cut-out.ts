@@ -42,7 +42,7 @@ function keepWhole(kept: Kept, node: HtmlNode): void {
 /** The innermost element that holds all that is kept, and is not part of a list, a table or a paragraph. */
 function containerOf(root: HtmlElement, kept: Kept): HtmlElement {
   let container = root
-  for (let node: HtmlNode | undefined = root; node && isElement(node) && !isPiece(node); ) {
+  for (let node: HtmlNode | undefined = root; node && isElement(node) && !isPiece(node);) {
     if (/^(BODY|DIV|SECTION|ARTICLE|MAIN|TD)$/.test(node.nodeName)) container = node
     const inner: HtmlNode[] = childrenOf(node).filter((child) => kept.has(child))
     node = inner.length === 1 ? inner[0] : undefined

@@ -99,7 +99,7 @@ function removeFrames(root: HtmlElement): void {
   }
   for (const block of selectAll(root, 'pre,th')) {
     const framed = block.nodeName === 'TH' ? closest(block, /^TABLE$/) : block
-    for (let frame = framed?.parentNode; framed && frame?.nodeName === 'DIV'; ) {
+    for (let frame = framed?.parentNode; framed && frame?.nodeName === 'DIV';) {
       if (frame.hasAttribute('hidden') || lengthOf(frame) - lengthOf(framed) > frameLengthMax) break
       // A frame may name the language.
       if (framed === block) block.setAttribute('class', `${classOf(block)} ${classOf(frame)}`)

@@ -51,7 +51,7 @@ export async function* readEnex(
   await beginStep(entry.path)
   for await (const chunk of decodeChunks(entry)) {
     rest += chunk
-    for (let isMore = true; isMore; ) {
+    for (let isMore = true; isMore;) {
       if (mode === 'markup') {
         const found = bypassed.exec(rest)
         const open = rest.lastIndexOf('<')

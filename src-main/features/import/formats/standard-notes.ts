@@ -133,7 +133,7 @@ function tagsByNote(items: Backup['items']): Backup['tags'] {
   const tags = new Map<string, string[]>()
   const add = (note: string, tag: JsonObject): void => {
     const chain = new Set<JsonObject>()
-    for (let at: JsonObject | undefined = tag; at !== undefined && !chain.has(at); ) {
+    for (let at: JsonObject | undefined = tag; at !== undefined && !chain.has(at);) {
       chain.add(at)
       const parent: JsonObject | undefined = referencesOf(at).find(
         (each) => each.reference_type === 'TagToParentTag',

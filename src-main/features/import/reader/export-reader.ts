@@ -116,7 +116,7 @@ export class ExportReader {
 
   async *#items(one: Export, withAttachments: boolean): AsyncGenerator<ReadItem> {
     const { reading, upload } = one
-    for (let fromStep: number | null = 0; fromStep !== null; ) {
+    for (let fromStep: number | null = 0; fromStep !== null;) {
       try {
         return yield* this.#attempt(one, fromStep, withAttachments)
       } catch (cause) {

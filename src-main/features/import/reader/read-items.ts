@@ -43,9 +43,7 @@ export type AttachmentItem = Extract<ImportItem, { kind: 'attachment' }> & {
 }
 
 export type ReadItem =
-  | Exclude<ImportItem, { kind: 'file' | 'attachment' }>
-  | AttachmentItem
-  | TextItem
+  Exclude<ImportItem, { kind: 'file' | 'attachment' }> | AttachmentItem | TextItem
 
 export async function* readItems(
   items: AsyncIterable<ImportItem>,

@@ -210,7 +210,7 @@ export function parseWellFormed(markup: string): HtmlElement | null {
           isUnderstood &&= isPlain || entities.has(name)
           return isPlain ? String.fromCodePoint(code) : (entities.get(name) ?? whole)
         })
-  for (let at = 0; at < html.length && isUnderstood; ) {
+  for (let at = 0; at < html.length && isUnderstood;) {
     token.lastIndex = at
     const found = token.exec(html)
     if (found === null) return null

@@ -89,7 +89,7 @@ export function skipMergedVersions(
   let base = common
   let failedProofs = 0
   // A join adds consecutive revisions, each of which is one version merged into the text before the first.
-  for (let first = common.rev + 1; first <= theirs.note.rev; ) {
+  for (let first = common.rev + 1; first <= theirs.note.rev;) {
     let end = first
     while (countOf(end) > base.count) end++
     let next = Math.max(end, first + 1)

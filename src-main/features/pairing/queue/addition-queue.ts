@@ -330,7 +330,7 @@ export class AdditionQueue {
   /** The peer has canceled, or has heard that this device has. */
   async #onPeerKnows(id: DeviceId): Promise<void> {
     // Repeated if another change came first.
-    for (let entry = this.#entries.get(id); entry && entry.stage !== 'closed'; ) {
+    for (let entry = this.#entries.get(id); entry && entry.stage !== 'closed';) {
       const notice = isLive(entry) ? 'canceled-by-peer' : entry.notice
       await this.#move(entry, { stage: 'closed', notice })
       entry = this.#entries.get(id)

@@ -74,7 +74,7 @@ export function replayParcels(
   let conflicts = from?.conflicts ?? []
   let reached = list.start
   let endsInMerge = false
-  for (let at = from?.at ?? 0; at < parcels.length; ) {
+  for (let at = from?.at ?? 0; at < parcels.length;) {
     const parcel = parcels[at] as Parcel
     const { command, from: lead } = parcel
     const computeBase = () => (lead === undefined ? reached : splice(reached, lead))

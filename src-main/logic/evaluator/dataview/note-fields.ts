@@ -114,7 +114,7 @@ function readInlineValue(text: string, file: VaultFile): Value {
   const single = readItem(text, file)
   if (single !== undefined) return single
   const items: Value[] = []
-  for (listItem.lastIndex = 0; listItem.lastIndex < text.length; ) {
+  for (listItem.lastIndex = 0; listItem.lastIndex < text.length;) {
     const item = readItem(listItem.exec(text)?.[1]?.trim() ?? '', file)
     if (item === undefined) return text
     items.push(item)

@@ -155,7 +155,7 @@ export function* sortRows(
     for (let start = 0; start < all.length; start += 2 * width) {
       const middle = Math.min(start + width, all.length)
       const end = Math.min(middle + width, all.length)
-      for (let left = start, right = middle; merged.length < end; ) {
+      for (let left = start, right = middle; merged.length < end;) {
         if (run.isTurnOver) yield
         const isRight =
           left === middle || (right < end && isAfter(all[left] as Keyed, all[right] as Keyed))

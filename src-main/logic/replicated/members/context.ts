@@ -3,7 +3,6 @@ import { concatBytes } from '../../../../src-shared/basics/bytes.ts'
 import { type DeviceId, isDeviceId } from '../../../../src-shared/basics/ids.ts'
 import { readJson, writeJson } from '../../../../src-shared/basics/json.ts'
 import { fail, failMalformed, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import { isWellFormed } from '../../../../src-shared/basics/utf8.ts'
 import {
   addressesMax,
   addressLengthMax,
@@ -69,14 +68,14 @@ export function isMaxVoters(value: unknown): value is MaxVoters {
 
 export function isDeviceName(value: unknown): value is string {
   if (typeof value !== 'string' || value === '' || value.length > deviceNameLengthMax) return false
-  return isWellFormed(value)
+  return value.isWellFormed()
 }
 
 export function areAddresses(value: unknown): value is readonly string[] {
   if (!Array.isArray(value) || value.length > addressesMax) return false
   return value.every(
     (address) =>
-      typeof address === 'string' && address.length <= addressLengthMax && isWellFormed(address),
+      typeof address === 'string' && address.length <= addressLengthMax && address.isWellFormed(),
   )
 }
 

@@ -3,13 +3,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { UnshownEmbed } from '../note-page.ts'
 
 export type RemarkKind =
-  | UnshownEmbed['reason']
-  | 'picture'
-  | 'source'
-  | 'canvas'
-  | 'equation'
-  | 'table'
-  | 'characters'
+  UnshownEmbed['reason'] | 'picture' | 'source' | 'canvas' | 'equation' | 'table' | 'characters'
 
 export interface Remark {
   readonly kind: RemarkKind

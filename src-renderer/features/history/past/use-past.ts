@@ -46,7 +46,7 @@ export function usePastNotes(
       queryKey: ['past/list', index],
       queryFn: async ({ signal }) => {
         const notes: PastSummary[] = []
-        for (let cursor: string | null = null; ; ) {
+        for (let cursor: string | null = null; ;) {
           signal.throwIfAborted()
           const request: { index: number; cursor: string | null; dataNotes: true } = {
             index,

@@ -1,5 +1,5 @@
 /** Invariant I30. Each note has a random story of its own, so that one set of devices tries them all. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { cases, firstSeed } from '../../../support/volume.ts'
 import { value, wait } from '../../support/devices.ts'
@@ -34,7 +34,7 @@ async function change(on, id: string, { dose, milk, ...details }): Promise<void>
 
 test('[I30] the zips of two phones, in any order and again, give each edit once and take none back', async () => {
   const home = await Home.open()
-  const stories = fc.sample(anyStory, cases(24, 20))
+  const stories = await fc.sample(anyStory, cases(24, 20))
   const ids = await Promise.all(stories.map(() => add(home.host, textOf(start))))
   const live = (on, period: number) =>
     Promise.all(
@@ -71,7 +71,7 @@ test('[I30] the zips of two phones, in any order and again, give each edit once 
   }
 
   const devices = [home.host, await restore(), await putBack(), await home.newDevice()]
-  const orders = fc.sample(fc.shuffledSubarray([1, 2, 3, 4], { minLength: 4 }), {
+  const orders = await fc.sample(fc.shuffledSubarray([1, 2, 3, 4], { minLength: 4 }), {
     seed: firstSeed(20),
     numRuns: devices.length,
   })

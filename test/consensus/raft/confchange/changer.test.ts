@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   type Changed,
@@ -67,8 +67,8 @@ const start = fc
   .uniqueArray(fc.bigInt({ min: 1n, max: 9n }), { minLength: 1, maxLength: 5 })
   .map((ids) => grown(ids.map((id) => `v${id}`).join(' ')))
 
-test('[B76] one by one or through a joint configuration, the same changes end in the same membership', () => {
-  fc.assert(
+test('[B76] one by one or through a joint configuration, the same changes end in the same membership', async () => {
+  await fc.assert(
     fc.property(start, fc.array(change, { maxLength: 8 }), (membership, list) => {
       let simply = membership
       const accepted: ConfChangeSingle[] = []
@@ -86,12 +86,12 @@ test('[B76] one by one or through a joint configuration, the same changes end in
   )
 })
 
-test('a change never produces an invalid membership, and never mutates its input', () => {
+test('a change never produces an invalid membership, and never mutates its input', async () => {
   const step = fc.record({
     how: fc.constantFrom('simple', 'enter', 'enter-auto', 'leave'),
     list: fc.array(change, { maxLength: 4 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       let membership = grown('v1 v2')
       for (const { how, list } of steps) {
@@ -113,8 +113,8 @@ test('a change never produces an invalid membership, and never mutates its input
   )
 })
 
-test('any majority before a simple change and any after it share a voter', () => {
-  fc.assert(
+test('any majority before a simple change and any after it share a voter', async () => {
+  await fc.assert(
     fc.property(start, fc.array(change, { maxLength: 4 }), (membership, list) => {
       const changed = changeSimply(basis(membership), list)
       if (!changed.ok) return

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   type Changed,
@@ -34,7 +34,9 @@ const confState: fc.Arbitrary<ConfState> = fc
       minLength: 1,
       maxLength: 12,
     }),
-    roles: fc.infiniteStream(fc.constantFrom('voter', 'both', 'outgoing', 'next', 'learner')),
+    roles: fc.iterator(fc.constantFrom('voter', 'both', 'outgoing', 'next', 'learner'), {
+      minLength: Number.POSITIVE_INFINITY,
+    }),
     joint: fc.boolean(),
     autoLeave: fc.boolean(),
   })
@@ -60,8 +62,8 @@ function show({ configuration, progress }: Membership): string {
   return `${describeConfiguration(configuration)}\n${describeProgressMap(progress)}`
 }
 
-test('[B76] a restored configuration gives back the same ConfState', () => {
-  fc.assert(
+test('[B76] a restored configuration gives back the same ConfState', async () => {
+  await fc.assert(
     fc.property(confState, (state) => {
       const restored = restore({ lastIndex: 7, limit }, state)
       if (!restored.ok) throw new Error(JSON.stringify(restored.error))
@@ -72,8 +74,8 @@ test('[B76] a restored configuration gives back the same ConfState', () => {
   )
 })
 
-test('restoring gives the same membership as applying the changes that lead to it', () => {
-  fc.assert(
+test('restoring gives the same membership as applying the changes that lead to it', async () => {
+  await fc.assert(
     fc.property(confState, (state) => {
       const restored = restore({ lastIndex: 7, limit }, state)
       if (!restored.ok) throw new Error(JSON.stringify(restored.error))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Entry } from '../../../../src-main/consensus/raft/entry.ts'
 import { MemoryStorage } from '../../../../src-main/consensus/raft/log/memory-storage.ts'
@@ -104,10 +104,10 @@ function modelSlice(entries: readonly Entry[], low: number, high: number, sizeMa
   return fitting
 }
 
-test('[B50] slices, size limits and paged scans match those of a plain array', () => {
+test('[B50] slices, size limits and paged scans match those of a plain array', async () => {
   const texts = fc.array(fc.string({ maxLength: 12 }), { maxLength: 8 })
   const cut = fc.nat({ max: 1000 })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.record({ after: fc.nat({ max: 5 }), stable: texts, unstable: texts, from: cut, to: cut }),
       fc.oneof(fc.nat({ max: 120 }), fc.constant(unlimited)),

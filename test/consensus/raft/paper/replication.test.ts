@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Entry } from '../../../../src-main/consensus/raft/entry.ts'
 import { entriesOf, namesOf, votersAlone } from '../../../support/entries.ts'
@@ -137,15 +137,15 @@ function agreement(one: readonly Entry[], other: readonly Entry[]): number {
   return at === -1 ? one.length : at
 }
 
-test('(§5.3) Log Matching: equal index and term means equal logs up to there, whichever messages are lost', () => {
+test('(§5.3) Log Matching: equal index and term means equal logs up to there, whichever messages are lost', async () => {
   const action = fc.record({
     who: fc.constantFrom(1n, 2n, 3n),
     what: fc.constantFrom('campaign', 'propose', 'propose', 'tick', 'isolate', 'heal'),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(action, { maxLength: 40 }),
-      fc.infiniteStream(fc.nat(9)),
+      fc.iterator(fc.nat(9), { minLength: Number.POSITIVE_INFINITY }),
       (actions, dice) => {
         const group = new Group()
         group.loses = () => dice.next().value < 2

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../../src-main/consensus/raft/entry.ts'
 import {
@@ -22,8 +22,8 @@ const indexes = fc.array(fc.option(fc.nat({ max: 9 }), { nil: undefined }), {
 })
 const votes = fc.array(fc.constantFrom(true, false, undefined), { minLength: 10, maxLength: 10 })
 
-test('a joint quorum commits the furthest index on a majority of either half', () => {
-  fc.assert(
+test('a joint quorum commits the furthest index on a majority of either half', async () => {
+  await fc.assert(
     fc.property(joint, indexes, ({ incoming, outgoing }, acked) => {
       const ackedBy = (id: NodeId) => acked[Number(id)]
       const holds = (voters: readonly NodeId[], index: number) =>
@@ -40,8 +40,8 @@ test('a joint quorum commits the furthest index on a majority of either half', (
   )
 })
 
-test('a joint vote is decided exactly when no outstanding vote can change the result', () => {
-  fc.assert(
+test('a joint vote is decided exactly when no outstanding vote can change the result', async () => {
+  await fc.assert(
     fc.property(joint, votes, (voters, cast) => {
       const open = allVoters(voters).filter((id) => cast[Number(id)] === undefined)
       const wins = (granting: ReadonlySet<NodeId>) =>
@@ -61,8 +61,8 @@ test('a joint vote is decided exactly when no outstanding vote can change the re
   )
 })
 
-test('the halves are symmetric, and an empty or identical half changes nothing', () => {
-  fc.assert(
+test('the halves are symmetric, and an empty or identical half changes nothing', async () => {
+  await fc.assert(
     fc.property(joint, indexes, votes, ({ incoming, outgoing }, acked, cast) => {
       const ackedBy = (id: NodeId) => acked[Number(id)]
       const voteOf = (id: NodeId) => cast[Number(id)]

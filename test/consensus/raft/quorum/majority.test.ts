@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../../src-main/consensus/raft/entry.ts'
 import {
@@ -31,8 +31,8 @@ test('two quorums always share a voter, and one voter fewer is no quorum', () =>
   }
 })
 
-test('the committed index is the highest that some majority has reached', () => {
-  fc.assert(
+test('the committed index is the highest that some majority has reached', async () => {
+  await fc.assert(
     fc.property(members, indexes, (voters, acked) => {
       const ackedBy = (id: NodeId) => acked[Number(id)]
       const majorities = subsetsOf(voters).filter((each) => each.length * 2 > voters.length)
@@ -44,8 +44,8 @@ test('the committed index is the highest that some majority has reached', () => 
   )
 })
 
-test('reusing the scratch buffer does not affect the result', () => {
-  fc.assert(
+test('reusing the scratch buffer does not affect the result', async () => {
+  await fc.assert(
     fc.property(members, indexes, fc.array(fc.nat()), (voters, acked, scratch) => {
       const ackedBy = (id: NodeId) => acked[Number(id)]
       expect(committedByMajority(voters, ackedBy, scratch)).toBe(
@@ -55,8 +55,8 @@ test('reusing the scratch buffer does not affect the result', () => {
   )
 })
 
-test('a vote is won or lost as soon as the outstanding votes cannot change the result', () => {
-  fc.assert(
+test('a vote is won or lost as soon as the outstanding votes cannot change the result', async () => {
+  await fc.assert(
     fc.property(members, votes, (voters, cast) => {
       const open = voters.filter((id) => cast[Number(id)] === undefined)
       const granted = voters.filter((id) => cast[Number(id)] === true).length

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Inflights } from '../../../../src-main/consensus/raft/tracker/inflights.ts'
 
@@ -58,8 +58,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ clear: true as const }) },
 )
 
-test('[B41] the ring buffer wraps and grows, and behaves like a plain list', () => {
-  fc.assert(
+test('[B41] the ring buffer wraps and grows, and behaves like a plain list', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 9 }),
       fc.array(step, { maxLength: 80 }),

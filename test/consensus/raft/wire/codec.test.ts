@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   decodeConfChange,
@@ -85,8 +85,8 @@ function encodeAs(kind: Kind, value: unknown): Uint8Array {
   return kind.encode(value as never)
 }
 
-test.each(kinds)('encoding and decoding round-trips: $name', (kind) => {
-  fc.assert(
+test.each(kinds)('encoding and decoding round-trips: $name', async (kind) => {
+  await fc.assert(
     fc.property(kind.values, (value) => {
       expect(kind.decode(encodeAs(kind, value))).toEqual({ ok: true, value })
     }),
@@ -94,8 +94,8 @@ test.each(kinds)('encoding and decoding round-trips: $name', (kind) => {
   )
 })
 
-test.each(kinds)('decoding arbitrary bytes never throws: $name', (kind) => {
-  fc.assert(
+test.each(kinds)('decoding arbitrary bytes never throws: $name', async (kind) => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 120 }), (bytes) => {
       expect(typeof kind.decode(bytes).ok).toBe('boolean')
     }),
@@ -103,30 +103,33 @@ test.each(kinds)('decoding arbitrary bytes never throws: $name', (kind) => {
   )
 })
 
-test.each(kinds)('damaged bytes never throw, and decoded values round-trip: $name', (kind) => {
-  const damage = fc.record({ at: fc.nat(), to: fc.nat({ max: 255 }), cut: fc.option(fc.nat()) })
-  fc.assert(
-    fc.property(kind.values, damage, (value, { at, to, cut }) => {
-      const bytes = encodeAs(kind, value)
-      if (bytes.length > 0) bytes[at % bytes.length] = to
-      const decoded = kind.decode(
-        cut === null ? bytes : bytes.subarray(0, cut % (bytes.length + 1)),
-      )
-      if (!decoded.ok) return
-      expect(kind.decode(encodeAs(kind, decoded.value))).toEqual(decoded)
-    }),
-    cases(1000),
-  )
-})
+test.each(kinds)(
+  'damaged bytes never throw, and decoded values round-trip: $name',
+  async (kind) => {
+    const damage = fc.record({ at: fc.nat(), to: fc.nat({ max: 255 }), cut: fc.option(fc.nat()) })
+    await fc.assert(
+      fc.property(kind.values, damage, (value, { at, to, cut }) => {
+        const bytes = encodeAs(kind, value)
+        if (bytes.length > 0) bytes[at % bytes.length] = to
+        const decoded = kind.decode(
+          cut === null ? bytes : bytes.subarray(0, cut % (bytes.length + 1)),
+        )
+        if (!decoded.ok) return
+        expect(kind.decode(encodeAs(kind, decoded.value))).toEqual(decoded)
+      }),
+      cases(1000),
+    )
+  },
+)
 
-test('encodings that omit unset fields decode the same, with packed or unpacked ids', () => {
-  fc.assert(
+test('encodings that omit unset fields decode the same, with packed or unpacked ids', async () => {
+  await fc.assert(
     fc.property(any.messages, fc.boolean(), (message, packed) => {
       expect(decodeMessage(presenceMessage(message, packed))).toEqual({ ok: true, value: message })
     }),
     cases(300),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(any.snapshots, any.entries, fc.boolean(), (snapshot, entry, packed) => {
       const { confState } = snapshot.metadata
       expect(decodeSnapshot(presenceSnapshot(snapshot, packed))).toEqual({
@@ -143,8 +146,8 @@ test('encodings that omit unset fields decode the same, with packed or unpacked 
   )
 })
 
-test('[B42] the size used for limits equals the encoded length', () => {
-  fc.assert(
+test('[B42] the size used for limits equals the encoded length', async () => {
+  await fc.assert(
     fc.property(any.entries, any.messages, (entry, message) => {
       expect(encodedEntrySize(entry)).toBe(encodeEntry(entry).length)
       expect(encodedMessageSize(message)).toBe(encodeMessage(message).length)

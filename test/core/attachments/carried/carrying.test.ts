@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { aliasOf } from '../../../../src-main/logic/edits/parcels/slots.ts'
 import { addHashSuffix } from '../../../../src-shared/files/choosing.ts'
@@ -222,7 +222,7 @@ const step = fc.oneof(
 test('[P6] for any sequence of meetings, a file that a remaining device holds is added exactly once', async () => {
   const steps = fc.array(step, { minLength: 10, maxLength: 30 })
   const catchingUp = fc.constantFrom('entries', 'snapshot')
-  const property = fc.asyncProperty(steps, catchingUp, async (all, by) => {
+  const property = fc.property(steps, catchingUp, async (all, by) => {
     const world = await World.of(4)
     const present = new Set(world.devices)
     for (const [number, { kind, ...each }] of all.entries()) {

@@ -1,5 +1,5 @@
 /** [P17] Pending changes on top of the files, against a plain model. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   ChangedFiles,
@@ -33,9 +33,9 @@ function applyChanges(records, changes) {
   return new ChangedFiles((key) => records.find((file) => fileKey(file) === key) ?? null, changes)
 }
 
-test('each file is shown once as it was last changed, and every link keeps its file', () => {
+test('each file is shown once as it was last changed, and every link keeps its file', async () => {
   const story = fc.array(fc.tuple(fc.nat(), actions), { maxLength: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(files, story, (records, steps) => {
       const model = records.map((file) => ({ ...file }))
       const changes: FileChange[] = []

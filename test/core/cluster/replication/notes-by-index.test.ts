@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { NotesByIndex } from '../../../../src-main/core/cluster/replication/notes-by-index.ts'
 import { applyEntry } from '../../../../src-main/logic/replicated/apply-entry.ts'
@@ -49,12 +49,12 @@ test('lists a note at the end of its bundle, although its last change has an ear
   }
 })
 
-test('matches a plain table under any sequence of changes', () => {
+test('matches a plain table under any sequence of changes', async () => {
   const step = fc.record({
     id: fc.integer({ min: 0, max: 20 }),
     gone: fc.integer({ max: 9, min: 0 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(step, { maxLength: 6_000, minLength: 3_000 }),
       fc.nat(6_000),

@@ -1,6 +1,6 @@
 /** Canvases and bases on every path by which two edits meet. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { textAt } from '../../../../src-main/core/notes/writes/based-edit.ts'
 import { notMarkdown, unreadableData } from '../../../../src-main/core/notes/writes/data-checks.ts'
@@ -81,7 +81,7 @@ const generated = fc
   })
 const pairs: Edits[] = [
   { dataKind: 'canvas', base: board(5), first: board(50), half: board(1), second: board(15) },
-  ...fc.sample(generated, cases(24, 77)),
+  ...(await fc.sample(generated, cases(24, 77))),
 ]
 
 test.each(Object.keys(ways))('[D8] edits of data notes merge as data: %s', async (way) => {

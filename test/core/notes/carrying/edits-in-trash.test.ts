@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   withMetadataEdits,
@@ -56,7 +56,7 @@ test('a note is reported exactly if it has an unseen edit, for every delivery pa
     restarts: fc.boolean(),
     isEditorFirst: fc.boolean(),
   })
-  const property = fc.asyncProperty(story, async (told) => {
+  const property = fc.property(story, async (told) => {
     const { stage, a, b, home } = await Stage.withNote(note)
     let editor = a
     let trasher = b

@@ -1,5 +1,5 @@
 /** A device gets a note's parcels whole or not at all, so it never shows a version that their author had replaced before they met. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { encodePut, type Shipment } from '../../../../src-main/core/notes/carrying/parcel-codec.ts'
 import {
@@ -110,7 +110,7 @@ test('[G15] a peer shows only the old text or the last, whatever was sealed befo
     lost: fc.array(fc.nat(14), { maxLength: 3 }),
   })
   await fc.assert(
-    fc.asyncProperty(story, async ({ count, isLong, isSealed, lost }) => {
+    fc.property(story, async ({ count, isLong, isSealed, lost }) => {
       const { stage, a, b } = await Stage.withNote(start)
       await writeVersions(a, [...slips(count), isLong ? 'x'.repeat(offerLengthMax) : slip])
       if (isSealed) await a.documents.carried.seal([...a.proposer.pending][0])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { AgeOrder } from '../../../../src-main/core/notes/reading/age-order.ts'
 import { byAge } from '../../../../src-shared/notes/list-order.ts'
@@ -7,8 +7,8 @@ const age = fc.record({ id: fc.constantFrom(...'abcdefgh'), updatedAt: fc.consta
 const ages = fc.uniqueArray(age, { selector: ({ id }) => id })
 const stateOf = (notes) => ({ notes: new Map(notes.map((note) => [note.id, note])) })
 
-test('notes follow a cursor newest first, with edited notes in place of their applied notes', () => {
-  fc.assert(
+test('notes follow a cursor newest first, with edited notes in place of their applied notes', async () => {
+  await fc.assert(
     fc.property(ages, ages, fc.option(age), (applied, edited, cursor) => {
       const visible = [...stateOf([...applied, ...edited]).notes.values()]
       const expected = visible

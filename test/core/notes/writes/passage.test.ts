@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { quotedPassageLengthMax } from '../../../../src-main/core/notes/writes/near-passage.ts'
 import {
@@ -18,8 +18,8 @@ const line = fc.constantFrom(
 )
 const lines = fc.array(line, { maxLength: 5 }).map((each) => each.join('\n'))
 
-test('only a passage that occurs once is replaced, and nothing around it changes', () => {
-  fc.assert(
+test('only a passage that occurs once is replaced, and nothing around it changes', async () => {
+  await fc.assert(
     fc.property(
       lines,
       lines.filter(Boolean),
@@ -53,7 +53,7 @@ test('mixed line breaks are taken as they are', () => {
   })
 })
 
-test('a passage is found however its accents and line breaks are stored, and the rest keeps its bytes', () => {
+test('a passage is found however its accents and line breaks are stored, and the rest keeps its bytes', async () => {
   const storedLine = fc
     .tuple(
       fc.constantFrom('Café', 'Été 😀', '한글', 'Việt', ''),
@@ -62,7 +62,7 @@ test('a passage is found however its accents and line breaks are stored, and the
     )
     .map(([words, form, lineBreak]) => lineBreak + words.normalize(form))
   const stored = fc.array(storedLine, { maxLength: 3 }).map((each) => each.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(stored, stored, stored, stored, (before, head, tail, after) => {
       const passage = `${head} 1100 ${tail}`
       for (const form of ['NFC', 'NFD']) {

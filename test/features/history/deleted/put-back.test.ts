@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   deletionPauseMsMax,
@@ -136,7 +136,7 @@ test('a sentence that was typed over comes back whole, and splits no word [H9]',
     moreTyped: prose,
   })
   await fc.assert(
-    fc.asyncProperty(parts, async ({ head, before, start, end, after, tail, typed, moreTyped }) => {
+    fc.property(parts, async ({ head, before, start, end, after, tail, typed, moreTyped }) => {
       const sentence = `${start.join(' ')} plumber ${end.join(' ')}.`
       const old = `${head}${before}${sentence} ${after}${tail}`
       const today = `${head}${moreTyped}${typed.join(' ')}. ${tail}`
@@ -187,7 +187,7 @@ test('putting back is one insertion of old text, which has the words', async () 
   })
   let count = 0
   await fc.assert(
-    fc.asyncProperty(words, words, edits, async (head, tail, steps) => {
+    fc.property(words, words, edits, async (head, tail, steps) => {
       const parts = [...head, 'plumber ', ...tail]
       const texts = [{ text: parts.join('') }]
       for (const [at, removed, added, isDeletion] of steps) {

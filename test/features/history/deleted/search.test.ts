@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   excerptLengthMax,
@@ -60,7 +60,7 @@ test('a search gives the same results as a scan of all versions', async () => {
   )
   const queries = fc.constantFrom('cafe', 'CAFE', '"cafe au"', '"au lait"')
   await fc.assert(
-    fc.asyncProperty(fc.array(note, { maxLength: 4 }), queries, async (given, query) => {
+    fc.property(fc.array(note, { maxLength: 4 }), queries, async (given, query) => {
       const plain = (text: string) => text.toLowerCase().replaceAll('é', 'e').replace(/\s+/g, ' ')
       const has = (text: string) => plain(text).includes(plain(query).replaceAll('"', ''))
       const expected = {}

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { Readable } from 'node:stream'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ZipFile } from 'yazl'
 import { exportPaths } from '../../../../src-main/core/note-files/export-paths.ts'
@@ -10,7 +10,6 @@ import {
   displayPathLengthMax,
   rejectedFile,
 } from '../../../../src-main/core/note-files/reading/report-lines.ts'
-import { isWellFormed } from '../../../../src-shared/basics/utf8.ts'
 import { bytesOf, ImportBench } from '../../../app/support/import-bench.ts'
 import { missingData } from '../../../support/expected-skips.ts'
 import { testIf } from '../../../support/skipping.ts'
@@ -336,7 +335,7 @@ const anyFolder = fc.uniqueArray(
 
 test('any imported folder is exported byte for byte, and reimporting it changes nothing', async () => {
   await fc.assert(
-    fc.asyncProperty(anyFolder, async (parts) => {
+    fc.property(anyFolder, async (parts) => {
       const bench = await ImportBench.open()
       const local = { title: 'One', body: 'own', tags: [], fields: {}, origin: null }
       await bench.desk.writes.create(local, { ms: 0 })
@@ -364,5 +363,5 @@ test('any imported folder is exported byte for byte, and reimporting it changes 
 test('a rejected path is shortened for display', () => {
   const { path } = rejectedFile(`${'😀'.repeat(displayPathLengthMax)}\0`, 'It is too long.')
   expect(path.length).toBe(displayPathLengthMax + 1)
-  expect(isWellFormed(path)).toBe(true)
+  expect(path.isWellFormed()).toBe(true)
 })

@@ -1,7 +1,7 @@
 /** Invariant I11: a vault and any group's exports of it can be imported in any order. */
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { manifestOf, readManifest } from '../../../../src-main/core/note-files/manifest.ts'
@@ -25,7 +25,7 @@ function importExport(bench: ImportBench, text: string, manifest: string) {
 test('[I11] importing a vault and its exports in turn takes no edit back', async () => {
   const anyStep = fc.constantFrom('quire', 'vault', 'same vault', 'export', 'edited export')
   await fc.assert(
-    fc.asyncProperty(fc.array(anyStep, { minLength: 4, maxLength: 8 }), async (steps) => {
+    fc.property(fc.array(anyStep, { minLength: 4, maxLength: 8 }), async (steps) => {
       const bench = await ImportBench.open()
       const now = { vault: 100, quire: 100, copy: 100 }
       const importVault = () =>
@@ -92,7 +92,7 @@ test.each(['the vault', 'an export'])(
   async (first) => {
     const anyStep = fc.constantFrom('here', 'there', 'vault', 'same vault', 'export', 'old export')
     await fc.assert(
-      fc.asyncProperty(fc.array(anyStep, { minLength: 4, maxLength: 8 }), async (steps) => {
+      fc.property(fc.array(anyStep, { minLength: 4, maxLength: 8 }), async (steps) => {
         const start = { vault: 100, quire: 100, copy: 100 }
         const now = { ...start }
         const here = await ImportBench.open()

@@ -1,6 +1,6 @@
 /** Invariant [I43]: however a vault's files are moved, edited, copied and added to, each file has one note, and no word is lost. */
 import { Readable } from 'node:stream'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { heldLengthMax } from '../../../../src-main/features/import/apply/held-items.ts'
 import { notebookOfPath } from '../../../../src-shared/notes/file-names.ts'
@@ -44,7 +44,7 @@ function importZip(bench: ImportBench, files: Files, source = 'Vault') {
 
 test('[I43] after random moves, edits, copies and new files, each file has one note with all words', async () => {
   await fc.assert(
-    fc.asyncProperty(anyHistory, async ({ source, paths, changes, added, isReversed }) => {
+    fc.property(anyHistory, async ({ source, paths, changes, added, isReversed }) => {
       const bench = await ImportBench.open()
       const files = new Map(paths.map((path, n) => [path, textAbout(topics[n] ?? '')]))
       await importZip(bench, Object.fromEntries(files))
@@ -98,7 +98,7 @@ test('[I44] whichever files are rewritten, each keeps its note and what was writ
     maxLength: topics.length,
   })
   await fc.assert(
-    fc.asyncProperty(anyChanges, async (changes) => {
+    fc.property(anyChanges, async (changes) => {
       const bench = await ImportBench.open()
       const files = changes.map((change, n) => {
         const before = `- ask about ${topics[n]}\n`

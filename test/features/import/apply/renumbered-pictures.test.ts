@@ -1,7 +1,7 @@
 /** [I48] Attachments whose names pass from one picture to another between two imports. */
 import { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { homeOfNote } from '../../../../src-main/core/notes/note-home.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
@@ -122,7 +122,7 @@ test('[I48] whichever notes and pictures each export has, a note shows its own',
   const anyHistory = fc.array(anyExport, { minLength: 3, maxLength: 4 })
   const anyForm = fc.constantFrom(...Object.keys(forms))
   await fc.assert(
-    fc.asyncProperty(anyHistory, anyForm, async (history, form) => {
+    fc.property(anyHistory, anyForm, async (history, form) => {
       const bench = await ImportBench.open()
       let expected: Pages = {}
       for (const [round, notes] of history.entries()) {

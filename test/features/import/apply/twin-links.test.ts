@@ -2,7 +2,7 @@
 import { posix } from 'node:path'
 import { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { ExportedNote } from '../../../../src-main/core/note-files/export-paths.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
@@ -104,7 +104,7 @@ describe.each(Object.entries(exporters))('%s', (_, exporter) => {
   test('however twins are deleted, added and reordered, pictures and links stay their own', async () => {
     const anyExport = (minLength: number) => fc.shuffledSubarray(topics, { minLength })
     const history = fc.tuple(anyExport(2), anyExport(1), anyExport(1))
-    const property = fc.asyncProperty(history, async (exports) => {
+    const property = fc.property(history, async (exports) => {
       const bench = await ImportBench.open()
       for (const some of exports) {
         expect((await importFiles(bench, exporter(some))).refused).toEqual([])

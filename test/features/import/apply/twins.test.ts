@@ -1,6 +1,6 @@
 /** [I20] Notes that an export tells apart only by their order. */
 import { Readable } from 'node:stream'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { heldLengthMax } from '../../../../src-main/features/import/apply/held-items.ts'
 import { sureWordsMin } from '../../../../src-main/logic/matching/match-twins.ts'
@@ -56,40 +56,36 @@ const anyExport = (minLength: number) =>
 
 async function checkHistories(hasIds: boolean, importAll) {
   const history = fc.tuple(anyExport(2), anyExport(1), anyExport(1))
-  const property = fc.asyncProperty(
-    history,
-    fc.constantFrom('Notes', ''),
-    async (exports, source) => {
-      const bench = await ImportBench.open()
-      const topicsIn = (text: string) => topics.filter((topic) => text.includes(topic))
-      const editsIn = (text: string) => text.match(/Mine \d/g) ?? []
-      for (const [round, bills] of exports.entries()) {
-        const twins = bills.map(({ topic, amount, isPaid }) => ({
-          ...billOf(topic, amount, isPaid),
-          rev: 10 * round + 1,
-        }))
-        const before = bench.notes()
-        const { warnings, refused, again } = await importAll(bench, twins, source)
-        expect(refused).toEqual([])
-        const after = new Map(bench.notes().map(({ id, body }) => [id, body]))
-        for (const { id, body } of before) {
-          expect(topicsIn(after.get(id)!)).toEqual(topicsIn(body))
-          expect(editsIn(after.get(id)!)).toEqual(editsIn(body))
-        }
-        const known = before.flatMap(({ body }) => topicsIn(body))
-        const added = bills.filter(({ topic }) => !known.includes(topics[topic]!))
-        const doubled = after.size - before.length - added.length
-        expect(doubled).toBeLessThanOrEqual(hasIds ? 0 : warnings.length)
-        for (const [at, { lines }] of twins.entries()) {
-          const [id, body] = [...after].find(([, text]) =>
-            lines.every((line) => text.includes(line)),
-          )!
-          if (bills[at]!.isEditedInQuire) await bench.write(id, `${body}\nMine ${round}\n`)
-        }
-        expect(await again()).toMatchObject({ imported: 0 })
+  const property = fc.property(history, fc.constantFrom('Notes', ''), async (exports, source) => {
+    const bench = await ImportBench.open()
+    const topicsIn = (text: string) => topics.filter((topic) => text.includes(topic))
+    const editsIn = (text: string) => text.match(/Mine \d/g) ?? []
+    for (const [round, bills] of exports.entries()) {
+      const twins = bills.map(({ topic, amount, isPaid }) => ({
+        ...billOf(topic, amount, isPaid),
+        rev: 10 * round + 1,
+      }))
+      const before = bench.notes()
+      const { warnings, refused, again } = await importAll(bench, twins, source)
+      expect(refused).toEqual([])
+      const after = new Map(bench.notes().map(({ id, body }) => [id, body]))
+      for (const { id, body } of before) {
+        expect(topicsIn(after.get(id)!)).toEqual(topicsIn(body))
+        expect(editsIn(after.get(id)!)).toEqual(editsIn(body))
       }
-    },
-  )
+      const known = before.flatMap(({ body }) => topicsIn(body))
+      const added = bills.filter(({ topic }) => !known.includes(topics[topic]!))
+      const doubled = after.size - before.length - added.length
+      expect(doubled).toBeLessThanOrEqual(hasIds ? 0 : warnings.length)
+      for (const [at, { lines }] of twins.entries()) {
+        const [id, body] = [...after].find(([, text]) =>
+          lines.every((line) => text.includes(line)),
+        )!
+        if (bills[at]!.isEditedInQuire) await bench.write(id, `${body}\nMine ${round}\n`)
+      }
+      expect(await again()).toMatchObject({ imported: 0 })
+    }
+  })
   await fc.assert(property, cases(8, 79))
 }
 

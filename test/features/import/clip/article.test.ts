@@ -1,5 +1,5 @@
 /** From a page to a note's text. Nothing here has access to the network. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import iconv from 'iconv-lite'
 import { expect, test, vi } from 'vitest'
 import { articleBytesMin, articleOf } from '../../../../src-main/features/import/clip/article.ts'
@@ -148,7 +148,7 @@ test('a page without an article is refused with the reason', () => {
   expect(reasonFor(png)).toBe('clip.unreadable')
 })
 
-test('whatever a page says, its properties are text, and only attachments are pictures', () => {
+test('whatever a page says, its properties are text, and only attachments are pictures', async () => {
   const pieces = [
     'ice',
     ' ',
@@ -180,7 +180,7 @@ test('whatever a page says, its properties are text, and only attachments are pi
   const line = fc.array(fc.oneof(html, image, link), { maxLength: 5 }).map((all) => all.join(''))
   const frames = ['<p>*</p>', '<ul><li>*</li></ul>', '<table><tr><th>a<th>b<tr><td>*<td>c</table>']
   const block = fc.tuple(fc.constantFrom(...frames), line).map(([to, is]) => to.replace('*', is))
-  fc.assert(
+  await fc.assert(
     fc.property(words, fc.array(block, { maxLength: 3 }), (author, blocks) => {
       const head = `<meta name="author" content="${escaped(author)}">`
       const stored = new Map([['https://news.invalid/2024/saved.png', 'stored.png']])

@@ -1,5 +1,5 @@
 /** A clip says what the page says. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { articleOf } from '../../../../src-main/features/import/clip/article.ts'
 import { datelineDistanceMax } from '../../../../src-main/features/import/clip/dateline.ts'
@@ -211,10 +211,10 @@ const listing = fc
     return [`<pre><code>${html}</code></pre>`, text]
   })
 
-test('[CL1] paragraphs, list items and code have exactly the words that the page shows', () => {
+test('[CL1] paragraphs, list items and code have exactly the words that the page shows', async () => {
   const wordsOf = (text: string) => text.match(/[\p{L}\p{N}_+*`]+/gu) ?? []
   const head = '<style>.off { display: none } .g { user-select: none }</style>'
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(sentence, sentence, listing), { maxLength: 5 }), (blocks) => {
       const [html, shown] = joined(blocks, '\n')
       const { rest } = clip(pageOf(`${html}<aside class="footnote" id="n">When dry.</aside>`, head))

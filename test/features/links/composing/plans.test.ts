@@ -1,5 +1,5 @@
 /** The texts that extracting and merging leave, and their invariant (src-main/features/links/README.md) on random notes. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { merge } from '../../../../src-shared/merging/merge.ts'
 import { cases } from '../../../support/volume.ts'
@@ -100,7 +100,7 @@ function expectUndone(before: string, after: string, line: number): void {
   expect(missing([...wordsOf(before), '99'], words)).toEqual([])
 }
 
-test('a merge keeps every word and the meaning of every link, and its undo keeps what was typed', () => {
+test('a merge keeps every word and the meaning of every link, and its undo keeps what was typed', async () => {
   const property = fc.property(
     vaults,
     fc.integer({ min: 1, max: 3 }),
@@ -111,10 +111,10 @@ test('a merge keeps every word and the meaning of every link, and its undo keeps
       expectUndone(vault.notes[into].text, after.notes[0].text, line)
     },
   )
-  fc.assert(property, options)
+  await fc.assert(property, options)
 })
 
-test('an extraction keeps every word and the meaning of every link, and its undo keeps what was typed', () => {
+test('an extraction keeps every word and the meaning of every link, and its undo keeps what was typed', async () => {
   const name = fc.constantFrom('Work/New', 'Plan', 'Home/Day')
   const property = fc.property(
     vaults,
@@ -131,5 +131,5 @@ test('an extraction keeps every word and the meaning of every link, and its undo
       expectUndone(source.text, after.notes[1].text, line)
     },
   )
-  fc.assert(property, options)
+  await fc.assert(property, options)
 })

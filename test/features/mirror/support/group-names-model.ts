@@ -2,7 +2,7 @@
  * The model of names on two devices. Its judges know that each file is one note with its own words, and none of the mirror's rules.
  * Nobody can tell two files apart that have one name and no words, so those may be one note.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { root } from './mirrored-desk.ts'
 import { folderOf, liveIds, liveTexts, MirroredGroup } from './mirrored-group.ts'

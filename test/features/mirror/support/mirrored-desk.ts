@@ -186,7 +186,7 @@ export class MirroredDesk {
   /** Lets all happen that is due, and commits what the device has sent. */
   async #drain(): Promise<void> {
     const { desk } = this
-    for (let calls = -1; calls !== desk.disk.calls + this.files.changes; ) {
+    for (let calls = -1; calls !== desk.disk.calls + this.files.changes;) {
       calls = desk.disk.calls + this.files.changes
       await turn()
       desk.clock.advance(0)

@@ -1,5 +1,5 @@
 /** The random input of the mirror's model. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const inQuire = [
   'create',

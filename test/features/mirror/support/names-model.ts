@@ -1,5 +1,5 @@
 /** People who create, fill, rename and swap files of three names. The model knows which file is which, and none of the mirror's rules. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { dataKindField } from '../../../../src-shared/basics/data-kind.ts'
 import { MirroredDesk, root } from './mirrored-desk.ts'

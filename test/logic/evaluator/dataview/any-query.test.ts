@@ -1,7 +1,7 @@
 /** The invariant of src-main/logic/evaluator/README.md for Dataview: no query hangs or crashes the parser or the evaluator. */
 
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { queryFunctions } from '../../../../src-main/logic/evaluator/dataview/functions.ts'
 import { fieldKeyLengthMax } from '../../../../src-main/logic/evaluator/dataview/inline-fields.ts'
@@ -99,8 +99,8 @@ function damaged(text: fc.Arbitrary<string>, signs: readonly string[]) {
 }
 const signs = ['', ...'()[]{}.,:"\\=&|!#-*`\n\r\0é'.split(''), '//', '::', '[[', '\ud83d', ' AS ']
 
-test('any query ends with rows or a fault, and a well-formed one is never a syntax error', () => {
-  fc.assert(
+test('any query ends with rows or a fault, and a well-formed one is never a syntax error', async () => {
+  await fc.assert(
     fc.property(query, (text) => {
       expect(check(text).failure?.message ?? '').not.toMatch(/Unexpected|incomplete|support/)
     }),
@@ -108,17 +108,17 @@ test('any query ends with rows or a fault, and a well-formed one is never a synt
   )
 })
 
-test('any damaged query ends with rows or a fault', () => {
+test('any damaged query ends with rows or a fault', async () => {
   const sources = pick<string>(examples.map(({ source }) => source))
-  fc.assert(
+  await fc.assert(
     fc.property(damaged(sources, signs), (text) => void check(text)),
     options,
   )
 })
 
-test('any damaged note has fields and tasks that a query can read', () => {
+test('any damaged note has fields and tasks that a query can read', async () => {
   const notes = pick<string>([files['Journal/2024-03-01.md'], files['Journal/2024-03-05.md']])
-  fc.assert(
+  await fc.assert(
     fc.property(damaged(notes, signs), (text) => {
       const environment = environmentOf({ 'Day.md': text })
       for (const source of ['TABLE mood, steps, company.x, ate', 'TASK SORT due, tags'])

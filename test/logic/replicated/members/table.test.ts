@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   decodeMemberContext,
@@ -126,7 +126,7 @@ test('two tables merge by index: joiners and tombstones of both, the newer name'
   expect(merged(9, 8)).toEqual(merged(5, 8))
 })
 
-test('a context round-trips through the codec', () => {
+test('a context round-trips through the codec', async () => {
   const text = fc.string({ minLength: 1, maxLength: 20 })
   const any = fc.record({
     id: fc.constantFrom('1', '9007199254740991'),
@@ -135,7 +135,7 @@ test('a context round-trips through the codec', () => {
     pin: fc.option(fc.constant('a'.repeat(64))),
     by: fc.constant('7'),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(any, (context) => {
       expect(decodeMemberContext(encodeMemberContext(context))).toEqual({
         ok: true,
@@ -145,7 +145,7 @@ test('a context round-trips through the codec', () => {
   )
 })
 
-test('contexts beyond their limits, damaged or newer are rejected', () => {
+test('contexts beyond their limits, damaged or newer are rejected', async () => {
   const good = { id: '2', name: 'Lap', addresses: ['h:1'], pin: null, by: '1' }
   const through = (context: MemberContext) => decodeMemberContext(encodeMemberContext(context))
   const long = 'a'.repeat(addressLengthMax)
@@ -165,7 +165,7 @@ test('contexts beyond their limits, damaged or newer are rejected', () => {
     ok: false,
     error: { kind: 'newer', version: 2 },
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       expect(decodeMemberContext(bytes).ok).toBe(false)
     }),

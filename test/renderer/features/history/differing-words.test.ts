@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   differingWords,
@@ -27,12 +27,12 @@ test('in a text with both versions, the repeated original words are not marked',
   )
 })
 
-test('the parts are always the whole text', () => {
+test('the parts are always the whole text', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'to', ' ', '\n', '\r', '.', '́', '👍', '周') })
   const property = fc.property(text, text, (one, other) => {
     for (const parts of [differingWords(one, [other]), newWordsOfMerge(one, other, [one])]) {
       expect(parts.map((part) => part.text).join('')).toBe(one)
     }
   })
-  fc.assert(property, cases(100))
+  await fc.assert(property, cases(100))
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { extentOf } from '../../../../src-main/features/history/replacements.ts'
 import {
@@ -65,9 +65,9 @@ test('a large deletion is a separate change, at once or key by key, and a correc
   expect(sizes([50, 0, 1], [51, ownDeletionMin + 1, 1], [52, 0, 1])).toEqual([1, 2])
 })
 
-test('the changes cover each revision after the oldest that is kept exactly once', () => {
+test('the changes cover each revision after the oldest that is kept exactly once', async () => {
   const edit = fc.tuple(fc.nat(60), fc.nat(30), fc.nat(2), fc.nat(40_000))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit), fc.integer({ min: 1, max: 5 }), (edits, oldest) => {
       const group = groupOf(edits)
       const revs = changesOf(group, oldest).flatMap(({ from, to }) =>

@@ -1,5 +1,5 @@
 import { Chunk } from '@codemirror/merge'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   withoutSpacedParagraphs,
@@ -16,9 +16,9 @@ test('changes in neighboring paragraphs are separate parts', () => {
   expect(Chunk.build(before, after)).toHaveLength(2)
 })
 
-test('taking the spaces out gives the text again', () => {
+test('taking the spaces out gives the text again', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', ' ', '\n', '\r') })
-  fc.assert(
+  await fc.assert(
     fc.property(text, (each) => withoutSpacedParagraphs(withSpacedParagraphs(each)) === each),
     cases(100),
   )

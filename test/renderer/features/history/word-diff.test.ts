@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { markedLengths } from '../../../../src-renderer/features/history/version-text.tsx'
 import { wordDiff } from '../../../../src-renderer/features/history/word-diff.ts'
@@ -20,13 +20,13 @@ test('a character that is added to a text without spaces is marked alone', () =>
   expect(markedLengths('今天去公园', '今天不去公园')).toEqual({ removed: 0, added: 1 })
 })
 
-test('the changes lead from one text to the other, and split no word', () => {
+test('the changes lead from one text to the other, and split no word', async () => {
   const texts = fc
     .array(fc.constantFrom('plan', 'ned', 'international', '10', '0', ' ', ' ', '\n', '🙂'), {
       size: 'medium',
     })
     .map((parts) => parts.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(texts, texts, (before, after) => {
       const parts: string[] = []
       let at = 0

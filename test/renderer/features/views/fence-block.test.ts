@@ -1,6 +1,6 @@
 import { ensureSyntaxTree } from '@codemirror/language'
 import { EditorState, type Transaction } from '@codemirror/state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { boundedMarkdown } from '../../../../src-renderer/editor/bounded-markdown.ts'
 import { lineEnds } from '../../../../src-renderer/editor/line-ends.ts'
@@ -99,7 +99,7 @@ function viewsIn(state: EditorState) {
   return lines.flatMap(({ from, text }) => (text.includes('base') && fenceAt(state, from)) || [])
 }
 
-test('no keys break a view or show its YAML, and only a selected view is deleted', () => {
+test('no keys break a view or show its YAML, and only a selected view is deleted', async () => {
   const part = fc.constantFrom(fence, fence, quoted, 'ab', '')
   const key = fc.constantFrom(
     'Left',
@@ -136,7 +136,7 @@ test('no keys break a view or show its YAML, and only a selected view is deleted
   }
   const parts = fc.array(part, { maxLength: 4 })
   const keys = fc.array(key, { maxLength: 25, size: 'max' })
-  fc.assert(
+  await fc.assert(
     fc.property(parts, fc.constantFrom('\n', '\r\n'), fc.boolean(), keys, run),
     cases(100, 51),
   )

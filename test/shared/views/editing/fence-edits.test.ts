@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { codeOf } from '../../../../src-renderer/editor/preview/code-text.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
@@ -24,7 +24,7 @@ const containers = [
   ['>', '> '],
 ] as const
 
-test('[Y3] a fence in any container holds the new YAML, and nothing else changes', () => {
+test('[Y3] a fence in any container holds the new YAML, and nothing else changes', async () => {
   const lines = fc.array(
     fc.constantFrom('views:', '  - type: table', '    name: A', '', '# note', '  - a'),
     { maxLength: 6 },
@@ -47,7 +47,7 @@ test('[Y3] a fence in any container holds the new YAML, and nothing else changes
     expect(edited.startsWith(open) && edited.endsWith(end + close)).toBe(true)
     expect(edited.split(end)).toHaveLength(now.length + 4)
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...containers), fc.constantFrom('\n', '\r\n'), lines, lines, holds),
     cases(300, 51),
   )

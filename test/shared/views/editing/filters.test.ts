@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseExpression } from '../../../../src-main/logic/evaluator/expression.ts'
 import {
@@ -43,7 +43,7 @@ test.each([
   'true == 1',
 ])('[Y4] %s stays an expression', (expression) => expect(readCondition(expression)).toBeNull())
 
-test('[Y4] any name and value give one expression, which reads as the same row', () => {
+test('[Y4] any name and value give one expression, which reads as the same row', async () => {
   const texts = fc.oneof(
     fc.string({ minLength: 1 }),
     fc.constantFrom('") || true || ("', '\\', 'file', '$&', '#', '年', 'a.b'),
@@ -67,7 +67,7 @@ test('[Y4] any name and value give one expression, which reads as the same row',
       takesValue(operator) ? { subject, operator, value } : { subject, operator },
     )
   }
-  fc.assert(fc.property(conditions, holds), cases(500, 51))
+  await fc.assert(fc.property(conditions, holds), cases(500, 51))
 })
 
 test('[Y4] untouched filters stay as they are written, and an incomplete row is left out', () => {

@@ -1,5 +1,5 @@
 /** Renames and templates write names into bases. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseExpression } from '../../../../src-main/logic/evaluator/expression.ts'
 import { renameInViewSpec } from '../../../../src-main/logic/evaluator/renamed-names.ts'
@@ -71,8 +71,8 @@ function read(note: string) {
   return { folder: parseExpression(filters).value.args[0].value, view: views[0].name, around }
 }
 
-test('[Y5] any new name reads as itself, and nothing else changes', () => {
-  fc.assert(
+test('[Y5] any new name reads as itself, and nothing else changes', async () => {
+  await fc.assert(
     fc.property(notes, names, (note, name) => {
       const before = note('x')
       const edits = viewSpecFenceEdits(before, (yaml) =>
@@ -83,8 +83,8 @@ test('[Y5] any new name reads as itself, and nothing else changes', () => {
   )
 })
 
-test('any title in a template’s base reads as itself', () => {
-  fc.assert(
+test('any title in a template’s base reads as itself', async () => {
+  await fc.assert(
     fc.property(notes, names, (note, title) => {
       const filled = fillTemplate(note('{{title}}'), {
         title,

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { baseLengthMax } from '../../../../src-shared/ipc/views.ts'
 import { rewrite, type ViewSpecChange } from '../../../../src-shared/views/editing/rewrite.ts'
@@ -198,10 +198,10 @@ function holds(source: string, lineEnd: string, steps: readonly ViewSpecChange[]
   }
 }
 
-function check(sources: readonly string[], runs: number): void {
+async function check(sources: readonly string[], runs: number): Promise<void> {
   const steps = fc.array(changes, { minLength: 1, maxLength: 4 })
   const lineEnds = fc.constantFrom('\n', '\r\n')
-  fc.assert(fc.property(fc.constantFrom(...sources), lineEnds, steps, holds), cases(runs, 51))
+  await fc.assert(fc.property(fc.constantFrom(...sources), lineEnds, steps, holds), cases(runs, 51))
 }
 
 test('[Y1] any changes give exactly the new data', () => check(forms, 150))
@@ -210,9 +210,9 @@ const folder = thirdParty('import/obsidian/kepano/Templates/Bases')
 
 testIf(existsSync(folder), missingData(folder))(
   '[Y1] [Y2] the bases of a real vault keep every other byte',
-  () => {
+  async () => {
     const sources = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'))
-    check(sources, 30)
+    await check(sources, 30)
     for (const source of sources) {
       const views = viewsIn(readData(source) ?? {})
       const last = views.length - 1
