@@ -78,6 +78,8 @@ test.each([
   ['windows-1251', 'Завтра нужно купить молоко и хлеб, а потом позвонить маме.', 'en'],
   ['gbk', '这是我的笔记，明天要去买牛奶和面包，然后给妈妈打电话。', 'en'],
   ['shift_jis', 'これは私のノートです。明日は牛乳とパンを買います。', 'en'],
+  // It has bytes that Windows-1253, the first guess, lacks.
+  ['shift_jis', '会議は、月曜日です。', 'en'],
 ])('decodes %s: %s', (encoding, text, language) => {
   expect(decodeText(iconv.encode(text, encoding), language)?.text).toBe(text)
 })
@@ -171,6 +173,15 @@ test.each([
     expect(Object.keys(alone.files)).toEqual([`${name}/a.md`])
   },
 )
+
+test('offers no code page that lacks a byte of a name', async () => {
+  const offered = async (name: string) =>
+    (await read('a.zip', explorerZip('cp850', { [name]: '' }))).codePage?.choices.map(
+      (choice) => choice.name,
+    )
+  expect(await offered('Größe.md')).toContain('windows-1252')
+  expect(await offered('Müller.md')).not.toContain('windows-1252')
+})
 
 test('guesses from the names alone, says when it is unsure, and follows a choice', async () => {
   expect(

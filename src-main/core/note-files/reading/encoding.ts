@@ -42,6 +42,11 @@ export function decodeText(bytes: Uint8Array, language: string, declared = ''): 
   return mostlyUtf8(latin1) ?? as(guessEncoding(buffer, latin1, language))
 }
 
+/** A byte that the encoding lacks becomes U+FFFD, which shows a wrong guess. iconv-lite, like a browser, gives a control character for some. */
+export function decodeMarkingGaps(bytes: Uint8Array, encoding: string): string {
+  return iconv.decode(Buffer.from(bytes), encoding).replace(/[\x80-\x9f]/g, '\ufffd')
+}
+
 /** Browsers and editors read these names as the larger Windows encodings. */
 function supersetOf(name: string): string {
   if (/^(iso-?8859-1|latin1|(us-)?ascii)$/i.test(name)) return 'Windows-1252'
@@ -91,7 +96,7 @@ function guessEncoding(buffer: Buffer, latin1: string, language: string): string
   const guesses = analyse(buffer.subarray(0, guessedBytesMax))
   const guess = guesses.find(({ name }) => {
     if (/^UTF|2022|ASCII/.test(name) || latinEncodings.test(name) !== isLatin) return false
-    return iconv.encodingExists(name) && !iconv.decode(buffer, name).includes('\ufffd')
+    return iconv.encodingExists(name) && !decodeMarkingGaps(buffer, name).includes('\ufffd')
   })
   if (guess === undefined || (isLatin && (high < 10 || guess.confidence < confidenceMin)))
     return 'Windows-1252'

@@ -3,6 +3,7 @@
 import iconv from 'iconv-lite'
 import { msg } from '../../../../src-shared/i18n/translate.ts'
 import type { CodePageGuess } from '../../../../src-shared/ipc/imports.ts'
+import { decodeMarkingGaps } from '../../../core/note-files/reading/encoding.ts'
 import { percentDecoded } from '../text/rewriting.ts'
 
 interface CodePage {
@@ -99,7 +100,7 @@ export function isDoubleByte(name: string): boolean {
 }
 
 export function decodeName(raw: Uint8Array, codePage: string): string {
-  return iconv.decode(Buffer.from(raw), codePage)
+  return decodeMarkingGaps(raw, codePage)
 }
 
 /** Names that are looked at. */
