@@ -71,6 +71,8 @@ function defineFiles(name: string, include: string[], exclude: string[] = []) {
       expect: { poll: { timeout: 60_000 } },
       setupFiles,
       pool: 'forks',
+      // Node's own `localStorage` prints a warning when a test replaces it.
+      execArgv: ['--no-experimental-webstorage'],
       ...moduleCache,
     },
   }
