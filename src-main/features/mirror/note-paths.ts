@@ -40,17 +40,19 @@ export function mirrorPaths<N extends NamedNote>(
   ofAttachments: readonly string[] = [],
 ): ExportPath<N>[] {
   const byNote = new Map<NoteId, OwnedPath[]>()
-  const owners = new Map<string, NoteId>()
+  const byFoldedPath = new Map<string, OwnedPath[]>()
   for (const each of owned) {
+    pushTo(byFoldedPath, foldCase(each.path), each)
     // Two files may differ only in case, but a former path is not taken up again beside such a one.
-    const owner = owners.get(foldCase(each.path)) ?? each.noteId
-    owners.set(foldCase(each.path), owner)
+    const owner = byFoldedPath.get(foldCase(each.path))?.[0]?.noteId
     if (!each.isFormer || owner === each.noteId) pushTo(byNote, each.noteId, each)
   }
   const kept: ExportPath<N>[] = []
   const others: N[] = []
   for (const note of notes) {
-    const path = keptPath(note, byNote.get(note.id) ?? [], isNamedByText(note.id))
+    const own = byNote.get(note.id) ?? []
+    const path =
+      keptPath(note, own, isNamedByText(note.id)) ?? respelledPath(note, own, byFoldedPath)
     if (path === null) others.push(note)
     else kept.push({ path, note })
   }
@@ -100,14 +102,26 @@ function keptPath(
       ((folderOf(path) === folderOf(preferred) || notebookOfPath(path) === note.notebook) &&
         ((isNamedByText && title === note.title) || hasNameOf(path, preferred))),
   )
-  if (fitting !== undefined) {
-    // [I10] A note that has taken over its duplicate's file gives up a numbered one.
-    const isNumbered = fitting.address === undefined && hasNameOf(fitting.path, preferred)
-    const hasPreferred = owned.some(({ path, isFormer }) => path === preferred && !isFormer)
-    return isNumbered && hasPreferred ? preferred : fitting.path
-  }
-  // A rename that changes only upper and lower case.
-  return owned.some(({ path }) => foldCase(path) === foldCase(preferred)) ? preferred : null
+  if (fitting === undefined) return null
+  // [I10] A note that has taken over its duplicate's file gives up a numbered one.
+  const isNumbered = fitting.address === undefined && hasNameOf(fitting.path, preferred)
+  const hasPreferred = owned.some(({ path, isFormer }) => path === preferred && !isFormer)
+  return isNumbered && hasPreferred ? preferred : fitting.path
+}
+
+/** After a rename that changes only upper and lower case. Null also if another note has a file of that name, in any spelling. */
+function respelledPath(
+  note: NamedNote,
+  own: readonly OwnedPath[],
+  byFoldedPath: ReadonlyMap<string, readonly OwnedPath[]>,
+): string | null {
+  if (own.length === 0) return null
+  const preferred = preferredPath(note)
+  const alike = byFoldedPath.get(foldCase(preferred)) ?? []
+  const isTaken = alike.some(
+    ({ noteId, path, isFormer }) => noteId !== note.id && (!isFormer || path === preferred),
+  )
+  return !isTaken && alike.some((each) => own.includes(each)) ? preferred : null
 }
 
 /** Whether the name is the preferred one, but for a number or for characters that some systems reject. */

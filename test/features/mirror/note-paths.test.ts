@@ -44,3 +44,21 @@ test('[I6] only a change of a note in Quire changes its path, and no path change
   }
   await fc.assert(fc.property(fc.array(step, { maxLength: 30, size: 'max' }), run), cases(500))
 })
+
+test('[I6] beside files that differ only in case, no rename gives two notes one path', async () => {
+  const spellings = ['Plan', 'plan', 'PLAN', 'pLan']
+  const found = fc.shuffledSubarray(spellings, { minLength: 1 })
+  const renames = fc.array(fc.constantFrom(...spellings), { maxLength: 4 })
+  const holds = (titles, renamed) => {
+    const owned = titles.map((title) => ({ path: `${title}.md`, noteId: title, title }))
+    const notes = titles.map((id, at) => {
+      const title = renamed[at] ?? id
+      return { id, title, notebook: null, body: '', origin: null, createdAt: id }
+    })
+    const placed = mirrorPaths(notes, owned, () => false)
+    expect(new Set(placed.map(({ path }) => path)).size).toBe(notes.length)
+    for (const { path, note } of placed)
+      if (note.title === note.id || notes.length === 1) expect(path).toBe(`${note.title}.md`)
+  }
+  await fc.assert(fc.property(found, renames, holds), cases(200))
+})
