@@ -265,6 +265,9 @@ export class Incoming {
       const leave = async (id: NoteId, from: string) => {
         // One by one, to tell which file was rejected.
         if (!isMoved) await session.notes.move(moveOf(each))
+        // After a crash, only a record would lead from the file to a note in Trash.
+        if (!session.layout.notePaths.has(id) && !session.records.contents.has(file.path))
+          await recordMove(session, each)
         if (session.records.contents.get(from)?.noteId === id) await session.forget(from)
         return true
       }

@@ -137,7 +137,7 @@ export async function takeNoteFile(
   return true
 }
 
-/** [I15] The note has moved with its file, which has become unreadable since. Without a record there, it would get a second file. */
+/** Records a move without reading the file. [I15] Without that, a note whose moved file has become unreadable would get a second one. */
 export async function recordMove(
   { records, layout }: Session,
   { file: { path, inode }, noteId, movedFrom }: Identified,

@@ -85,8 +85,5 @@ async function run(steps): Promise<void> {
 test(
   '[I7] [I13] a canvas stays one readable note, and a save loses no card or word without a conflict',
   { timeout: 3_600_000 },
-  () =>
-    fc.assert(fc.property(fc.array(step, { minLength: 3, maxLength: 10 }), run), {
-      ...cases(25),
-    }),
+  () => fc.assert(fc.property(fc.array(step, { minLength: 3, maxLength: 10 }), run), cases(25)),
 )

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { test } from 'vitest'
-import { cases } from '../../support/volume.ts'
+import { cases, scaledList } from '../../support/volume.ts'
 import { Model } from './support/model.ts'
 import { cloudSteps, disk, steps } from './support/model-steps.ts'
 
@@ -13,9 +13,7 @@ test.for([
 ] as const)('%s', { timeout: 3_600_000 }, ([, input]) =>
   fc.assert(
     fc.property(disk, input, (kind, all) => Model.run(kind, all)),
-    {
-      ...cases(100),
-    },
+    cases(100),
   ),
 )
 
@@ -27,3 +25,14 @@ test.for(Object.entries(found))('%s', ([, { kind, steps }]) =>
     steps.map(([op, a, b, ms, race, cloud]) => ({ op, a, b, ms, race, cloud })),
   ),
 )
+
+test.for(
+  scaledList(
+    Array.from({ length: 40 }, (_, call) => call),
+    20,
+  ),
+)('a note goes to Trash as its file moves, and stays one note after a crash at call %i', (call) => {
+  const step = (op: string, b: number, ms = 0) => ({ op, a: 0, b, ms, race: 0 })
+  const before = [step('new', 6), step('move', 5), step('trash', 0, 500)]
+  return Model.run('sensitive', [...before, step('crash', call), step('create', 0, 2_500)])
+})

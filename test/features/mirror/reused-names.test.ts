@@ -217,8 +217,6 @@ test(
       fc.property(fc.constantFrom(...newFiles), nameSteps, ([, ending, textWith], steps) =>
         NamesModel.run(ending, textWith, steps),
       ),
-      {
-        ...cases(40),
-      },
+      cases(40),
     ),
 )
