@@ -41,6 +41,8 @@ export class Incoming {
   readonly scanner: Scanner
   /** For each missing file that may have moved to an unread one, the paths of those. */
   #moved = new Map<string, readonly string[]>()
+  /** For each path that differs from its record, the last file that a scan found there. */
+  #lastFound = new Map<string, FoundFile | null>()
   /** The runaway that waits for the user: its number of notes, and the differences that it consists of. */
   held: { readonly notes: number; readonly differences: string } | null = null
 
@@ -73,6 +75,9 @@ export class Incoming {
     const began = this.#clock.now()
     const differences = await this.#afterConversions(await this.scanner.scan())
     const lookedMs = this.#clock.now() - began
+    this.#lastFound = new Map(
+      differences.map(({ path, file }) => [path, file ?? this.#lastFound.get(path) ?? null]),
+    )
     const signature = differences.map(({ path, file }) => `${path} ${file?.stamp}`).join('\n')
     if (!isConfirmed && this.held?.differences === signature) return lookedMs
     const missing = differences.flatMap(({ path, file }) => (file === null ? [path] : []))
@@ -186,7 +191,8 @@ export class Incoming {
 
   /**
    * [I15] Returns a search for the unread files at other paths that a recorded file may be: those that have its inode, its size and
-   * time, or its name. One that had them at the last scan still counts, because a save may have replaced it since.
+   * time, or its name. One that had them at the last scan still counts, because a save may have replaced it since. A save may also
+   * have replaced the recorded file before it moved.
    */
   #movedToUnread(
     differences: readonly Difference[],
@@ -201,7 +207,10 @@ export class Incoming {
     for (const path of this.scanner.leftOut.keys())
       if (!contents.has(path)) for (const sign of signsOf(path)) pushTo(signs, sign, path)
     return (from) => {
-      const alike = signsOf(from, contents.get(from)).flatMap((sign) => signs.get(sign) ?? [])
+      const own = [contents.get(from), this.#lastFound.get(from)].flatMap((file) =>
+        signsOf(from, file),
+      )
+      const alike = own.flatMap((sign) => signs.get(sign) ?? [])
       const places = new Set([...alike, ...(this.#moved.get(from) ?? [])])
       return [...places].filter(
         (to) => to !== from && (isUnread(to) || this.scanner.isUnreadable(to)),

@@ -57,6 +57,8 @@ export class Model {
   #hasBlindSpot = false
   /** Nothing tells that an unreadable file was moved and then replaced, unless the running mirror saw it in between. */
   #hasReplacedMove = false
+  /** Notes whose file was replaced since the mirror last settled, and whether it has moved after that. */
+  readonly #replaced = new Map<string, boolean>()
   #crashIn = 0
   #race: { calls: number; run(): void } | null = null
 
@@ -144,6 +146,8 @@ export class Model {
     const inode = files.inode(`${root}/${target}`)
     const isBlind = cloud === 'all' || cloud === 'folder'
     if (target === '' || inode === undefined || (isBlind && this.#unseen.size > 0)) return
+    // With a new inode, time and name, an unreadable file has nothing in common with its record.
+    if (this.#replaced.get(idIn(this.#text(path)))) return
     if (op.endsWith('by rename') && this.#unseen.has(idIn(this.#text(path)))) {
       const isListed = this.#device.mirror.status?.skipped.some((file) => file.path === path)
       if (!isListed || this.#crashIn > 0) return
@@ -154,6 +158,14 @@ export class Model {
     this.#hasBlindSpot ||= isBlind
     if (cloud === 'soon') this.#leaving = { reads: 1 + (b % 3), inode, code }
     else inode.unreadable = { part: cloud === 'all' ? 'all' : 'content', code }
+  }
+
+  /** Only a running mirror that has seen the unreadable replacement can follow it. */
+  #beforeMoveOfReplaced(id: string, path: string): void {
+    this.#replaced.set(id, true)
+    const isListed = this.#device.mirror.status?.skipped.some((file) => file.path === path)
+    if (isListed && this.#crashIn <= 0) this.#hasReplacedMove = true
+    else this.#download()
   }
 
   #download(): void {
@@ -295,6 +307,7 @@ export class Model {
           if (!isFree() && fresh.toLowerCase() !== path.toLowerCase()) return
           if (fresh !== path && files.inode(`${root}/${fresh}`) !== files.inode(at) && !isFree())
             return
+          if (this.#replaced.has(id)) this.#beforeMoveOfReplaced(id, path)
           this.trace.push(`  mv ${path} ${fresh}`)
           files.makeFolder(`${root}/${pick(folders, b)}`.replace(/\/$/, ''))
           this.#unseen.add(id)
@@ -323,6 +336,8 @@ export class Model {
     if (other !== idIn(text)) this.#unseen.add(idIn(text))
     this.#overwrite(path, text)
     this.#saved(text, from)
+    if (byRename && other !== undefined)
+      this.#replaced.set(other, this.#replaced.get(other) ?? false)
     if (byRename) files.remove(at)
     files.save(at, text, mtimeMs)
     this.#touched = path
@@ -359,6 +374,7 @@ export class Model {
     await this.#device.settle()
     this.#unseen.clear()
     this.#held.clear()
+    this.#replaced.clear()
     this.trace.push(
       `  settled: ${this.#device.files.paths(root).map((path) => `${path}=${idIn(this.#text(path))}`)}`,
     )
