@@ -55,7 +55,7 @@ const observed: Observed = {
   texts,
   scans,
   mapLookups,
-  scripts: await document.getJSActions(),
+  scripts: Object.fromEntries((await document.getJSActions()) ?? []),
   compiled,
   addedToAllObjects: Object.getOwnPropertyNames(Object.prototype).filter(
     (name) => !inherited.includes(name),

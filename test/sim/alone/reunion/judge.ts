@@ -96,10 +96,10 @@ export class Judge {
   /**
    * A device has each last text whole or not at all, and an author has its own. Another may lag behind its group. `hasRestarted`: some
    * device has, and may have forgotten how far the log is committed. Whoever learns from it then lags too, and shows a waiting last text
-   * on top of that: its own, or the one that it carries.
+   * on top of that: its own, or the one that it carries. An author whose later versions wait again shows those too.
    */
   mayShow(role: Role, text: string, hasRestarted = false): boolean {
-    const { base, sides } = this.note
+    const { base, sides, kind } = this.note
     const own = sides.find(({ author }) => author === role)
     const committed = sides.flatMap((side) =>
       side.wasCommitted ? side.versions.map((each) => each.text) : [],
@@ -108,9 +108,16 @@ export class Judge {
       ? [this.#lastOf(own)]
       : [base, ...committed, ...sides.map((side) => this.#lastOf(side))]
     if (unmerged.includes(text) || this.#merges.some((each) => each.text === text)) return true
-    const waiting = (own ? [own] : sides).find(({ wasCommitted }) => !wasCommitted)
+    const waiting = sides.find(({ wasCommitted }) => !wasCommitted)
     if (waiting === undefined || !hasRestarted) return false
-    return committed.some((each) => this.#merge(each, this.#lastOf(waiting)).text === text)
+    return committed.some((each) => {
+      const lagging = this.#merge(each, this.#lastOf(waiting)).text
+      if (!own?.wasCommitted) return lagging === text
+      const last = this.#lastOf(own)
+      return [merge(each, lagging, last, kind), merge(each, last, lagging, kind)].some(
+        (merged) => merged.text === text,
+      )
+    })
   }
 
   /** Null: the note has ended as it must. */
