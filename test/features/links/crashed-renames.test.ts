@@ -21,9 +21,11 @@ class World extends Home {
     super.crash(machine, 1)
   }
 
-  static on(disks: readonly LyingDisk[], worldSeed: number): World {
+  static on(disks: readonly LyingDisk[], worldSeed: number, laterMs = 3_600_000): World {
     const world = new World(worldSeed)
     world.optionsOf = () => ({})
+    // Each world starts at one date. A file that is added again in the millisecond of its first addition would count as a repeat [F3].
+    world.wallOffMs = () => laterMs
     world.host.disk = disks[0].copy()
     for (const disk of disks.slice(1)) world.add(disk.copy())
     return world
@@ -122,7 +124,7 @@ async function vaultOf(world: World) {
 
 /** The disks of one device, and those of a group of two, which uses the replicated rename entry. */
 async function prepare() {
-  const world = World.on([new LyingDisk()], seed)
+  const world = World.on([new LyingDisk()], seed, 0)
   await world.settle()
   const vault = vaultWith(before)
   const ids: string[] = []
