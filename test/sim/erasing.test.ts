@@ -20,6 +20,10 @@ test('a history file that a kill has left unfinished is erased too', async () =>
   await play(910267)
 })
 
+test('a word that is added as the deletion arrives is rescued', async () => {
+  await play(1893597595)
+})
+
 test.each(newSeeds(60))('new seed %i: erasing costs no other word', async (seed) => {
   await play(seed)
 })

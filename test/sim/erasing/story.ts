@@ -90,7 +90,11 @@ class Story {
     const last = note.words.findLast(({ writer }) => writer === on)
     if (last !== undefined && documents.pending(note.id) !== null) last.mayShareVersion = true
     if (on.isPhone) await on.typeIn(note.id, (before) => `${before}\n${text}`)
-    else await on.call('POST /v1/notes/{id}/append', { id: note.id, text })
+    else
+      await on.call('POST /v1/notes/{id}/append', { id: note.id, text }).catch((error) => {
+        // The deletion may arrive while the request waits. The word must then be in the new note.
+        if (!error.message.includes('saved as a new note')) throw error
+      })
     note.words.push({ text, writer: on, mayShareVersion: on.isPhone })
   }
 
