@@ -58,8 +58,13 @@ export function chooseBase(
   const isEqual = parts.map((part) => part === savedPart)
   const index = closestSafe(counts, save, floor.index, isEqual)
   const appendedTo = texts.findLastIndex(isBegun)
-  if (appendedTo >= floor.index && surplus(counts[index]?.words ?? save.words, save.words) > 0)
-    return { index: appendedTo, isUnsure: false }
+  const [closest = save, begun = save] = [counts[index], counts[appendedTo]]
+  if (appendedTo >= floor.index && surplus(closest.words, save.words) > 0) {
+    // [I12] Words that are back are judged by `baseIfTypedAgain`, which needs the text that had them.
+    const isBack =
+      mayUndo && index < appendedTo && bringsBack(closest.words, begun.words, save.words)
+    return { index: isBack ? index : appendedTo, isUnsure: false }
+  }
   const isUnsure = floor.isUnsure && texts[index]?.text !== saved
   if (index === last && texts[last]?.isRead && !isUnsure) {
     // A second editor may have made the same small change as the first, without seeing the rest.
@@ -71,6 +76,9 @@ export function chooseBase(
     return { index, isUnsure: lacksMost && dropsLines(seen, latest, savedPart) }
   }
   if (index === last || !mayUndo) return { index, isUnsure }
+  // A merge from the older text could only put repeated lines in another order.
+  if (onlyAddsNewLines(parts[index] ?? '', parts[last] ?? '', savedPart))
+    return { index: last, isUnsure: false }
   if (texts.slice(index + 1).every(({ isRead }) => isRead))
     return {
       index: last,
@@ -97,9 +105,7 @@ export function baseIfTypedAgain(
   const at = later.findLastIndex((words) => !exceeds(words))
   const newest = later[at]
   if (newest === undefined) return null
-  const isBack = ([word, count]: [string, number]) =>
-    Math.min(count, save.get(word) ?? 0) > (newest.get(word) ?? 0)
-  return [...old].some(isBack) ? index + 1 + at : null
+  return bringsBack(old, newest, save) ? index + 1 + at : null
 }
 
 /** Whether the save ends within a line and lacks further lines, as when its writer has stalled or failed. */
@@ -195,6 +201,20 @@ function closestSafe(
       : distance(words, save.words) + distance(pairs, save.pairs) + distance(marks, save.marks),
   )
   return distances.indexOf(Math.min(...distances))
+}
+
+/** Whether the save has all lines of `last` in their order, and no word or line that `seen` has lost since. */
+function onlyAddsNewLines(seen: string, last: string, saved: string): boolean {
+  const lines = last.split('\n')
+  const found = saved.split('\n').reduce((at, line) => (line === lines[at] ? at + 1 : at), 0)
+  const countLines = (text: string) => countsOf(text.split('\n'))
+  const hasBack = (count: (text: string) => WordCounts) =>
+    bringsBack(count(seen), count(last), count(saved))
+  return found === lines.length && !hasBack(countWords) && !hasBack(countLines)
+}
+
+function bringsBack(old: WordCounts, now: WordCounts, save: WordCounts): boolean {
+  return [...old].some(([key, count]) => Math.min(count, save.get(key) ?? 0) > (now.get(key) ?? 0))
 }
 
 /** Whether the save lacks lines that were saved since `seen`, other than by going on typing in them or correcting them. */

@@ -34,6 +34,11 @@ test.for([
   ['with a new one', takenBack, ['milk', 'eggs', 'jam']],
   ['after an ordinary deletion', deleted, ['milk', 'eggs', 'jam']],
   ['with a new one elsewhere', takenBack, ['jam', 'milk', 'eggs']],
+  [
+    'at the end, after two deletions',
+    [['milk', 'salt', 'eggs'], ...deleted],
+    ['milk', 'jam', 'eggs'],
+  ],
   ['alone', takenBack, ['milk', 'eggs']],
 ])('a line that is typed again %s stays, and a conflict shows it', async ([, versions, saved]) => {
   expect(await savedAfter(versions, saved)).toEqual({ text: textOf(saved), conflicts: ['- eggs'] })
@@ -54,6 +59,13 @@ test('a save that has the words added since the deletion needs no conflict', asy
 test('a save that lacks the words added with the deletion is stale, and the line stays deleted', async () => {
   const result = await savedAfter([deleted[0], ['tea', 'milk']], ['milk', 'eggs', 'jam'])
   expect(result).toEqual({ text: textOf(['tea', 'milk', 'jam']), conflicts: [] })
+})
+
+test('a save that only adds new lines keeps the order of a line that has moved', async () => {
+  const versions = ['milk tea eggs', 'milk tea eggs milk', 'milk eggs milk', 'eggs milk']
+  const saved = ['eggs', 'jam', 'milk', '6 eggs', 'salt']
+  const lists = versions.map((items) => [...items.split(' '), 'salt'])
+  expect(await savedAfter(lists, saved)).toEqual({ text: textOf(saved), conflicts: [] })
 })
 
 test('lines added to the current file all stay, and an old file returns none without a conflict', async () => {
