@@ -3,8 +3,11 @@ import { merge } from '../../../../src-shared/merging/merge.ts'
 import { isRunCountGiven, seedRange } from '../../../support/volume.ts'
 import { kinds, routineOf } from './routines.ts'
 
-/** Equal tasks in and outside a quote; a first date beside a reworded namesake; two rules for a task that was deleted. */
-const found = [700_632, 702_749, 703_259]
+/**
+ * Equal tasks in and outside a quote; a first date beside a reworded namesake; two rules for a task that was deleted; a new time
+ * beside a check that was taken back.
+ */
+const found = [700_632, 702_749, 703_259, 1_893_597_911]
 
 test.each(kinds)('[M6] two or three devices %s apart', (kind) => {
   const chosen = [...seedRange(450), ...found].filter((seed) => kinds[seed % kinds.length] === kind)
