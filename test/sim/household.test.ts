@@ -17,6 +17,7 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['a desktop never learns of a commit that the carrier forgets', 18, ['last moments', 'forks']],
   ['the same desktop then loses its vote, and meets no majority', 12, ['last moments', 'forks']],
   ['a desktop with offline edits catches up to a change of members', 942751610, ['meetings']],
+  ['a restored desktop advises a code again after a canceled pairing', 1893597556, ['relinks']],
 ]
 
 async function play(seed: number) {

@@ -114,8 +114,9 @@ export class AdditionQueue {
     }
   }
 
+  /** Whether a device with this key may still be calling about its addition. */
   hasKey(pin: string): boolean {
-    return this.#entries.all.some(({ peer }) => peer.pin === pin)
+    return this.#entries.all.some(({ peer, stage }) => peer.pin === pin && stage !== 'closed')
   }
 
   /** The name of the host that this device waits for; null if it does not wait. */
