@@ -28,6 +28,8 @@ export interface ChosenBase {
   readonly index: number
   /** The program may not have seen all of it, so what the save removes must be listed as a conflict. */
   readonly isUnsure: boolean
+  /** [I12] An earlier text that the save may have started from instead. */
+  readonly staleIndex?: number
 }
 
 /** A text was seen if the save has more than this share of what was new in it. */
@@ -58,13 +60,8 @@ export function chooseBase(
   const isEqual = parts.map((part) => part === savedPart)
   const index = closestSafe(counts, save, floor.index, isEqual)
   const appendedTo = texts.findLastIndex(isBegun)
-  const [closest = save, begun = save] = [counts[index], counts[appendedTo]]
-  if (appendedTo >= floor.index && surplus(closest.words, save.words) > 0) {
-    // [I12] Words that are back are judged by `baseIfTypedAgain`, which needs the text that had them.
-    const isBack =
-      mayUndo && index < appendedTo && bringsBack(closest.words, begun.words, save.words)
-    return { index: isBack ? index : appendedTo, isUnsure: false }
-  }
+  if (appendedTo >= floor.index && surplus(counts[index]?.words ?? save.words, save.words) > 0)
+    return { index: appendedTo, isUnsure: false, staleIndex: Math.min(index, appendedTo) }
   const isUnsure = floor.isUnsure && texts[index]?.text !== saved
   if (index === last && texts[last]?.isRead && !isUnsure) {
     // A second editor may have made the same small change as the first, without seeing the rest.

@@ -230,7 +230,8 @@ async function findSaveBase(
   const ofDrawing = chooseDrawingBase(entries, text, mayUndo)
   const chosen = ofDrawing ?? chooseBase(entries, text, mayUndo)
   // A save that equals an older text is applied as it is, but may come from a program that has not reloaded.
-  const older = same !== undefined && chosen.isUnsure ? entries.indexOf(same) : chosen.index
+  const { staleIndex = chosen.index } = chosen
+  const older = same !== undefined && chosen.isUnsure ? entries.indexOf(same) : staleIndex
   const newer = mayUndo && !ofDrawing ? baseIfTypedAgain(entries, older, text) : null
   const base = entries[Math.max(newer ?? 0, chosen.index)] ?? last
   const staleText = newer === null ? undefined : entries[older]?.text
