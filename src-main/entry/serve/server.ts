@@ -1,7 +1,6 @@
 import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { getRequestListener } from '@hono/node-server'
 import { Hono } from 'hono'
 import type { Device } from '../../app/device/open-device.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
@@ -11,6 +10,7 @@ import { serveAsset } from './assets.ts'
 import { type Connections, connectionsMax, limitConnections } from './connections.ts'
 import { checkBearer, checkOrigin, type GateVerdict, pathOf } from './gate.ts'
 import { PageKeys } from './page-keys.ts'
+import { requestListener } from './request-listener.ts'
 import { type Api, addRoutes } from './routes.ts'
 import { closeSilentConnections } from './silent-connections.ts'
 import { windowSockets } from './window-socket.ts'
@@ -79,7 +79,7 @@ export function createChannelServer(device: Device, token: string): Server {
     connections: limitConnections(),
   })
   // Electron's protocol handlers need the real Request and Response.
-  const handler = getRequestListener(app.fetch, { overrideGlobalObjects: false })
+  const handler = requestListener(app.fetch, { overrideGlobalObjects: false })
   // Only this user can connect, and an import from a slow disk may take hours.
   return createServer({ requestTimeout: 0 }, handler)
 }
@@ -92,7 +92,7 @@ async function listen(app: Api, { port, log }: Options, connections: Connections
     connectionsCheckingInterval: timeoutCheckMs,
   }
   const hostname = '127.0.0.1'
-  const handler = getRequestListener(app.fetch, { hostname })
+  const handler = requestListener(app.fetch, { hostname })
   const server = createServer(serverOptions, (request, response) => {
     if (connections.admitRequest(request.socket, response)) void handler(request, response)
   })

@@ -7,7 +7,7 @@ import { createServer as createHttpServer, type IncomingMessage } from 'node:htt
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { TLSSocket } from 'node:tls'
-import { getRequestListener, type HttpBindings } from '@hono/node-server'
+import type { HttpBindings } from '@hono/node-server'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
@@ -19,6 +19,7 @@ import type {
 } from '../../../features/guests/phones/listener-port.ts'
 import { headerBytesMax } from '../../../network/transport/limits.ts'
 import { pathOf } from '../gate.ts'
+import { requestListener } from '../request-listener.ts'
 import { phoneAsset } from './phone-assets.ts'
 import { PhoneConnections, type Stranger } from './phone-connections.ts'
 import { manifestPath, nameManifest } from './phone-manifest.ts'
@@ -65,7 +66,7 @@ class Listener implements PhoneListener {
     this.#request = request
     this.#site = site
     this.#connections = new PhoneConnections(request.clock)
-    const respond = getRequestListener(
+    const respond = requestListener(
       (fetched, bindings) => this.#respond(fetched, (bindings as HttpBindings).incoming),
       // Electron's protocol handlers need the real Request and Response.
       { overrideGlobalObjects: false },
