@@ -561,7 +561,9 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/features/guests',
       'src-main/network',
       'src-main/storage/host/local-hosts.ts',
-      ...['assets', 'gate', 'phone-setup'].map((name) => `src-main/entry/serve/${name}.ts`),
+      ...['assets', 'gate', 'phone-setup', 'request-listener'].map(
+        (name) => `src-main/entry/serve/${name}.ts`,
+      ),
     ],
     packages: ['@hono/node-server', 'ws', 'node:*'],
   },
