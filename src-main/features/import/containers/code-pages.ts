@@ -99,10 +99,6 @@ export function isDoubleByte(name: string): boolean {
   return codePages.some((page) => page.name === name && !(page.usual instanceof RegExp))
 }
 
-export function decodeName(raw: Uint8Array, codePage: string): string {
-  return decodeMarkingGaps(raw, codePage)
-}
-
 /** Names that are looked at. */
 const sampleNamesMax = 200
 /** A reading that scores less than this above another one is not sure. */
@@ -121,7 +117,7 @@ export function guessCodePage(
     .toLowerCase()
   const letters = new Set(evidence)
   const readings = codePages.map((page, rank) => {
-    const names = rawNames.slice(0, sampleNamesMax).map((raw) => decodeName(raw, page.name))
+    const names = rawNames.slice(0, sampleNamesMax).map((raw) => decodeMarkingGaps(raw, page.name))
     const all = names.flatMap((name) => name.split(/[\0-@[-`{-\x7f]+/))
     const words = [...new Set(all.filter((word) => /\P{ASCII}/u.test(word)))]
     const mean = (score: (word: string) => number): number =>

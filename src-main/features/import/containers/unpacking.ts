@@ -10,6 +10,7 @@ import {
 } from '../../../../src-shared/notes/file-names.ts'
 import { exportName, joinPath, normalizePath } from '../../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import { decodeMarkingGaps } from '../../../core/note-files/reading/encoding.ts'
 import { type RejectedFile, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import { archiveName, exportArchive, exportPart } from '../archive-names.ts'
 import { type InputEntry, Unreadable } from '../importer.ts'
@@ -22,7 +23,7 @@ import {
   unconfirmedGrowthMax,
 } from '../limits.ts'
 import { headOf } from '../text/reading.ts'
-import { decodeName, guessCodePage, isDoubleByte } from './code-pages.ts'
+import { guessCodePage, isDoubleByte } from './code-pages.ts'
 import { containerKind, ImportRejectedError, type ListedEntry, storedEntry } from './listing.ts'
 import type { ByteRange, Scratch } from './scratch.ts'
 import { gunzip, listTar } from './tar.ts'
@@ -177,7 +178,8 @@ export class Unpacking {
     return entries.map((entry) => {
       // Double-byte names are sometimes valid UTF-8 by chance.
       if (!entry.rawName || !(isLegacy(entry) || isDoubleByte(guess.used))) return entry
-      return { ...entry, path: withSlashes(decodeName(entry.rawName, guess.used), entry.isUnix) }
+      const name = decodeMarkingGaps(entry.rawName, guess.used)
+      return { ...entry, path: withSlashes(name, entry.isUnix) }
     })
   }
 
