@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest'
-import { sideOf } from '../../../src-main/core/notes/diverged/note-side.ts'
+import { expect, test, vi } from 'vitest'
+import { type NoteSide, sideOf } from '../../../src-main/core/notes/diverged/note-side.ts'
+import { LostLog } from '../../../src-main/features/guests/fork/lost-log.ts'
 import { lostParcels } from '../../../src-main/features/guests/fork/lost-parcels.ts'
 import { openDocument } from '../../../src-main/logic/edits/opening.ts'
 import { receive } from '../../../src-main/logic/edits/parcels/carrying.ts'
@@ -13,6 +14,7 @@ import {
   create,
   noteId,
   one,
+  setting,
   two,
   versions,
 } from '../../logic/replicated/commands.ts'
@@ -88,3 +90,54 @@ test.each([
     ])
   },
 )
+
+/** The guest has a whole bundle that ends with a command that changes nothing. The host had all but its last entry. */
+function withUnfinishedBundle() {
+  const pinnings = [2, 3].map((seq) => setting('pinned', true, { seq }))
+  const guest = new Entries()
+  guest.apply(encodeBundle([create(), ...pinnings], one).entries)
+  return { guest, shared: guest.index - 1 }
+}
+
+function parcelsForOtherGroup(guest: Entries, theirs: NoteSide | null, shared: number) {
+  const mine = sideOf(guest.state.notes.get(noteId), guest.frames)
+  const document = openDocument({ noteId, client: one, note: mine.note, pending: null, version: 0 })
+  const sides = { mine, theirs, purged: null, shared, isSameGroup: false, isBrought: () => false }
+  return lostParcels(document, sides).list
+}
+
+test('[V21] a note that the host’s new group lacks comes back if its bundle was unfinished, and else stays deleted', () => {
+  const { guest, shared } = withUnfinishedBundle()
+  expect(replayParcels(null, parcelsForOtherGroup(guest, null, shared)).text).toBe('hello')
+  expect(parcelsForOtherGroup(guest, null, guest.index).parcels).toEqual([])
+})
+
+test('[V21] a guest asks its host’s new group about a note whose bundle was unfinished', async () => {
+  const { guest, shared } = withUnfinishedBundle()
+  const note = vi.fn(async () => undefined)
+  const lostLog = new LostLog(
+    { identity: { clusterId: 'old' }, machine: guest, documents: { withPending: () => [] } },
+    { identity: { clusterId: 'new' }, machine: new Entries(), texts: { note } },
+  )
+  await lostLog.fetchHistories(guest.index)
+  expect(note).not.toHaveBeenCalled()
+  await lostLog.fetchHistories(shared)
+  expect(note).toHaveBeenCalledWith(noteId)
+})
+
+test('[V21] a lost edit is merged without a conflict into a text that the host has brought without its versions', () => {
+  const guest = new Entries()
+  const edits = versions('hello you', 'hello you two').map((each, at) => ({
+    ...each,
+    at: timeOf(at),
+  }))
+  guest.apply([create(), ...edits].flatMap((each) => encodeCommand(each).value))
+  const host = new Entries()
+  host.apply(
+    encodeCommand(create({ client: two, body: 'Monday\n\nhello you', at: timeOf(9) })).value,
+  )
+  const theirs = sideOf(host.state.notes.get(noteId), host.frames)
+  expect(
+    replayParcels(theirs.note, parcelsForOtherGroup(guest, theirs, guest.index - 1)),
+  ).toMatchObject({ text: 'Monday\n\nhello you two', conflicts: [] })
+})

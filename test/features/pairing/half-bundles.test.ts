@@ -143,3 +143,14 @@ test('[V21] a phone brings back a deleted note only if its host has not had the 
     expect(brought).toBe(hasUnseenWords ? note.body : null)
   })
 })
+
+test('[V21] a phone brings back the words of a bundle that its host had only begun when it changed its group', async () => {
+  await forAllStories(({ half, side, split }) => {
+    const { note } = side
+    const theirs = sideIn(half)
+    const document = openDocument({ noteId, client: one, note, pending: null, version: 0 })
+    const host = { theirs, purged: null, shared: split.index, isSameGroup: false }
+    const { list } = lostParcels(document, { ...host, mine: side, isBrought: () => false })
+    expect(replayParcels(theirs.note, list).text).toBe(note.body)
+  })
+})

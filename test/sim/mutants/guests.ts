@@ -102,7 +102,7 @@ export const guestsMutants: readonly Mutant[] = [
   {
     name: '[V21] after a fork a guest brings only its pending edits',
     file: `${guests}/fork/lost-parcels.ts`,
-    from: 'sides.mine === null ? none',
+    from: 'mine === null ? none',
     to: 'true ? none',
     world,
   },

@@ -9,6 +9,7 @@ import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { applyMetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import { bringAttachments, bringParcels, type GuestSide } from '../bringing.ts'
@@ -83,9 +84,9 @@ export class LostLog {
   #doubtful(shared: number): ReadonlySet<NoteId> {
     const { machine, documents } = this.#from
     const ids = new Set(Array.from(documents.withPending(), ({ noteId }) => noteId))
-    for (const { id, index, chain } of machine.state.notes.values()) {
-      const isOther = this.#to.machine.state.notes.get(id)?.chain !== chain
-      if (isOther && (this.#isSameGroup || index > shared)) ids.add(id)
+    for (const note of machine.state.notes.values()) {
+      const isOther = this.#to.machine.state.notes.get(note.id)?.chain !== note.chain
+      if (isOther && (this.#isSameGroup || touchedAt(note) > shared)) ids.add(note.id)
     }
     return ids
   }

@@ -21,7 +21,8 @@ import { sealQueue } from '../../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../../logic/edits/parcels/parcel.ts'
 import { appendParcels, filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
 import { runEnd } from '../../../logic/edits/parcels/runs.ts'
-import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
+import { conflictWithoutSides, raisesRev } from '../../../logic/edits/queue.ts'
+import { touchedAt } from '../../../logic/replicated/purging.ts'
 import { lostClock, lostText, type Sides } from './lost-text.ts'
 
 const none: ParcelList = { start: '', parcels: [] }
@@ -33,8 +34,9 @@ export function lostParcels(
 ): { readonly list: ParcelList; readonly hasLost: boolean } {
   const { client } = document
   const stamps = new Stamps(sides.theirs)
+  const { mine } = sides
   const committed =
-    sides.mine === null ? none : findLostCommits(sides.mine, forNote(sides), stamps, client)
+    mine === null ? none : findLostCommits(mine, forNote(mine, sides), stamps, client)
   const { start, parcels } = followedBy(committed, lackingPending(document, sides, stamps))
   const fitted = parcels.map((parcel) => ({
     ...parcel,
@@ -43,11 +45,24 @@ export function lostParcels(
   return { list: { start, parcels: fitted }, hasLost: committed.parcels.length > 0 }
 }
 
-function forNote(sides: Sides): Sides {
-  const { mine, theirs, purged, shared, isSameGroup } = sides
-  if (!isSameGroup) return sides
+function forNote(mine: NoteSide, sides: Sides): Sides {
+  const { theirs, purged, shared, isSameGroup } = sides
+  if (!isSameGroup) return { ...sides, shared: lastIndexInOtherGroup(mine, theirs, shared) }
   if (theirs !== null) return { ...sides, shared: lastIndexUpTo(theirs, shared) }
   return purged === null ? sides : { ...sides, shared: lastIndexInPurged(purged, mine, shared) }
+}
+
+/**
+ * The host's log may have ended within a bundle, whose first commands have indices up to `shared` in the lost one. Another group's
+ * indices cannot show that, but a join replays versions in order: if the host has some, those after the last one are lost.
+ */
+function lastIndexInOtherGroup(mine: NoteSide, theirs: NoteSide | null, shared: number): number {
+  if (touchedAt(mine.note) <= shared) return shared
+  const stamps = new Stamps(theirs)
+  const versions = mine.steps.filter(({ index, command }) => index <= shared && raisesRev(command))
+  const lastHad = versions.map(({ command }) => stamps.take(command)).lastIndexOf(true)
+  const lost = lastHad < 0 ? undefined : versions[lastHad + 1]
+  return lost === undefined ? shared : lost.index - 1
 }
 
 function findLostCommits(
@@ -90,7 +105,7 @@ function lostMetadata(
 function staysDeleted({ note, history }: NoteSide, sides: Sides, client: DeviceId): boolean {
   const { purged, shared, isSameGroup } = sides
   // A join leaves the tombstones behind.
-  if (purged === null) return !isSameGroup && note.index <= shared
+  if (purged === null) return !isSameGroup && touchedAt(note) <= shared
   return [...history.known.values()].every(
     ({ version }) => version.deviceId !== client || version.index <= shared,
   )
