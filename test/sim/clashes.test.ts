@@ -53,6 +53,7 @@ const hardSeeds = Object.entries({
   'a note moves while its relative link waits for a note in Trash': 940148,
   'a notebook is renamed while a link waits for one of its notes in Trash': 930011,
   'a link is typed, and then its name as the first line of its note': 1252367802,
+  'a picture moves to another folder while the note that shows it is in Trash': 959468119,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

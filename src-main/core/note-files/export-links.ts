@@ -6,6 +6,7 @@ import type { FileRecord } from '../../../src-shared/files/file.ts'
 import {
   byTarget,
   eachTarget,
+  type FileMatch,
   FileNames,
   fileLinkOf,
   homeOf,
@@ -23,7 +24,9 @@ import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import {
   exactPath,
   isDotted,
+  nameKey,
   pathFrom,
+  pathRanking,
   resolveInFolder,
 } from '../../../src-shared/markdown/paths.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
@@ -206,7 +209,10 @@ export class ExportLinks {
     if (found?.hash === file.hash) {
       if (this.#inExport.isUniqueName(fileLinkOf(link))) return null
       // Other programs need the exact path, unless the link works as it did before the import.
-      const isAsBefore = found.path === file.path && hasOriginalPaths(path, note, file)
+      const isAsBefore =
+        found.path === file.path &&
+        hasOriginalPaths(path, note, file) &&
+        !fitsFormerPath(match, home.folder)
       const written = resolveInFolder(home.folder, match.path)?.normalize()
       if (isAsBefore || found.path.normalize() === written) return null
       if (isWikiPathTo(found.path, fileLinkOf(link))) return null
@@ -218,6 +224,13 @@ export class ExportLinks {
     // A wiki link tries the root first, where another file may have that path.
     return this.#inExport.find(`[[${name}]]`, home)?.hash === file.hash ? name : `./${name}`
   }
+}
+
+/** Whether the link was written for a place that its file has left. A move does not rewrite the links in Trash, for example. */
+function fitsFormerPath({ file, path: written }: FileMatch, folder: string): boolean {
+  const ranking = pathRanking(nameKey(written), nameKey(folder), 'folder-first')
+  const rankOf = (path: string): number => ranking(nameKey(path)) ?? Number.POSITIVE_INFINITY
+  return (file.formerPaths ?? []).some((former) => rankOf(former) < rankOf(file.path))
 }
 
 /** Sets file values apart from links with the same words, which may mean a note. */

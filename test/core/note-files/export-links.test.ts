@@ -67,6 +67,33 @@ test('a copied link to an imported picture gets its path, and code is left alone
   )
 })
 
+test.each([
+  ['![](../img/a.png)', 'img/a.png', '![](../Art/a.png)'],
+  ['![](img/a.png)', 'img/a.png', '![](../Art/a.png)'],
+  ['![](../IMG/A.png)', 'img/a.png', '![](../Art/a.png)'],
+  ['![](a.png)', 'Journal/a.png', '![](../Art/a.png)'],
+  ['![[img/a.png]]', 'old/img/a.png', '![[../Art/a.png]]'],
+  ['![](../img/b.png)', 'img/b.png', '![](../Art/a.png)'],
+  // These work, or fail, in another editor as they did before the move.
+  ['![](a.png)', 'img/a.png', '![](a.png)'],
+  ['![[a.png]]', 'Journal/a.png', '![[a.png]]'],
+  ['![](../x/a.png)', 'img/a.png', '![](../x/a.png)'],
+])('an export writes %j for an imported file that has left %s as %j', (body, former, written) => {
+  const file = {
+    source: 'Vault',
+    path: 'Art/a.png',
+    formerPaths: [former],
+    hash: 'a',
+    state: 'active',
+  } as FileRecord
+  const path = 'Journal/Monday.md'
+  const origin = { path, bom: false, imported: { source: 'Vault', text: '', rev: 1 } }
+  const monday = { path, note: { body, origin, title: null, notebook: 'Journal' } as ExportedNote }
+  const { text, links } = new ExportLinks([monday], exportFiles([monday], [file])).textOf(monday)
+  expect(text).toBe(written)
+  expect(withOriginalLinks(text, links)).toBe(body)
+})
+
 test('a link to a note whose title is no file name gets the name of the file', () => {
   const body =
     '[[Plan: May?#Costs|plan]] [a](../Work/Plan:%20May?.md#Costs) [[Plan May]] [[Nothing]]'
