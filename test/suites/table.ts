@@ -481,6 +481,7 @@ const sweep = [
   'entry/shell/',
   'lan/',
   'processes/',
+  'renderer/editor/diagram-config.test.ts',
   'renderer/editor/hidden-text-seeds.test.ts',
   'sim/',
   'torture/',

@@ -3,50 +3,13 @@
 import library from 'mermaid/dist/mermaid.min.js?url'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { configFor, type Theme } from './diagram-config.ts'
 import type { DiagramRequest, DiagramResponse } from './diagram-worker.ts'
 import { showRenderError } from './render-error.ts'
-
-type Theme = 'light' | 'dark'
 
 /** A diagram that takes longer is stopped. The time includes loading Mermaid on a busy machine. */
 const layoutMsMax = 30_000
 const cachedMax = 64
-
-const palettes = {
-  light: {
-    paper: '#fffefb',
-    fill: '#e2eee8',
-    edge: '#276a58',
-    ink: '#23211d',
-    line: '#625d53',
-    group: '#f5f2ec',
-  },
-  dark: {
-    paper: '#1c1b19',
-    fill: '#21322c',
-    edge: '#7cc3ab',
-    ink: '#ebe7df',
-    line: '#a09a8d',
-    group: '#24231f',
-  },
-}
-
-function configFor(theme: Theme): object {
-  const { paper, fill, edge, ink, line, group } = palettes[theme]
-  const themeVariables = {
-    darkMode: theme === 'dark',
-    background: paper,
-    primaryColor: fill,
-    primaryBorderColor: edge,
-    primaryTextColor: ink,
-    textColor: ink,
-    lineColor: line,
-    edgeLabelBackground: paper,
-    clusterBkg: group,
-    clusterBorder: line,
-  }
-  return { theme: 'base', securityLevel: 'strict', themeVariables }
-}
 
 let worker: Worker | null = null
 /** Diagrams are laid out one at a time. */
