@@ -1,5 +1,5 @@
-/** Keeps the cursor's line away from the editor's bottom edge, and on the screen while a note that has just opened fills in. */
-import { type Extension, StateEffect } from '@codemirror/state'
+/** Keeps the cursor's line away from the editor's bottom edge, and on the screen while a note that was just opened or typed in fills in. */
+import { type Extension, StateEffect, type Transaction } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { scopedPlugin } from './scoped-plugin.ts'
 
@@ -10,6 +10,9 @@ const roomShareMax = 0.25
 
 /** Keeps the cursor in view while queries, embeds and pictures above it grow, until the user does anything. */
 export const holdCursor = StateEffect.define<null>()
+
+/** What has put the cursor where it is held. */
+type Hold = 'opening' | 'typing'
 
 function roomIn(view: EditorView): number {
   return Math.min(roomLines * view.defaultLineHeight, roomShareMax * view.scrollDOM.clientHeight)
@@ -29,19 +32,29 @@ const makeRoom = {
   },
 }
 
+function isBelowScreen(view: EditorView, at: number): boolean {
+  const { bottom } = view.scrollDOM.getBoundingClientRect()
+  return view.documentTop + view.lineBlockAt(at).top > bottom - view.defaultLineHeight
+}
+
+function holdOf(transaction: Transaction): Hold | null {
+  if (transaction.effects.some((effect) => effect.is(holdCursor))) return 'opening'
+  return transaction.scrollIntoView && transaction.isUserEvent('input') ? 'typing' : null
+}
+
 const userEvents = ['wheel', 'pointerdown', 'keydown'] as const
 
 export const cursorRoom: Extension = scopedPlugin((view, signal) => {
-  let isHeld = false
+  let heldBy: Hold | null = null
   const release = (): void => {
-    isHeld = false
+    heldBy = null
   }
   for (const name of userEvents)
     window.addEventListener(name, release, { signal, capture: true, passive: true })
   // A screen reader scrolls without any of those events.
   let formerTop = 0
   const releaseIfScrolledAway = (): void => {
-    if (!isHeld) return
+    if (heldBy === null) return
     const { scrollTop, clientHeight } = view.scrollDOM
     const { top, bottom } = view.lineBlockAt(view.state.selection.main.from)
     const shownFrom = scrollTop - view.documentPadding.top
@@ -50,18 +63,20 @@ export const cursorRoom: Extension = scopedPlugin((view, signal) => {
   }
   view.dom.addEventListener('scroll', releaseIfScrolledAway, { signal, capture: true })
   const showCursor = (): void => {
-    if (signal.aborted || !isHeld) return
+    if (signal.aborted || heldBy === null) return
     const { from } = view.state.selection.main
+    // Most keys change no height that matters, and must not cost a second transaction.
+    if (heldBy === 'typing' && !isBelowScreen(view, from)) return
     view.dispatch({ effects: EditorView.scrollIntoView(from, { yMargin: roomIn(view) }) })
   }
   return {
     update: ({ transactions, heightChanged }) => {
-      for (const { effects, selection, scrollIntoView } of transactions) {
-        if (selection !== undefined) isHeld = effects.some((effect) => effect.is(holdCursor))
-        if (scrollIntoView) view.requestMeasure(makeRoom)
+      for (const transaction of transactions) {
+        if (transaction.selection !== undefined) heldBy = holdOf(transaction)
+        if (transaction.scrollIntoView) view.requestMeasure(makeRoom)
       }
       // Only a measurement, which has no transaction, knows the real heights.
-      if (isHeld && heightChanged && transactions.length === 0) queueMicrotask(showCursor)
+      if (heldBy !== null && heightChanged && transactions.length === 0) queueMicrotask(showCursor)
     },
   }
 })

@@ -199,6 +199,33 @@ test('the line being typed keeps room below it', async ({ page, note }) => {
   await expect.poll(() => roomBelowCursor(page)).toBeGreaterThan(60)
 })
 
+test('the cursor stays in sight below an embed that was just typed, until the user scrolls', async ({
+  page,
+  device,
+  note,
+}) => {
+  await device.add({ title: 'Chapter', body: long })
+  await note.open('Book\n\n![[Chapter]]')
+  await press(page, 'ControlOrMeta+End', 'Enter')
+  await note.becomes('Book\n\n![[Chapter]]\n')
+  await expect(page.locator('.note-embed')).toContainText('Paragraph 149')
+  await expect(page.locator('.cm-cursor')).toBeInViewport()
+  // As when a diagram within it has been drawn.
+  const grow = (height: string) =>
+    page.locator('.note-embed .linked-body').evaluate((body, height) => {
+      body.style.paddingBottom = height
+      return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
+    }, height)
+  await grow('2000px')
+  await expect(page.locator('.cm-cursor')).toBeInViewport()
+  const first = page.locator('.note-embed').getByText('Paragraph 0 ')
+  await page.locator('.cm-scroller').hover()
+  await page.mouse.wheel(0, -100_000)
+  await expect(first).toBeInViewport()
+  await grow('4000px')
+  await expect(first).toBeInViewport()
+})
+
 test(
   'today’s note opens with its cursor in view below queries',
   ownWindow,
