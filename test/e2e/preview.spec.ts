@@ -289,6 +289,22 @@ test('bad math, a bad diagram and unsafe HTML show their source and leave the no
   await expect(page.getByText('This formula is too long to show.')).toHaveCount(1)
 })
 
+test('a bad diagram in an embedded note shows its source above the message', async ({
+  editor,
+  device,
+  page,
+}) => {
+  await device.add({ title: 'Flow', body: `${fence}mermaid\nflowchart LR\nA --> -->[\n${fence}` })
+  await editor.open('Start\n\n![[Flow]]\n\nEnd')
+  const message = page.locator('.note-embed .md-error')
+  await expect(message).toContainText('Invalid diagram')
+  await expect(message).toHaveCSS('font-variant-ligatures', 'none')
+  for (const part of [message, page.locator('.note-embed .md-error-source')]) {
+    await expect(part).toHaveCSS('display', 'block')
+    await expect(part).toHaveCSS('text-align', 'start')
+  }
+})
+
 test('footnotes are numbered in order, show their text on hover, and jump both ways', async ({
   editor,
   page,
