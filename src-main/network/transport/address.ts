@@ -6,7 +6,7 @@ import { type Address, type AddressFault, splitAddress } from './address-syntax.
 const faultMessages: Readonly<Record<AddressFault, Message>> = {
   malformed: message(
     'address.malformed',
-    'Enter an address like 192.168.1.7:4711 or [fe80::1%eth0]:4711.',
+    'Enter an address with its port, like 192.168.1.7:4711, nas.lan:4711 or [fe80::1%eth0]:4711.',
   ),
   port: message('address.port', 'The port must be a number from 1 to 65535.'),
   ipv6: message('address.ipv6', 'The part in brackets isn’t a valid IPv6 address.'),
