@@ -54,6 +54,7 @@ const hardSeeds = Object.entries({
   'a notebook is renamed while a link waits for one of its notes in Trash': 930011,
   'a link is typed, and then its name as the first line of its note': 1252367802,
   'a picture moves to another folder while the note that shows it is in Trash': 959468119,
+  'a namesake arrives between a rename’s plan and its edits': 593755172,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

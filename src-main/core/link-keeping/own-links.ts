@@ -180,7 +180,12 @@ export class OwnLinks {
           earlier?.mark === site.mark ||
           (kind === 'rename' && hasTarget) ||
           earlier?.kept?.isReported
-        return { ...site, kept: isSame ? earlier?.kept : { target: null, step } }
+        if (isSame) return { ...site, kept: earlier?.kept }
+        const followed =
+          kind === 'rename' && earlier !== undefined
+            ? timeline.followedAt(step, { id, link: site.link }, earlier.link)
+            : undefined
+        return { ...site, kept: { target: followed ?? null, step } }
       })
     }
     links.set(

@@ -6,14 +6,20 @@ import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import type { NameTable } from '../../../src-shared/links/name-table.ts'
-import type { NoteNames } from '../../../src-shared/links/note-names.ts'
+import { isSamePath, type NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { placeholderMetadata } from '../attachments/bring-files.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type LinkPlace, type Meaning, meaningOf } from './meanings.ts'
-import type { FileNameChange, NameChange, NamedNote, Target } from './meanings-file.ts'
+import type {
+  FileNameChange,
+  NameChange,
+  NamedNote,
+  NoteNameChange,
+  Target,
+} from './meanings-file.ts'
 import { keysOfChange, nameKeyOf, withoutNames } from './name-changes.ts'
 import type { KeepingPorts } from './ports.ts'
 
@@ -83,6 +89,24 @@ export class Timeline {
       if (meaning !== undefined) return meaning
     }
     return this.meaning(placed)
+  }
+
+  /**
+   * The note that a rename at this step has respelled a link for, where the link opened it as `before`. The new spelling cannot tell:
+   * a namesake may have arrived since the rename was planned. Undefined: the link did not follow a note to another path.
+   */
+  followedAt(step: number, placed: PlacedLink, before: MarkdownLink): NoteId | undefined {
+    const isRenamedThen = (change: NameChange): change is NoteNameChange => {
+      if (change.kind !== 'note' || change.step !== step || change.before === null) return false
+      const now = this.#names.get(change.id)
+      return now !== undefined && !isSamePath(change.before.names, now)
+    }
+    const renamed = this.changesFor(placed).filter(isRenamedThen)
+    if (renamed.length === 0) return undefined
+    const earlier = { id: placed.id, link: before }
+    const undone = this.changesFor(earlier).filter((change) => change.step >= step)
+    const meant = this.meaning(earlier, undone)
+    return renamed.find(({ id }) => id === meant)?.id
   }
 
   /** The note in Trash that a link without a target had waited for, before these changes. */

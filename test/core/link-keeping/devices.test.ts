@@ -131,3 +131,34 @@ test('a renamed picture whose new path another import has too is linked by its f
     await rest(cast)
     expect(await laptop.textOf(linker)).toBe('See ![[Thesis/red.png]]')
   }))
+
+test.for([
+  ['a rename', 'Work/Plan', { naming: { title: 'Plan', isRenamed: true } }],
+  ['a move', 'Home/Trip', { notebook: 'Home' }],
+] as const)(
+  'a link follows its note if an older namesake arrives between the plan of %s and its edits',
+  ([, path, request]) =>
+    withGroup(2, async (cast, laptop, desktop) => {
+      const namesake = await create(desktop, path)
+      await desktop.call('notes/trash', { ids: [namesake] })
+      const trip = await create(laptop, 'Work/Trip')
+      const agenda = await create(laptop, 'Agenda', 'See [[Work/Trip]].')
+      await rest(cast)
+
+      const plan = Promise.withResolvers<void>()
+      const arrival = Promise.withResolvers<void>()
+      const planned = () => {
+        plan.resolve()
+        return arrival.promise
+      }
+      const { renames } = (await laptop.device.member()).links
+      const renaming = renames.change([{ id: trip, ...request }], { planned })
+      await laptop.done('the plan', plan.promise)
+      await desktop.call('notes/restore', { ids: [namesake] })
+      await cast.world.run(roundMs)
+      arrival.resolve()
+      expect(await laptop.done('the rename', renaming)).toMatchObject({ ok: true })
+      await rest(cast)
+      for (const on of cast.computers) expect(await openedBy(on, agenda)).toEqual([trip])
+    }),
+)
