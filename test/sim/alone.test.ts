@@ -28,6 +28,10 @@ test('seed 7047: versions that a killed run wrote outlast a later power cut', as
   await play(7047)
 })
 
+test('seed 593755133: a first line that is retyped to another note’s name takes none of its links', async () => {
+  await play(593755133)
+})
+
 test.each(newSeeds(25))(
   'new seed %i: a story gives the same alone as on a single device',
   async (seed) => {

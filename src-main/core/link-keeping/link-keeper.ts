@@ -38,8 +38,8 @@ export class LinkKeeper implements NoteObserver {
   readonly #rounds: Rounds
   readonly #timer: QuietTimer
   readonly #batches = new Set<Batch>()
-  /** The keys that a window has typed into one note since anything else happened. */
-  #typed: NoteChange | null = null
+  /** The keys that a window has typed into one note since anything else happened. `seen` is the log index before the first of them. */
+  #typed: (NoteChange & { readonly seen: number }) | null = null
   #job: { readonly id: string; readonly step: number } | null = null
   #state: 'new' | 'open' | 'started' = 'new'
   #nextRound: Promise<void> | null = null
@@ -103,7 +103,8 @@ export class LinkKeeper implements NoteObserver {
   /** The same for a window's keys. */
   onTyped(before: Document, after: Document): void {
     if (this.#typed?.after.noteId !== after.noteId) this.#takeTyped()
-    this.#typed = { before: this.#typed?.before ?? before, after }
+    const first = this.#typed ?? { before, seen: this.#ports.machine.index }
+    this.#typed = { ...first, after }
     this.#holdNewLinks({ before, after })
     this.#timer.onChanged()
   }
@@ -271,7 +272,7 @@ export class LinkKeeper implements NoteObserver {
   #takeTyped(): void {
     const typed = this.#typed
     this.#typed = null
-    if (typed !== null) this.#add(typed, { step: this.#memory.nextStep() }, true)
+    if (typed !== null) this.#add(typed, { step: this.#memory.nextStep(), seen: typed.seen }, true)
   }
 
   /** Rounds take their turn with the renames, and wait for the end of a batch. */

@@ -26,7 +26,8 @@ export const changesPerNoteMax = 16
 
 type AppliedToNote = Extract<Applied, { kind: 'note' }>
 
-export type Author = Pick<NameChange, 'step' | 'isReportOnly' | 'by' | 'notebooks'>
+export type Author = Pick<NameChange, 'step' | 'isReportOnly' | 'by' | 'notebooks'> &
+  Partial<Pick<NameChange, 'seen'>>
 
 export class OwnChanges {
   readonly #ports: KeepingPorts
@@ -82,6 +83,7 @@ export class OwnChanges {
     {
       isTyped,
       at = this.#ports.clock.wall(),
+      seen = this.#ports.machine.index,
       ...author
     }: Author & { readonly isTyped?: boolean; readonly at?: string },
   ): Progress | null {
@@ -98,7 +100,7 @@ export class OwnChanges {
           id,
           ...author,
           at,
-          seen: this.#ports.machine.index,
+          seen,
           index: null,
           before: deepCopy(before),
           after: '',

@@ -84,6 +84,25 @@ test.for<[string, (on: Computer, id: string) => Promise<unknown>]>([
   }),
 )
 
+test.for([0, 100, 1_000])(
+  'a link keeps its target when an older note gets its name by typing, and the cursor leaves after %i ms',
+  (pauseMs) =>
+    withGroup(1, async (cast, on) => {
+      const { id } = await on.call('notes/create', { body: '# Draft' })
+      await rest(cast)
+      const plan = await create(on, 'Plan')
+      const agenda = await create(on, 'Agenda', 'See [[Plan]].')
+      await rest(cast)
+      await on.typeIn(id, () => '# Plan')
+      await on.world.run(pauseMs)
+      await on.call('links/title-left', { id })
+      await rest(cast)
+
+      expect(await openedBy(on, agenda)).toEqual([plan])
+      expect(await on.textOf(agenda)).toBe('See [[Plan]].')
+    }),
+)
+
 test('a link keeps its target when a namesake moves closer, or returns from Trash', () =>
   withGroup(1, async (cast, on) => {
     const returning = await create(on, 'Trip')
