@@ -1,7 +1,7 @@
 /** Whole views: their YAML, rows, groups and summaries, what fails, and the note that "New" makes. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { parse, stringify } from 'yaml'
+import { parse, parseDocument, stringify } from 'yaml'
 import { prefillFor } from '../../../src-main/logic/evaluator/prefill.ts'
 import { readProperties } from '../../../src-main/logic/evaluator/properties.ts'
 import { jsonOf } from '../../../src-main/logic/evaluator/text.ts'
@@ -332,6 +332,8 @@ test('properties are read as YAML reads them', async () => {
         return isFlow ? flow() : stringify({ [key]: each }, { ...options, collectionStyle: 'any' })
       }
       const yaml = field('one', one) + field('Other key', other)
+      // In a flow mapping, the library writes a dash before a line break in a way that it cannot read back.
+      fc.pre(parseDocument(yaml).errors.length === 0)
       expect(read(yaml), yaml).toEqual(parse(yaml))
     }),
     cases(1_000),
