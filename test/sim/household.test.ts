@@ -18,6 +18,7 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['the same desktop then loses its vote, and meets no majority', 12, ['last moments', 'forks']],
   ['a desktop with offline edits catches up to a change of members', 942751610, ['meetings']],
   ['a restored desktop advises a code again after a canceled pairing', 1893597556, ['relinks']],
+  ['two groups commit a carried note, one after a rename', 593755126, ['recoveries', 'renames']],
 ]
 
 async function play(seed: number) {

@@ -110,6 +110,7 @@ test('[E10] a joiner brings all of a bundle that the group has only begun', asyn
       ours: { selfId: one, members, shown, committed: side, pending: null },
       theirs: { selfId: '1003', id: noteId, note: theirSide.note, tombstone: null, freeId: null },
       theirSide,
+      renames: [],
       isContained: groupContains({ ...relation, from: whole, to: { machine: half } }, noteId),
     })
     const result = withPendingCommands(theirSide.note, plan[0]?.pending ?? null)

@@ -18,6 +18,7 @@ import {
   Log,
   noteId,
   one,
+  setting,
   two,
 } from '../../logic/replicated/commands.ts'
 
@@ -109,6 +110,7 @@ function factsOf({
     isSameGroup: false,
     parentIndex: Number.POSITIVE_INFINITY,
     wasRevived: false,
+    renames: [],
     ...rest,
   }
 }
@@ -264,3 +266,43 @@ test.each([
     plan,
   )
 })
+
+const filed = (notebook: string, ...tags: string[]) => create({ fields: { notebook }, tags })
+const renaming = (what: string, from: string, to: string) => ({ what, from, to })
+const tripsToTravel = renaming('notebook', 'Trips', 'Travel')
+const movedToWork = { ...setting('notebook', 'Work', { client: two, seq: 1 }), at: later }
+
+test.each([
+  ['we have renamed its notebook', filed('Travel'), [tripsToTravel], [filed('Trips')], ['Travel']],
+  [
+    'we have renamed a parent twice',
+    filed('Away/Rome'),
+    [tripsToTravel, renaming('notebook', 'Travel', 'Away')],
+    [filed('Trips/Rome')],
+    ['Away/Rome'],
+  ],
+  [
+    'we have renamed a tag',
+    filed('Trips', 'soon', 'shop'),
+    [renaming('tag', 'todo', 'soon')],
+    [filed('Trips', 'todo', 'shop')],
+    ['Trips', 'shop', 'soon'],
+  ],
+  ['the group has renamed its notebook', filed('Trips'), [], [filed('Travel')], ['Travel']],
+  ['it was made after our rename', filed('Trips'), [tripsToTravel], [filed('Trips')], ['Trips']],
+  [
+    'the group has moved it since',
+    filed('Travel'),
+    [tripsToTravel],
+    [filed('Trips'), movedToWork],
+    ['Work'],
+  ],
+])(
+  '[E10] both groups have committed a carried creation, and %s',
+  (_, ours, renames, theirs, filing) => {
+    const facts = factsOf({ ours: [ours], theirs, renames, split: { ...known, index: 0 } })
+    const [step] = planJoined(facts)
+    const { fields, tags } = withPendingCommands(facts.theirs.note, step?.pending ?? null)
+    expect([fields.notebook, ...tags.toSorted()]).toEqual(filing)
+  },
+)

@@ -1,7 +1,11 @@
 /** Merges the title, tags, fields and Trash of a note that two logs have, from their newest common version [E24]. */
 import { mergeRuleOf } from '../../../../src-shared/notes/fields.ts'
-import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { CreateNote, NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import {
+  type NameChange,
+  redirectCommand,
+} from '../../../../src-shared/notes/replicated/renaming.ts'
 import { authorField, broughtField } from '../../../storage/history-files/authors.ts'
 import { stateAt } from '../reading/note-state.ts'
 import { type Details, detailsOf, differingKeys, editsTo, keysOf, tagKey } from './details.ts'
@@ -85,6 +89,32 @@ export function untracedChanges(
     if (edit.kind !== 'set') return { ...header, kind: `note.${edit.kind}` }
     return { ...edit, ...header, kind: 'note.set', merge: mergeRuleOf(edit.field) }
   })
+}
+
+/**
+ * Both logs may commit one carried creation. If ours did so after `renames`, it has their new names without a command that gives them.
+ * Returns such commands.
+ */
+export function renamesInCreation(
+  mine: NoteSide | null,
+  theirs: NoteSide,
+  renames: readonly NameChange[],
+): readonly NoteCommand[] {
+  const ours = mine?.steps[0]?.command
+  const other = theirs.steps[0]?.command
+  if (ours?.kind !== 'note.create' || other?.kind !== 'note.create' || ours.at !== other.at)
+    return []
+  const renamed = redirectCommand(other, renames) as CreateNote
+  const { noteId, client, seq, at } = ours
+  const header = { noteId, client, seq, at }
+  const commands: NoteCommand[] = []
+  const value = renamed.fields.notebook ?? null
+  if (value === ours.fields.notebook && value !== other.fields.notebook)
+    commands.push({ ...header, kind: 'note.set', field: 'notebook', merge: 'last', value })
+  const add = renamed.tags.filter((tag) => ours.tags.includes(tag) && !other.tags.includes(tag))
+  const remove = other.tags.filter((tag) => !ours.tags.includes(tag) && !renamed.tags.includes(tag))
+  if (remove.length > 0) commands.push({ ...header, kind: 'note.tags', add, remove })
+  return commands
 }
 
 /** The time of the last change of each key. */

@@ -53,4 +53,6 @@ export interface JoinFacts extends NoteFacts, Relation {
   readonly theirSide: NoteSide | null
   /** The group has deleted the note permanently, and an earlier joiner has brought back all that we have of it. */
   readonly wasRevived: boolean
+  /** The renames of notebooks and tags that our log has after the split. */
+  readonly renames: NotesState['renames']
 }

@@ -30,7 +30,8 @@ export async function readFacts(join: Join, shown: OldNote): Promise<Omit<JoinFa
   const theirSide = onlyResends && !hasUnclearSeqs(to, ours) ? null : await histories.side(id)
   const wasRevived = to.machine.state.purged.has(id) && (await hasRevival(join, shown))
   await to.texts.load(id)
-  return { isSameGroup, split, parentIndex, ours, isContained, theirSide, wasRevived }
+  const renames = from.state.renames.filter(({ index }) => index > split.index)
+  return { isSameGroup, split, parentIndex, ours, isContained, theirSide, wasRevived, renames }
 }
 
 /** A plan that only resends unsent edits needs no history. */

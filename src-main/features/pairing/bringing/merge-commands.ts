@@ -5,6 +5,7 @@ import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import {
   detailsAt,
   lastCommonIndex,
+  renamesInCreation,
   repeatedChanges,
   untracedChanges,
 } from '../../../core/notes/diverged/merge-metadata.ts'
@@ -92,8 +93,9 @@ function mergedMetadata(facts: JoinFacts, theirs: NoteSide, since: number): read
   )
   const isOpenThere = (conflictIndex: number): boolean =>
     conflictIndex <= theirSince && conflicts.some(({ index }) => index === conflictIndex)
+  const renamed = renamesInCreation(mine, theirs, facts.renames)
   // A rename's entry does not move a note that these commands have yet to give the old name, so it must not withdraw their moves.
-  const commands = [...applied, ...unsent.map(withoutRenameId)].flatMap((each) =>
+  const commands = [...renamed, ...applied, ...unsent.map(withoutRenameId)].flatMap((each) =>
     metadataCommands(each, isOpenThere),
   )
   const ours = { note: shown, commands }
