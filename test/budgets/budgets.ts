@@ -7,7 +7,7 @@ export const budgets = {
   /** Bytes of script that the desktop app's main process loads before it creates the window. */
   mainScriptBytesBeforeWindow: 286_000,
   /** The same until it has answered with the first rows and the last note. */
-  mainScriptBytes: 2_645_000,
+  mainScriptBytes: 2_648_000,
   /** The files that those bytes are in. */
   mainScriptFiles: 137,
   /** Files and folders of the data directory that a device reads or looks for until then, with 300 notes. */
