@@ -1,19 +1,7 @@
 import mermaid from 'mermaid'
 import { describe, expect, test } from 'vitest'
 import { configFor } from '../../../src-renderer/editor/preview/diagram-config.ts'
-
-/** As WCAG defines it, for colors like `#rrggbb`. */
-function contrast(one: string, other: string): number {
-  const [darker, lighter] = [one, other].map(luminance).sort((a, b) => a - b)
-  return (lighter + 0.05) / (darker + 0.05)
-}
-
-function luminance(color: string): number {
-  const [red, green, blue] = [...Buffer.from(color.slice(1), 'hex')]
-    .map((byte) => byte / 255)
-    .map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4))
-  return 0.2126 * red + 0.7152 * green + 0.0722 * blue
-}
+import { contrast } from '../../support/contrast.ts'
 
 describe.each(['light', 'dark'] as const)('in the %s theme', (theme) => {
   const config = configFor(theme)

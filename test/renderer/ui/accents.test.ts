@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { contrast } from '../../support/contrast.ts'
 
 type Colors = Readonly<Record<string, string>>
 
@@ -14,19 +15,6 @@ function colorsOf(selector: string): Colors {
   expect(at, selector).toBeGreaterThan(-1)
   const rule = css.slice(at, css.indexOf('}', at))
   return Object.fromEntries([...rule.matchAll(/--([\w-]+): (#\w{6});/g)].map((m) => m.slice(1)))
-}
-
-function luminance(color: string): number {
-  return [0.2126, 0.7152, 0.0722].reduce((sum, weight, at) => {
-    const value = Number.parseInt(color.slice(1 + 2 * at, 3 + 2 * at), 16) / 255
-    return sum + weight * (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4)
-  }, 0)
-}
-
-/** As WCAG 2 defines it. */
-function contrast(one: string, other: string): number {
-  const both = [luminance(one) + 0.05, luminance(other) + 0.05]
-  return Math.max(...both) / Math.min(...both)
 }
 
 const themes = { light: ':root', dark: ':root[data-theme="dark"]' }
