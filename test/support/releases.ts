@@ -1,7 +1,10 @@
-/** Builds of released commits, made from this repository's history and cached in the temp folder. */
+/**
+ * Builds of released commits, made from this repository's history and cached in the temp folder. Each installs the packages of its own
+ * lockfile, so its first use needs the npm registry.
+ */
 import { execFile, spawnSync } from 'node:child_process'
-import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
-import { mkdir, mkdtemp, rename, rm, symlink, writeFile } from 'node:fs/promises'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -10,9 +13,6 @@ import { promisify } from 'node:util'
 const run = promisify(execFile)
 const root = resolve(import.meta.dirname, '../..')
 const cache = join(tmpdir(), `quire-releases-${process.getuid?.() ?? 'user'}`)
-
-/** The first two use today's packages. `whole` installs those of its own lockfile, so it needs the npm registry. */
-type BuildKind = 'headless' | 'windowed' | 'whole'
 
 /** Oldest first. */
 export const releases = [
@@ -23,10 +23,14 @@ export const releases = [
   '85a4073',
   '8b723e2',
   '39c0134',
+  'b384247',
 ] as const
 
-/** The only one that the gate builds. */
+/** The release that works in one group with this one, and the only one that the gate builds. */
 export const previousRelease = releases[releases.length - 1]
+
+/** The newest release whose devices and phones are refused. Tests build no earlier one. */
+export const refusedRelease = releases[releases.length - 2]
 
 /** Why a release cannot be built here (a shallow clone, a source archive), or null if it can. */
 export function unavailableReason(commit: string): string | null {
@@ -45,13 +49,10 @@ export async function releaseOrSkip(
 }
 
 /** The release's `serve.js`, built on first use. Of several processes one builds and the others wait. */
-export async function releaseProgram(
-  commit: string,
-  kind: BuildKind = 'headless',
-): Promise<string> {
+export async function releaseProgram(commit: string): Promise<string> {
   const reason = unavailableReason(commit)
   if (reason !== null) throw new Error(reason)
-  const folder = join(cache, `${commit}-${process.version}${kind === 'headless' ? '' : `-${kind}`}`)
+  const folder = join(cache, `${commit}-${process.version}-whole`)
   const program = join(folder, 'dist/serve.js')
   const lock = `${folder}.lock`
   await mkdir(cache, { recursive: true })
@@ -61,7 +62,7 @@ export async function releaseProgram(
       continue
     }
     try {
-      if (!existsSync(program)) await build(commit, folder, kind)
+      if (!existsSync(program)) await build(commit, folder)
     } finally {
       rmSync(lock, { force: true })
     }
@@ -70,7 +71,7 @@ export async function releaseProgram(
 }
 
 /** Runs the release's own build script. */
-async function build(commit: string, folder: string, kind: BuildKind): Promise<void> {
+async function build(commit: string, folder: string): Promise<void> {
   const work = await mkdtemp(`${folder}.building-`)
   try {
     const source = join(work, 'source')
@@ -78,10 +79,7 @@ async function build(commit: string, folder: string, kind: BuildKind): Promise<v
     await mkdir(source)
     await run('git', ['archive', '--output', archive, commit], { cwd: root })
     await run('tar', ['-xf', archive, '-C', source])
-    if (kind === 'whole')
-      await run('npm', ['ci', '--ignore-scripts', '--no-audit'], { cwd: source })
-    else await borrowPackages(source)
-    if (kind === 'headless') await emptyWindow(source)
+    await run('npm', ['ci', '--ignore-scripts', '--no-audit', '--prefer-offline'], { cwd: source })
     const { scripts } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'))
     const script = scripts.build.replace(/^tsx /, '')
     await run(process.execPath, ['--import', 'tsx', script], { cwd: source })
@@ -97,26 +95,6 @@ async function build(commit: string, folder: string, kind: BuildKind): Promise<v
   } finally {
     await rm(work, { recursive: true, force: true })
   }
-}
-
-/** `dayjs` is among them only for 0.4.0 and 0.5.0. */
-async function borrowPackages(source: string): Promise<void> {
-  await symlink(realpathSync(join(root, 'node_modules')), join(source, 'node_modules'), 'junction')
-}
-
-/** The packages of an old window may be gone. */
-async function emptyWindow(source: string): Promise<void> {
-  await writeFile(join(source, 'src-renderer/index.html'), '<!doctype html><title>Quire</title>')
-  // From 0.5.0 on, the build looks for the script of the phone's page.
-  await mkdir(join(source, 'src-renderer/public'), { recursive: true })
-  await writeFile(
-    join(source, 'src-renderer/public/phone.html'),
-    '<!doctype html><script src="./phone.js"></script>',
-  )
-  await writeFile(
-    join(source, 'src-renderer/vite.config.ts'),
-    `export default ${JSON.stringify({ root: join(source, 'src-renderer') })}`,
-  )
 }
 
 /** True if the lock was acquired. Removes a dead owner's lock, so that the next attempt can succeed. */

@@ -34,7 +34,7 @@ async function programOf(against: string): Promise<string> {
   const args = ['rev-parse', '--short=7', '--verify', '--end-of-options', `${against}^{commit}`]
   const { status, stdout } = spawnSync('git', args, { cwd: import.meta.dirname, encoding: 'utf8' })
   if (status !== 0) usageError(`--against: ${against} is neither a built checkout nor a commit`)
-  return releaseProgram(stdout.trim(), 'whole')
+  return releaseProgram(stdout.trim())
 }
 
 const others = commandLine.values.against?.split(',') ?? []

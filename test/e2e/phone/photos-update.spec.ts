@@ -22,7 +22,7 @@ test(`a phone of ${release} works with a host that names its collection, and upd
   if (reason !== null) return info.skip(true, reason)
   // The first run builds the release.
   test.setTimeout(1_200_000)
-  const program = await releaseProgram(release, 'windowed')
+  const program = await releaseProgram(release)
   const home = mkdtempSync(join(tmpdir(), 'quire-home-'))
   const env = { ...process.env, XDG_CONFIG_HOME: home }
   const laptop = new HeadlessDevice('Laptop', join(home, 'Quire'), [], {

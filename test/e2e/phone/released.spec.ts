@@ -19,7 +19,7 @@ const test = base.extend<{ readonly released: { laptop: HeadlessDevice; phone: B
       if (typeof network === 'string') return info.skip(true, network)
       const reason = unavailableReason(release)
       if (reason !== null) return info.skip(true, reason)
-      const program = await releaseProgram(release, 'windowed')
+      const program = await releaseProgram(release)
       const group = await startGroup(['Laptop'], here, { Laptop: program })
       const laptop = group.device(0)
       const phone = await BrowserPhone.start(network, { api: laptop, name: laptop.name })
