@@ -23,11 +23,11 @@ export function devicesPerTest() {
 
   function start(
     name: string,
-    from: { program?: string; stored?: StoredDevice; dir?: string } = {},
+    from: { program?: string; stored?: StoredDevice; dir?: string; args?: string[] } = {},
   ) {
     const dir = from.dir ?? pathOf(name)
     if (from.stored) unpack(from.stored, dir)
-    const device = new HeadlessDevice(name, dir).use(from.program)
+    const device = new HeadlessDevice(name, dir, from.args).use(from.program)
     devices.push(device)
     return device.start()
   }

@@ -1,5 +1,5 @@
 /** Directories of earlier releases, opened by today's program. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join as joinPath } from 'node:path'
 import { expect, test } from 'vitest'
 import { quire } from '../entry/cli/support.ts'
@@ -16,6 +16,7 @@ import {
   settled,
   versionsOf,
 } from '../features/upgrade/observe.ts'
+import { trip } from '../features/upgrade/trip.ts'
 import { type HeadlessDevice, until } from '../support/headless-device.ts'
 import { releases } from '../support/releases.ts'
 import { byTitle, devicesPerTest, statusOf } from './upgrade-devices.ts'
@@ -190,6 +191,57 @@ test.for(fixtureReleases().filter((release) => readFixture(release).collections)
     expect((await get(office, '/v1/picture-text')).languages).toEqual(['eng'])
     const found = await quire(['search', 'Plan', '--collection', 'Work'], { env })
     expect(found.lines).toEqual([expect.stringContaining(collections.Work.notes[0].id)])
+  },
+)
+
+test.for(fixtureReleases().filter((release) => readFixture(release).group))(
+  'a waiting bundle of %s opens on its author and its carrier, and is committed once',
+  async (release) => {
+    const { Study, Server, Away, Pi } = readFixture(release).group
+    const away = await start('Away', { stored: Away })
+    await expectWhole(away, Away)
+    const pi = await start('Pi', { stored: Pi })
+    await expectWhole(pi, Pi)
+    expect((await statusOf(away)).outbox.pending).toBeGreaterThan(1)
+    const study = await start('Study', { stored: Study })
+    const server = await start('Server', { stored: Server })
+    // In case a stored port was taken.
+    for (const device of [away, pi, server]) {
+      const address = device.apiFile().peer
+      await study.call('POST', `/v1/devices/${device.deviceId}/address`, { address })
+    }
+    await settled(study, server, away)
+
+    const notes = await observe(study)
+    expect(notes.map(({ text }) => text)).toEqual(Away.notes.map(({ text }) => text))
+    for (const { versions, receipts } of notes) {
+      const entries = versions.flatMap(({ body }) => trip.entries.filter((e) => body.includes(e)))
+      expect(entries).toEqual(trip.entries)
+      expect(receipts).toEqual([])
+    }
+    await expect.poll(() => observe(pi)).toEqual(notes)
+    expect(String(await away.bytes('/v1/files/Route.canvas'))).toBe(trip.canvas)
+  },
+)
+
+test.for(fixtureReleases().filter((release) => readFixture(release).encrypted))(
+  'an encrypted folder of %s opens whole, by either secret',
+  async (release) => {
+    const { device: stored, passphrase, recoveryCode } = readFixture(release).encrypted
+    for (const [name, secret] of Object.entries({ passphrase, recoveryCode })) {
+      const keyFile = pathOf(`${name}.txt`)
+      writeFileSync(keyFile, secret, { mode: 0o600 })
+      const device = await start('Sealed', {
+        stored,
+        dir: pathOf(name),
+        args: ['--key-file', keyFile],
+      })
+      await settled(device)
+      await expectWhole(device, stored)
+      expect(String(await device.bytes('/v1/files/plan.txt'))).toBe('a plan')
+      expect((await send(device, 'POST', '/v1/pairing')).address).toBe('127.0.0.1:29499')
+      await device.end('SIGTERM')
+    }
   },
 )
 

@@ -18,6 +18,14 @@ export type Fixture = Readonly<Record<'Solo' | 'Laptop' | 'Desktop', StoredDevic
   readonly folders?: StoredFolders
   /** Absent for a release without collections. */
   readonly collections?: StoredCollections
+  /** A bundle of `Away` waits, and the learner `Pi` carries it. Absent for a release without bundles. */
+  readonly group?: Readonly<Record<'Study' | 'Server' | 'Away' | 'Pi', StoredDevice>>
+  /** Absent for a release without encryption. */
+  readonly encrypted?: {
+    readonly device: StoredDevice
+    readonly passphrase: string
+    readonly recoveryCode: string
+  }
 }
 
 export const fixturesDir = join(import.meta.dirname, 'fixtures')

@@ -14,6 +14,7 @@ import { readFolder, rootMark } from './folders.ts'
 import { writeFolders } from './make-folders.ts'
 import { create, edit, get, join, send, settled } from './observe.ts'
 import { store } from './store-device.ts'
+import { trip } from './trip.ts'
 
 const [commit] = process.argv.slice(2)
 if (commit === undefined) throw new Error('Usage: npm run fixture -- COMMIT')
@@ -22,11 +23,13 @@ const folder = mkdtempSync(joinPath(tmpdir(), 'quire-fixture-'))
 const devices: HeadlessDevice[] = []
 const offline = '?wait=0'
 const firstWithCollections = '39c0134'
+const firstWithBundlesAndEncryption = 'b384247'
+const isSince = (release: string) => releases.indexOf(commit) >= releases.indexOf(release)
 
 /** The ports are stored in the directories. They are below those that a system gives to other programs. */
-async function start(name: string, dataDir = joinPath(folder, name)) {
+async function start(name: string, dataDir = joinPath(folder, name), args: string[] = []) {
   const port = ['--peer-port', String(29_410 + devices.length)]
-  const device = new HeadlessDevice(name, dataDir, port).use(program)
+  const device = new HeadlessDevice(name, dataDir, [...port, ...args]).use(program)
   devices.push(device)
   return device.start()
 }
@@ -35,16 +38,16 @@ const patch = (device: HeadlessDevice, id: string, metadata: object, query = '')
   send(device, 'PATCH', `/v1/notes/${id}${query}`, metadata)
 
 /** One note for each thing that a note can have. */
-async function writeVaried(device: HeadlessDevice, label: string) {
+async function writeVaried(device: HeadlessDevice, label: string, lines = 1_000) {
   const diary = await create(device, { body: `# Diary ${label}\n`, tags: ['daily', 'home/garden'] })
   for (const day of [1, 2, 3])
     await edit(device, diary, (text) => `${text}\n${day} May\n- [ ] walk\n`)
   await patch(device, diary, { pinned: true, notebook: 'Home' })
   const long = await create(device, {
     title: `Long ${label}`,
-    body: 'Grüße, 世界 🌍\n'.repeat(4_000),
+    body: 'Grüße, 世界 🌍\n'.repeat(4 * lines),
   })
-  await edit(device, long, (text) => `${text}${'and so on\n'.repeat(7_000)}`)
+  await edit(device, long, (text) => `${text}${'and so on\n'.repeat(7 * lines)}`)
   const trashed = await create(device, { body: `Old plan ${label}` })
   await send(device, 'DELETE', `/v1/notes/${trashed}`)
   const purged = await create(device, { body: `Secret ${label}` })
@@ -171,7 +174,7 @@ async function mirrorAndBackup(): Promise<Pick<Fixture, 'folders'>> {
 
 /** The second collection has recovered twice and reads pictures, which gives two of its files their version 2. */
 async function twoCollections(): Promise<Pick<Fixture, 'collections'>> {
-  if (releases.indexOf(commit) < releases.indexOf(firstWithCollections)) return {}
+  if (!isSince(firstWithCollections)) return {}
   const home = joinPath(folder, 'home')
   const { defaultDir, listPath, env } = placesIn(home)
   const command = [joinPath(program, '../quire.cjs'), 'collections']
@@ -201,12 +204,85 @@ async function twoCollections(): Promise<Pick<Fixture, 'collections'>> {
   }
 }
 
+/**
+ * Three voters and a learner, in a group that has a canvas and has committed a bundle. The learner has brought a committed edit to
+ * `Away`, whose merged versions wait as a bundle, and carries them.
+ */
+async function waitingBundle(): Promise<Pick<Fixture, 'group'>> {
+  if (!isSince(firstWithBundlesAndEncryption)) return {}
+  const leader = await start('Study')
+  const other = await start('Server')
+  const away = await start('Away')
+  const learner = await start('Pi')
+  await join(leader, other)
+  await join(leader, away)
+  await settled(leader, other, away)
+  const id = await create(leader, { body: trip.plan })
+  const packing = await create(leader, { body: trip.plan })
+  await leader.call('PUT', '/v1/files/Route.canvas', undefined, { body: trip.canvas })
+  await join(leader, learner)
+  const home = [leader, other, learner]
+  const hasText = (device: HeadlessDevice, note: string, words: string) =>
+    until(`“${words}” on ${device.name}`, async () => {
+      const { draft, body } = await get(device, `/v1/notes/${note}`)
+      return (draft ?? body).includes(words)
+    })
+  const writeAlone = async (note: string) => {
+    await away.start()
+    for (const entry of trip.entries)
+      await edit(away, note, () => trip.plan.replace(trip.noEntry, entry), offline)
+  }
+  const endAll = (ended: HeadlessDevice[]) => Promise.all(ended.map((each) => each.end('SIGTERM')))
+
+  await Promise.all([away, learner].map((device) => hasText(device, packing, trip.noEntry)))
+  await endAll([away, ...home])
+  await writeAlone(packing)
+  await Promise.all(home.map((device) => device.start()))
+  await settled(leader, other, away)
+  await away.end('SIGTERM')
+  await edit(leader, id, (text) => text.replace(trip.meeting, trip.laterMeeting))
+  await Promise.all(home.map((device) => hasText(device, id, trip.laterMeeting)))
+  const Study = await store(leader, 'SIGTERM')
+  const Server = await store(other, 'SIGTERM')
+  await learner.end('SIGTERM')
+  await writeAlone(id)
+  await learner.start()
+  await hasText(away, id, trip.laterMeeting)
+  await hasText(learner, id, trip.entries.at(-1))
+  const Away = await store(away, 'SIGKILL')
+  return { group: { Study, Server, Away, Pi: await store(learner, 'SIGTERM') } }
+}
+
+/** It has a public address too, which gives its settings version 3. */
+async function encryptedFolder(): Promise<Pick<Fixture, 'encrypted'>> {
+  if (!isSince(firstWithBundlesAndEncryption)) return {}
+  const dataDir = joinPath(folder, 'Sealed')
+  const passphrase = 'seven wombats row a boat'
+  const keyFile = joinPath(folder, 'key')
+  const recoveryFile = joinPath(folder, 'recovery')
+  writeFileSync(keyFile, passphrase, { mode: 0o600 })
+  const plain = await start('Sealed', dataDir, ['--public-address', '127.0.0.1:29499'])
+  // Few lines, because encrypted text does not compress.
+  await writeVaried(plain, 'converted', 10)
+  await plain.end('SIGTERM')
+  const secrets = ['--passphrase-file', keyFile, '--recovery-file', recoveryFile]
+  const command = [joinPath(program, '../quire.cjs'), 'encryption', 'on', '--data-dir', dataDir]
+  execFileSync(process.execPath, [...command, ...secrets])
+  const sealed = await start('Sealed', dataDir, ['--key-file', keyFile])
+  await writeVaried(sealed, 'sealed', 10)
+  await sealed.call('PUT', '/v1/files/plan.txt', undefined, { body: 'a plan' })
+  const recoveryCode = readFileSync(recoveryFile, 'utf8').trim()
+  return { encrypted: { device: await store(sealed, 'SIGTERM'), passphrase, recoveryCode } }
+}
+
 try {
   const fixture: Fixture = {
     Solo: await solo(),
     ...(await pair()),
     ...(await mirrorAndBackup()),
     ...(await twoCollections()),
+    ...(await waitingBundle()),
+    ...(await encryptedFolder()),
   }
   writeFileSync(
     joinPath(fixturesDir, `${commit}.json.gz`),

@@ -14,7 +14,8 @@ export async function store(device: HeadlessDevice, signal: NodeJS.Signals): Pro
   const files: Record<string, string> = {}
   for (const name of readdirSync(device.dataDir, { recursive: true, encoding: 'utf8' })) {
     const path = joinPath(device.dataDir, name)
-    if (/^(logs|lock|old|api\.json|wal.reserve)/.test(name) || !statSync(path).isFile()) continue
+    const isLeftOut = /^(sealed.)?(logs|lock|old|api\.json|wal.reserve)/.test(name)
+    if (isLeftOut || !statSync(path).isFile()) continue
     const key = name.replaceAll(sep, '/')
     const bytes = filesWithPaths.includes(key)
       ? Buffer.from(readFileSync(path, 'utf8').replaceAll(folder, rootMark))
