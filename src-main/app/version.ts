@@ -1,2 +1,2 @@
 /** Must equal the version in package.json; a test checks it. Sent to the other members in every hello. */
-export const appVersion = '0.8.0'
+export const appVersion = '0.9.0'
