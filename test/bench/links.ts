@@ -101,7 +101,7 @@ async function measureRequests(count: number) {
       await device.notes.all()
     })
     const calls = handlers(device)
-    const readyMs = await ms(() => calls['links/tasks'](null, 'bench'))
+    const readyMs = await ms(() => calls['links/tags'](null, 'bench'))
     const someNote = (n: number) => (n * 7919) % count
     const typed = (n: number) => nameOf(someNote(n >> 3)).slice(0, 1 + (n % 8) * 2)
     const names = (n: number, more: object) =>

@@ -1,13 +1,8 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
-import { userError } from '../../../src-shared/i18n/fields.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
-import type { ImportReport, ImportRun } from '../../../src-shared/ipc/imports.ts'
 import { filesLinkedFromInSteps } from '../../core/note-files/export-files.ts'
 import { exportedNotes, type NoteAccess, outlinesOf } from '../../core/note-files/note-outlines.ts'
-import type { ApiError } from '../../core/requests/errors.ts'
-import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
 import type { DailyPorts } from '../../features/daily/note-finder.ts'
 import { exportedSettings } from '../../features/daily/vaults.ts'
@@ -15,13 +10,6 @@ import { zipOfNotes } from '../../features/export/write-zip.ts'
 import type { ImportParts } from '../../features/import/apply/existing-notes.ts'
 import type { Importing, ImportOptions } from '../../features/import/apply/import.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-
-/** A chunk of a zip or of an attachment. */
-export interface ImportChunk extends ImportRun, UploadChunk {
-  readonly confirmed?: boolean | undefined
-}
-
-type AttachedChunk = ImportChunk & { readonly path: string }
 
 /** What import and export need of the current membership. */
 export interface TransferParts extends ImportParts {
@@ -36,10 +24,6 @@ export class TransferApi {
   readonly #disk: Disk
   readonly #options: ImportOptions
   readonly #hasMirroredFile: (id: NoteId) => boolean
-  /** Zips that windows send in chunks. */
-  readonly zipUploads: Uploads<ImportChunk, ImportReport>
-  /** Attachments of an import that windows send in chunks. */
-  readonly attachmentUploads: Uploads<AttachedChunk, ImportReport>
   #importing: Promise<Importing> | null = null
 
   constructor(
@@ -52,17 +36,6 @@ export class TransferApi {
     this.#hasMirroredFile = hasMirroredFile
     this.#parts = parts
     this.#disk = disk
-    this.zipUploads = new Uploads({
-      consume: async (zip, { source, confirmed = false }, by) =>
-        (await this.importing()).upload(zip, { source, isConfirmed: confirmed }, by),
-      atOnceMax: 1,
-      aborted,
-    })
-    this.attachmentUploads = new Uploads({
-      consume: async (bytes, first, by) => (await this.importing()).attachment(first, bytes, by),
-      atOnceMax: 1,
-      aborted,
-    })
   }
 
   /** Loaded on first use, because the importers and their libraries would slow every start. */
@@ -107,8 +80,6 @@ export class TransferApi {
   }
 
   windowClosed(window: WindowId): void {
-    this.zipUploads.windowClosed(window)
-    this.attachmentUploads.windowClosed(window)
     void this.#importing?.then(({ staged }) => staged.windowClosed(window))
   }
 }
@@ -125,11 +96,3 @@ async function selectionOf(parts: TransferParts, named: readonly NoteId[]) {
   const steps = filesLinkedFromInSteps(notes, attachments.forExport.records)
   return { notes, records: await runStepsInSlices(steps, slice) }
 }
-
-const aborted: ApiError = userError(
-  'not-now',
-  message(
-    'import.superseded',
-    'Another import started before this one was uploaded. Nothing was imported from it.',
-  ),
-)

@@ -73,7 +73,7 @@ export function useTasks(request: TasksRequest): Tasks {
       change(
         task,
         () => t('Reminder: {time}', { time: shown }),
-        (named) => bridge.call('tasks/postpone', { ...named, until, withKeys: true }),
+        (named) => bridge.call('tasks/postpone', { ...named, until }),
       ),
     reschedule: (task, parts) => {
       const notice = parts.day

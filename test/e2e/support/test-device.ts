@@ -222,7 +222,7 @@ export class TestDevice {
   }
 
   /**
-   * Adds an attachment under this path. One at a time: a window's next upload replaces its last. If it becomes a note, this waits for
+   * Adds an attachment under this path. If it becomes a note, this waits for
    * that. The note is a day old, so that a window does not start with it.
    */
   async attach(path: string, content: string | Buffer): Promise<void> {
@@ -234,10 +234,8 @@ export class TestDevice {
       isReadableFile(path, decodeData(kind, Buffer.from(content))) &&
       usesDataNotes((await this.api.member()).machine.state)
     if (becomesNote) this.wallTime = minutesAgo(24 * 60)
-    const chunk = { from: 0, bytes: Buffer.from(content).toString('base64'), isLast: true }
-    value(
-      await handlers(this.api)['files/attach']({ run: path, source: '', path, ...chunk }, 'test'),
-    )
+    const importing = await this.api.transfer.importing()
+    value(await importing.files({ run: path, source: '' }, [{ path, bytes: Buffer.from(content) }]))
     if (becomesNote) await noteAt(this.api, path)
     this.wallTime = wallTime
   }

@@ -95,7 +95,6 @@ async function releasedResults(): Promise<Record<string, unknown>> {
   }))
   const calls = {
     'links/tags': null,
-    'links/tasks': null,
     'links/aliases': null,
     'links/property-names': null,
     'links/resolve': { from: ids.Ines, links },
@@ -249,7 +248,7 @@ test('postponing and checking a task, and linking a mention, change only that ca
   const task = async () => (await api('tasks?by=due&dataNotes=true')).tasks[0]
   expect(await task()).toMatchObject({ noteId: id, dataKind: 'canvas', text: 'Buy rope' })
   const later = { id, key: (await task()).key, until: '2031-05-02T10:00' }
-  expect(value(await call('tasks/postpone', later))).toBeNull()
+  expect(value(await call('tasks/postpone', later)).key).toBe((await task()).key)
   value(await call('tasks/tick', { id, key: (await task()).key, done: true }))
   for (const [target, note] of [
     [ids.Diary, id],

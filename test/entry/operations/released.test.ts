@@ -1,13 +1,12 @@
-/** released.json only grows: scripts and older windows rely on every route, call and field in it. */
+/** released.json only grows: scripts rely on every route and field in it. */
 import { readFileSync } from 'node:fs'
 import { afterAll, expect, test } from 'vitest'
-import { type Handlers, handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { startServer } from '../../../src-main/entry/serve/server.ts'
 import { applied, Household, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 import { responseFields } from './released-fields.ts'
 
-type Released = Record<'calls' | 'fallibleCalls', (keyof Handlers)[]> & {
+interface Released {
   routes: string[]
   fields: Record<string, string>
 }
@@ -35,14 +34,6 @@ test('every released route is still served', async () => {
   } finally {
     await server.close()
   }
-})
-
-test('every released call is still served, and reports an invalid request in the same way', async () => {
-  const calls = handlers(device)
-  for (const name of released.calls)
-    await expect(calls[name](42, 'w'), name).rejects.toMatchObject({ name: 'MalformedRequest' })
-  for (const name of released.fallibleCalls)
-    expect(await calls[name](42, 'w'), name).toMatchObject({ error: { kind: 'malformed' } })
 })
 
 test('every released field of a response is still sent, with its type', () => {

@@ -90,7 +90,7 @@ test('invalid parameters return an error value from calls that have an error res
     ['notes/push', { id: noteId, version: 0, steps: [{ author: '', changes: [] }] }],
     ['notes/push', { id: noteId, version: 0, steps: [{ author: 'w', changes: ['x'] }] }],
     ['notes/push', { id: noteId, version: 0, steps: [{ author: 'w', changes: [[0, 1]] }] }],
-    ['files/import', { files: [{ path: 'a.md', bytes: 'not base64!' }] }],
+    ['files/add', { run: '1', note: noteId, name: 'a', from: 0, bytes: '!', isLast: true }],
     ['devices/add', { address: 'a', code: '1'.repeat(codeLengthMax + 1), bring: false }],
     ['devices/rename', { id: 'nobody', name: 'x' }],
     ['devices/rename', { id: '12', name: '  ' }],

@@ -319,7 +319,8 @@ test('the window gets backlinks, mentions, names, the graph, tasks and tags, and
   expect((await names('movies'))[0]).toMatchObject({ id: movies, isExact: true, link: 'Movies' })
   expect((await names('movie')).map(({ id }) => id)).toEqual([movies, template])
   expect(await names('film')).toMatchObject([{ id: movies, alias: 'Films' }])
-  expect(await call('links/tasks', null)).toEqual([diary])
+  const { tasks } = await call('tasks/list', { by: 'note', limit: 9 })
+  expect(tasks.map(({ noteId }) => noteId)).toEqual([diary])
   expect(await call('links/tags', null)).toEqual([
     { tag: 'fun', own: 1, count: 2 },
     { tag: 'fun/screen', own: 1, count: 1 },

@@ -100,11 +100,7 @@ export const backupOperations = [
     output: backupInfo,
   }),
 
-  fallible('backups/notes', oneBackup, async ({ path, passphrase }, { backup }) => {
-    const read = await backup.contents(path, { passphrase })
-    return read.ok ? ok(read.value.notes) : read
-  }),
-  // Like `backups/notes`, but also of a damaged backup.
+  // Also of a damaged backup.
   fallible('backups/contents', oneBackup.extend({ dataNotes }), ({ path, ...how }, { backup }) =>
     backup.contents(path, { ...how, partial: true }),
   ),

@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/basics/ids.ts'
-import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
-import { canvasLengthMax, emptyCanvas, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
+import { fail } from '../../../../src-shared/basics/outcome.ts'
+import { canvasLengthMax } from '../../../../src-shared/canvas/canvas.ts'
 import { addressOf, fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import { type FileInfo, unreadReasons } from '../../../../src-shared/ipc/files.ts'
 import { linksPerRequestMax } from '../../../../src-shared/ipc/links.ts'
@@ -181,19 +181,6 @@ export const fileOperations = [
   // Responds when the new content is durable here, also without a majority.
   guest.fallible('files/replace-text', newText, async (text, device) =>
     replaceText(await device.member(), text),
-  ),
-  // Responds with the path of an empty canvas that has this name or a similar one.
-  fallible(
-    'files/new-canvas',
-    z.strictObject({ name: string.max(filePathLengthMax) }),
-    async ({ name }, device) => {
-      const added = await addText(await device.member(), {
-        kind: 'canvas',
-        name,
-        text: writeCanvas(emptyCanvas),
-      })
-      return added.ok ? ok(added.value.path) : added
-    },
   ),
   // Adds a canvas or a view spec. `note` is null if it is an attachment, because a member is too old; `noteOnly` refuses that.
   guest.fallible('files/new-text', newDataFile, async ({ noteOnly, ...file }, device) => {

@@ -24,12 +24,10 @@ const notebook = string.refine(
   (name) => validateNotebook(name) === null,
   'expected the name of a notebook',
 )
-const wholeFile = z.strictObject({ path, bytes: chunk.bytes, modifiedAt: timeSchema.optional() })
-const parts = z.array(wholeFile.extend({ source, ...chunk })).max(filesPerRequestMax)
+const part = z.strictObject({ path, source, modifiedAt: timeSchema.optional(), ...chunk })
+const parts = z.array(part).max(filesPerRequestMax)
 const preview = z.strictObject({ run, language: word, codePage: word.optional(), confirmed })
 const start = z.strictObject({ run, notebook: notebook.optional() })
-const batch = z.strictObject({ run, source, files: z.array(wholeFile).max(filesPerRequestMax) })
-const importChunk = z.strictObject({ run, source, ...chunk })
 
 const shortName = fileName(
   (text, name) =>
@@ -104,16 +102,4 @@ export const importOperations = [
     params: { id: segment, dataNotes: flag },
     output: importUndone,
   }),
-  fallible('files/import', batch, async ({ files, ...run }, { transfer }, { window }) =>
-    (await transfer.importing()).files(run, files.map(withBytes), window),
-  ),
-  // A zip in chunks. Null: send the next chunk. A zip that expands to far more than its size is rejected as `to-confirm`, and
-  // accepted when it is sent again with `confirmed`.
-  fallible('files/zip', importChunk.extend({ confirmed }), (part, { transfer }, { window }) =>
-    transfer.zipUploads.add(withBytes(part), window),
-  ),
-  // An imported attachment that is too large for one call, in chunks. Null: send the next chunk.
-  fallible('files/attach', importChunk.extend({ path }), (part, { transfer }, { window }) =>
-    transfer.attachmentUploads.add(withBytes(part), window),
-  ),
 ] as const

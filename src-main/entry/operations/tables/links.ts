@@ -20,7 +20,6 @@ import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import {
   linkGraph,
   matchNames,
-  notesWithOpenTasks,
   otherNames,
   resolveLinks,
   tagCounts,
@@ -155,10 +154,6 @@ export const linkOperations = [
   ),
   guest.call('links/aliases', dataNotesOption, async (option, device) =>
     otherNames(await indexOf(device), option),
-  ),
-  // The notes with open tasks, newest first.
-  guest.call('links/tasks', dataNotesOption, async (option, device) =>
-    notesWithOpenTasks(await indexOf(device), option),
   ),
   // Tags of both kinds, with the parents of nested ones.
   guest.call('links/tags', dataNotesOption, async (option, device) =>

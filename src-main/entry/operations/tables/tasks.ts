@@ -46,8 +46,6 @@ const tick = oneTask.extend({
 })
 const postponing = oneTask.extend({
   until: string.refine(isLocalMinute, 'expected a time as YYYY-MM-DDTHH:mm'),
-  /** Without it, the answer is null. */
-  withKeys: boolean.optional(),
 })
 const isRuleText = (rule: string): boolean => fieldsIn(`Task 🔁 ${rule}`).rule?.text === rule
 const rescheduling = oneTask.extend({
@@ -144,12 +142,10 @@ export const taskOperations = [
   guest.write(
     'tasks/postpone',
     postponing,
-    async ({ id, key, until, withKeys }, device, { wait }): ReturnType<typeof change> => {
-      const changed = await change(device, id, wait, (text) =>
+    ({ id, key, until }, device, { wait }) =>
+      change(device, id, wait, (text) =>
         rewriteTask(text, key, (line) => postponeLine(line, until)),
-      )
-      return changed.ok && !withKeys ? ok({ ...changed.value, task: null }) : changed
-    },
+      ),
     ({ task }) => task,
   ),
   guest.write(

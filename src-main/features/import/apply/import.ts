@@ -99,11 +99,7 @@ export class Importing {
   }
 
   /** Imports one file of any format. */
-  async upload(
-    bytes: AsyncIterable<Uint8Array>,
-    from: UploadFrom,
-    by?: WindowId,
-  ): Result<ImportReport> {
+  async upload(bytes: AsyncIterable<Uint8Array>, from: UploadFrom): Result<ImportReport> {
     const { source, name = '', isConfirmed, language = systemLanguage(), codePage = null } = from
     const member = await this.#member()
     if (!member.ok) return member
@@ -116,7 +112,7 @@ export class Importing {
       const opened = await reader.open(upload, { isConfirmed, language, codePage })
       if (!opened.ok) return opened
       const imports = { opened: [opened.value], language, notebook: from.notebook ?? null }
-      return await this.#run(imports, { done: 0, isCancelled: false }, by)
+      return await this.#run(imports, { done: 0, isCancelled: false })
     } finally {
       await reader.close()
       await scratch.remove()
@@ -143,15 +139,6 @@ export class Importing {
   files(run: ImportRun, files: readonly InputFile[], by?: WindowId): Result<ImportReport> {
     const items = files.map((file) => ({ kind: 'file', file }) as const)
     return this.#importPart(run, items, by)
-  }
-
-  /** Streams one attachment of a multi-part import that is too large for a single message. */
-  attachment(
-    { path, ...run }: ImportRun & { readonly path: string },
-    bytes: AsyncIterable<Uint8Array>,
-    by?: WindowId,
-  ): Result<ImportReport> {
-    return this.#importPart(run, [{ kind: 'attachment', file: { path, bytes } }], by)
   }
 
   async #run(

@@ -13,20 +13,20 @@ afterEach(async () => {
 test('an import over a note is one undo step in the requesting window only', async () => {
   const device = await house.start('Laptop')
   const calls = handlers(device)
-  let runs = 0
-  const files = (text: string) => ({
-    run: `run ${++runs}`,
-    source: 'Notes',
-    files: [{ path: 'list.md', bytes: Buffer.from(text).toString('base64') }],
-  })
-  await until('the device takes files in', async () => {
-    return value(await calls['files/import'](files('eggs\nmilk\n'), 'somebody')).imported === 1
-  })
+  const importList = async (text: string, window: string) => {
+    const run = 'run'
+    const bytes = Buffer.from(text).toString('base64')
+    const parts = [{ source: 'Notes', path: 'list.md', from: 0, bytes, isLast: true }]
+    value(await calls['imports/add']({ run, isFirst: true, parts }, window))
+    value(await calls['imports/preview']({ run, language: 'en' }, window))
+    return value(await calls['imports/start']({ run }, window))
+  }
+  expect(await importList('eggs\nmilk\n', 'somebody')).toMatchObject({ imported: 1 })
   const [note] = await device.notes.all()
   const id = note?.id ?? ''
   const requester = await DeskWindow.open(device, id)
   const other = await DeskWindow.open(device, id)
-  value(await calls['files/import'](files('bread\nmilk\n'), requester.name))
+  await importList('bread\nmilk\n', requester.name)
   await until(
     'all see it',
     () => requester.text === 'bread\nmilk\n' && other.text === requester.text,
