@@ -24,6 +24,8 @@ export class Leadership {
     const status = replica.basicStatus()
     const lead = status === null || status.softState.lead === 0n ? null : status.softState.lead
     const leader = lead === null ? null : String(lead)
+    if (leader !== null && status !== null)
+      this.#parts.files.peerRecords.recordLeader(leader, status.hardState.term)
     if (leader !== self.leaderId) {
       self.leaderId = leader
       options.log.info(`app: ${leader ?? 'nobody'} leads`)

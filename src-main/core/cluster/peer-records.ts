@@ -11,14 +11,16 @@ import { type JsonFile, readJsonFile, writeJsonFile } from '../../storage/disk/j
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from './file-ports.ts'
 
-/** Interval for saving acknowledged indices. A peer's restart is saved at once. */
+/** Interval for saving acknowledged indices. A peer's restart or election is saved at once. */
 export const acknowledgedEveryMs = 10_000
 
 /**
- * Persists each peer's boot count and the highest committed index that it acknowledged. A peer that returns with less (restored
- * from a backup, or cloned) is thus detected, even after this device has restarted.
+ * Persists each peer's boot count, the highest committed index that it acknowledged, and the last term in which it led. A peer that
+ * returns with less (restored from a backup, or cloned) is thus detected, even after this device has restarted.
  *
- * {"version": 1, "met": {ID: [boot, session, acknowledged, true if it is fenced]}, "crc32": of the JSON of `met`}
+ * {"version": 2, "met": {ID: [boot, session, acknowledged, whether it is fenced, term]}, "crc32": of the JSON of `met`}
+ *
+ * Version 1 has no term, and leaves out a `false`.
  */
 export class PeerRecords {
   readonly #ports: FilePorts
@@ -67,6 +69,14 @@ export class PeerRecords {
     this.#write()
   }
 
+  /** Records that the member leads in this term. */
+  recordLeader(id: DeviceId, term: number): void {
+    const incarnation = this.#incarnations.get(id)
+    if (incarnation === undefined || term <= incarnation.ledTerm) return
+    this.#incarnations.set(id, { ...incarnation, ledTerm: term })
+    this.#write()
+  }
+
   /** Records the leader's match indices, capped at the commit index: uncommitted entries may legally be truncated. */
   record({ commit, rows }: StatusTable): void {
     for (const { id, match, boot } of rows) {
@@ -100,22 +110,25 @@ export class PeerRecords {
 
 function encode(incarnations: ReadonlyMap<DeviceId, KnownIncarnation>): object {
   const peers = Object.fromEntries(
-    [...incarnations].map(([id, { boot, session, acknowledged, isFenced }]) => [
+    [...incarnations].map(([id, { boot, session, acknowledged, isFenced = false, ledTerm }]) => [
       id,
-      [boot, session, acknowledged, ...(isFenced ? [true] : [])],
+      [boot, session, acknowledged, isFenced, ledTerm],
     ]),
   )
   return { met: peers, crc32: crc32(writeJson(peers)) }
 }
 
-const incarnationSchema = z.tuple([countSchema, z.string(), countSchema], z.unknown()).transform(
-  ([boot, session, acknowledged, isFenced]): KnownIncarnation => ({
-    boot,
-    session,
-    acknowledged,
-    ...(isFenced === true && { isFenced }),
-  }),
-)
+const incarnationSchema = z
+  .tuple([countSchema, z.string(), countSchema, z.boolean().optional(), countSchema.optional()])
+  .transform(
+    ([boot, session, acknowledged, isFenced, ledTerm = 0]): KnownIncarnation => ({
+      boot,
+      session,
+      acknowledged,
+      ledTerm,
+      ...(isFenced && { isFenced }),
+    }),
+  )
 const fileSchema = z
   .object({ met: z.looseObject({}), crc32: z.number() })
   .refine((stored) => crc32(writeJson(stored.met)) === stored.crc32)
@@ -126,7 +139,8 @@ const fileSchema = z
 /** Stored with the identity, so that both move together. */
 export const peerRecordsFile: JsonFile<ReadonlyMap<DeviceId, KnownIncarnation>> = {
   path: 'identity/met.json',
-  version: 1,
+  version: 2,
   schema: fileSchema,
+  migrations: { 1: fileSchema },
   encode,
 }

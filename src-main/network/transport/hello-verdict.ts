@@ -20,6 +20,8 @@ interface Incarnation {
 /** A member's last known run, and the highest committed index that the member has acknowledged. */
 export interface KnownIncarnation extends Incarnation {
   readonly acknowledged: number
+  /** The last term in which the member was seen to lead; 0: none. */
+  readonly ledTerm: number
   /** An older copy has come since. */
   readonly isFenced?: boolean
 }
@@ -51,7 +53,7 @@ export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging):
   // Before the removal, which an older copy causes: the first answer that the device hears must name the reason.
   const before = incarnations.get(hello.id)
   if (before !== undefined && isClone(hello, before)) return reject('clone', self.nodeId)
-  if (before !== undefined && isLogTruncated(hello, before)) return reject('forgetful', self.nodeId)
+  if (before !== undefined && hasForgotten(hello, before)) return reject('forgetful', self.nodeId)
   if (record.removedAt !== null) return { kind: 'reject', bye: removedBye(self.nodeId, record) }
   return { kind: 'welcome', record }
 }
@@ -87,10 +89,13 @@ function isClone(hello: Incarnation, before: Incarnation): boolean {
 
 /**
  * A quorum may have relied on this device's acknowledgements. Committed entries are never truncated, so a shorter log has lost
- * data and its device must not vote. The same run is exempt: a delayed hello can be older than an acknowledgement.
+ * data and its device must not vote. A leader may stop before it has reported what it holds, but its term was durable before it
+ * asked for votes [R3]. The same run is exempt: a delayed hello can be older than an acknowledgement or an election.
  */
-function isLogTruncated({ lastIndex, session }: Hello, before: KnownIncarnation): boolean {
-  return session !== before.session && lastIndex !== null && lastIndex < before.acknowledged
+function hasForgotten({ lastIndex, term, session }: Hello, before: KnownIncarnation): boolean {
+  if (session === before.session) return false
+  const isLogShorter = lastIndex !== null && lastIndex < before.acknowledged
+  return isLogShorter || (term !== null && term < before.ledTerm)
 }
 
 /** What can be told of a copy before its hello, which also names its run. */

@@ -53,6 +53,8 @@ const helloSchema = z.object({
   session: clusterIdSchema,
   /** Last index of the sender's log; null if its version does not send it. */
   lastIndex: countSchema.nullable().default(null),
+  /** The sender's term; null if it has none yet, or its version does not send it. */
+  term: countSchema.nullable().default(null),
   /** The sender's wall clock, ISO 8601 UTC, for display only; null if its version does not send it. */
   wall: textSchema(wallLengthMax).nullable().default(null),
   /** The sender was added but has not switched to its new membership yet, and may still return to its old group. */

@@ -145,6 +145,7 @@ export class Introductions {
       boot: self.bootCounter,
       session: this.#session,
       lastIndex: this.#options.lastIndex(),
+      term: this.#options.term() || null,
       wall: clock.wall(),
       isJoining: self.isJoining,
       addresses: listener.advertised,
@@ -178,7 +179,8 @@ export class Introductions {
     const before = incarnations.get(hello.id)
     const { boot, session } = hello
     this.#failures.forget()
-    incarnations.set(hello.id, { boot, session, acknowledged: before?.acknowledged ?? 0 })
+    const { acknowledged = 0, ledTerm = 0 } = before ?? {}
+    incarnations.set(hello.id, { boot, session, acknowledged, ledTerm })
     this.#handlers.onConnected(link, hello, before !== undefined && before.session !== session)
   }
 }

@@ -31,18 +31,19 @@ const table = (commit: number, match: number, boot: number | null = 5) => ({
 test('known peers are remembered after a crash', async () => {
   const disk = await newDisk()
   const records = await opened(disk)
-  records.set('2', { boot: 5, session, acknowledged: 0 })
+  records.set('2', { boot: 5, session, acknowledged: 0, ledTerm: 0 })
   await turns()
   expect((await opened(disk.crash(() => false))).get('2')).toEqual({
     boot: 5,
     session,
     acknowledged: 0,
+    ledTerm: 0,
   })
 })
 
 test('an acknowledged index counts up to the commit index and never decreases', async () => {
   const records = await opened(await newDisk())
-  records.set('2', { boot: 5, session, acknowledged: 0 })
+  records.set('2', { boot: 5, session, acknowledged: 0, ledTerm: 0 })
   records.record(table(10, 14))
   expect(records.get('2')?.acknowledged).toBe(10)
   records.record(table(20, 14))
@@ -55,10 +56,10 @@ test('an acknowledged index counts up to the commit index and never decreases', 
 
 test('acknowledgements of a later incarnation are not counted before it has connected', async () => {
   const records = await opened(await newDisk())
-  records.set('2', { boot: 5, session, acknowledged: 0 })
+  records.set('2', { boot: 5, session, acknowledged: 0, ledTerm: 0 })
   records.record(table(10, 10, 6))
   expect(records.get('2')?.acknowledged).toBe(0)
-  records.set('2', { boot: 6, session: 'b'.repeat(32), acknowledged: 0 })
+  records.set('2', { boot: 6, session: 'b'.repeat(32), acknowledged: 0, ledTerm: 0 })
   records.record(table(10, 10, 6))
   expect(records.get('2')?.acknowledged).toBe(10)
   records.record(table(12, 12, null))
@@ -70,7 +71,7 @@ test('acknowledged indices are saved periodically and on close', async () => {
   const disk = await newDisk()
   const clock = new ManualClock()
   const records = await opened(disk, clock)
-  records.set('2', { boot: 5, session, acknowledged: 0 })
+  records.set('2', { boot: 5, session, acknowledged: 0, ledTerm: 0 })
   await turns()
   records.record(table(10, 10))
   clock.advance(acknowledgedEveryMs - 1)
@@ -84,17 +85,30 @@ test('acknowledged indices are saved periodically and on close', async () => {
   expect((await opened(disk)).get('2')?.acknowledged).toBe(11)
 })
 
+test('the term in which a peer has led is saved at once, and never decreases', async () => {
+  const disk = await newDisk()
+  const records = await opened(disk)
+  records.set('2', { boot: 5, session, acknowledged: 0, ledTerm: 0 })
+  await turns()
+  records.recordLeader('2', 3)
+  records.recordLeader('2', 2)
+  records.recordLeader('3', 4)
+  await turns()
+  const reopened = await opened(disk.crash(() => false))
+  expect([reopened.get('2')?.ledTerm, reopened.get('3')]).toEqual([3, undefined])
+})
+
 test('a damaged file is quarantined, and a newer one prevents the start', async () => {
   const disk = await newDisk()
   const records = await opened(disk)
-  records.set('2', { boot: 5, session, acknowledged: 7 })
+  records.set('2', { boot: 5, session, acknowledged: 7, ledTerm: 0 })
   await records.close()
   const whole = await disk.read('identity/met.json', 0, 4_096)
   const text = new TextDecoder().decode(whole)
   await disk.write('identity/met.json', 0, new TextEncoder().encode(text.replace('7', '8')))
   expect((await opened(disk)).get('2')).toBe(undefined)
   expect((await disk.list('identity')).map(({ name }) => name)).toEqual(['met.json.unreadable'])
-  await disk.write('identity/met.json', 0, new TextEncoder().encode('{"version": 2}'))
+  await disk.write('identity/met.json', 0, new TextEncoder().encode('{"version": 3}'))
   const newer = await PeerRecords.open({ disk, clock: new ManualClock(), log: silent })
   expect(newer).toEqual({ ok: false, error: 'newer' })
 })

@@ -1,5 +1,6 @@
 /** Earlier releases read the small JSON files, so each is written exactly as they wrote it. */
 import { readFileSync } from 'node:fs'
+import { crc32 } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { batchFiles, replacementFiles } from '../../../src-main/core/attachments/pending/formats.ts'
 import { chosenFile } from '../../../src-main/core/cluster/chosen-voters.ts'
@@ -40,17 +41,22 @@ function rewritten(file: JsonFile<unknown>, text: string): string {
 const { Laptop, folders } = readFixture('7250330')
 const released = { ...folders.device.files, ...Laptop.files }
 
-test.each([
-  settingsFile,
-  peerRecordsFile,
-  hintsFile,
-  hoursFile,
-  confirmedFile,
-  unsentMarkFile,
-  mirrorFile,
-])('$path is written as 0.4.0 wrote it', (file) => {
-  const text = Buffer.from(released[file.path], 'base64').toString()
-  expect(rewritten(file, text)).toBe(text)
+test.each([settingsFile, hintsFile, hoursFile, confirmedFile, unsentMarkFile, mirrorFile])(
+  '$path is written as 0.4.0 wrote it',
+  (file) => {
+    const text = Buffer.from(released[file.path], 'base64').toString()
+    expect(rewritten(file, text)).toBe(text)
+  },
+)
+
+test('met.json of 0.4.0 keeps its peers in version 2, which has these bytes', () => {
+  const text = Buffer.from(released[peerRecordsFile.path], 'base64').toString()
+  const [[id, run]] = Object.entries(JSON.parse(text).met)
+  const written = rewritten(peerRecordsFile, text)
+  expect(JSON.parse(written)).toMatchObject({ version: 2, met: { [id]: [...run, false, 0] } })
+  const met = { 2: [5, 'a', 40, true, 3] }
+  const stored = JSON.stringify({ version: 2, met, crc32: crc32(JSON.stringify(met)) })
+  expect(rewritten(peerRecordsFile, stored)).toBe(stored)
 })
 
 test('backups.json keeps its fields, and has version 2 only while backups are encrypted', () => {

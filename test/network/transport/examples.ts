@@ -38,6 +38,7 @@ export function hello(id: string, fields: Partial<Hello> = {}): Hello {
     boot: 1,
     session: id.padStart(32, '0'),
     lastIndex: null,
+    term: null,
     wall: null,
     isJoining: false,
     addresses: [],

@@ -145,6 +145,18 @@ test('a member whose log ends before its acknowledged index is rejected, unless 
   expect(judge(hello('2', { ...later, lastIndex: null }), { incarnations })).toBe('welcome')
 })
 
+test('a member that has forgotten a term in which it led is rejected, however often it has started since', () => {
+  const known = { boot: 5, session: 'a'.repeat(32) }
+  const incarnations = new Map([['2', { ...known, acknowledged: 0, ledTerm: 3 }]])
+  const later = { boot: 9, session: 'b'.repeat(32) }
+  expect(judge(hello('2', { ...later, term: 2 }), { incarnations })).toMatchObject({
+    reason: 'forgetful',
+  })
+  expect(judge(hello('2', { ...later, term: 3 }), { incarnations })).toBe('welcome')
+  expect(judge(hello('2', { ...later, term: null }), { incarnations })).toBe('welcome')
+  expect(judge(hello('2', { ...known, term: 2 }), { incarnations })).toBe('welcome')
+})
+
 test('a delayed hello of the same incarnation may report less than was acknowledged since', () => {
   const same = { boot: 5, session: 'a'.repeat(32) }
   const incarnations = new Map([['2', { ...same, acknowledged: 40 }]])
