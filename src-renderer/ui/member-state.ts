@@ -8,6 +8,7 @@ interface Member {
   readonly isApart?: boolean
   readonly isJoining?: boolean
   readonly isSharing?: boolean
+  readonly needsUpdate?: boolean
   readonly lacksRoom?: { readonly isFull: boolean }
   readonly role: string
   readonly holds: number | null
@@ -17,6 +18,7 @@ interface Member {
 /** A device's state in a few words. One that does not answer is offline: nothing tells whether it sleeps, is off or is lost. */
 export function memberState(member: Member, total: number, now: number): string {
   const { holds, lastSeen } = member
+  if (member.needsUpdate) return t('Needs an update')
   if (member.isJoining) return t('Joining…')
   if (!member.isSelf && member.online !== true) {
     if (member.isApart) return t('Blocked by a firewall')

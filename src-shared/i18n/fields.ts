@@ -128,11 +128,9 @@ export function quoteName(name: Text): Message {
 }
 
 /** An error for the user: what happened, what was kept, what to do. */
-export interface CallError extends Translatable<'message' | 'warning' | 'collections' | 'leaving'> {
+export interface CallError extends Translatable<'message' | 'collections' | 'leaving'> {
   readonly kind: string
   readonly message: string
-  /** The part of the message that the user must read before trying again. */
-  readonly warning?: string
   /** In pairing, the part of the message that says which collection joins which. */
   readonly collections?: string
   /** In pairing, the part of the message that says which devices this one would stop syncing with. */

@@ -36,6 +36,8 @@ const phone = object(() => ({
   /** ISO 8601 UTC. Null: it has never connected. */
   lastContact: stringOrNull,
   isConnected: boolean,
+  /** Its version of Quire is too old to sync with this one. */
+  needsUpdate: boolean.optional(),
 }))
 
 export type PhonesState = Public<typeof phonesState>

@@ -53,7 +53,9 @@ export const memberStatus = namedObject('Member', () => ({
   isCopied: boolean.optional(),
   /** The member has been away since before this device was added. Unless it meets another member first, connecting them takes a code. */
   isUnmet: boolean.optional(),
-  /** Absent: the member has room, is offline, or runs a release that does not tell. */
+  /** Its version of Quire is too old to sync with this one. */
+  needsUpdate: boolean.optional(),
+  /** Absent: the member has room, or is offline. */
   lacksRoom: roomShortage.optional(),
   addresses: strings,
   /** When this device last heard from the member, ISO 8601 UTC; null if it never has. */
@@ -71,7 +73,7 @@ export interface MemberStatus extends Omit<Public<typeof memberStatus>, 'version
 /** The maximum number of voters. */
 export const voterLimit = z.literal([3, 5, 'all'])
 
-/** `sentence` tells the user which devices vote and why; null in a group of up to three, unless a vote waits for an update. */
+/** `sentence` tells the user which devices vote and why; null in a group of up to three. */
 export type Voting = Public<typeof voting>
 const voting = object(() => ({
   most: voterLimit,

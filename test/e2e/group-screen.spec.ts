@@ -1,6 +1,5 @@
 import { expect, type Locator } from '@playwright/test'
 import { appVersion } from '../../src-main/app/version.ts'
-import { historyWarning } from '../../src-main/features/pairing/inviting.ts'
 import { upgradeMessage } from '../../src-main/features/upgrade/upgrade-notice.ts'
 import { ok } from '../../src-shared/basics/outcome.ts'
 import { test } from './support/device-fixture.ts'
@@ -357,18 +356,16 @@ test('without a majority an addition waits, says for what, and can be canceled',
   expect(device.proxy.requests('pairing/cancel-queued')).toEqual([{ id: '44' }])
 })
 
-test('a converted device shows its notice until it is dismissed, and the dialog says what an older device leaves behind', async ({
+test('a converted device shows its notice until it is dismissed, and the dialog says what a device with notes brings', async ({
   page,
   device,
 }) => {
   const upgrade = upgradeMessage({ others: ['Desktop', 'Pi'], isDamaged: false }).text
-  const warning =
-    historyWarning({ id: '44', name: 'Pi', addresses: [], pin: '', hasNotes: true })?.text ?? ''
   await device.proxy.setStatus({ ...groups.allHere, upgrade })
   device.proxy.responses['devices/nearby'] = () => [nearbyPi]
   device.proxy.responses['devices/add'] = async () => ({
     ok: false,
-    error: { kind: 'newcomer-has-notes', message: 'It has notes.', warning },
+    error: { kind: 'newcomer-has-notes', message: 'It has notes.' },
   })
   await page.goto(device.open)
   await expect(page.getByText('no longer syncs with Desktop and Pi')).toBeVisible()
@@ -379,10 +376,7 @@ test('a converted device shows its notice until it is dismissed, and the dialog 
   await page.getByRole('button', { name: 'Add…' }).click()
   await page.keyboard.type('000 000')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('dialog')).toContainText(
-    'version history of its notes won’t be included',
-  )
-  await expect(page.getByRole('dialog')).not.toContainText('with their version history')
+  await expect(page.getByRole('dialog')).toContainText('with their version history')
 })
 
 test('changes that wait for a majority are listed, and a device whose log has forked offers a code', async ({

@@ -30,7 +30,7 @@ export async function lastMeeting(world: World): Promise<void> {
   world.injectsFaults = false
   for (const { disk } of world.all) disk.capacity = Number.POSITIVE_INFINITY
   const members = world.running
-    .filter(({ process, isOlderRelease }) => process?.isOpen === true && !isOlderRelease)
+    .filter(({ process, skipsCatchUp }) => process?.isOpen === true && !skipsCatchUp)
     .sort((a, b) => appliedAt(a) - appliedAt(b))
   const giver = members.at(-1)
   const taker = members.find((each) => giver !== undefined && arePartners(each, giver))

@@ -35,7 +35,7 @@ export class Member implements Witnessed {
   /** A process with the identity of another. */
   isCopy = false
   /** It answers `unknown-ask` when asked for its log, and asks nobody for theirs. */
-  isOlderRelease = false
+  skipsCatchUp = false
   /** Runs of entries and snapshots that it took from a member that did not send them as a leader. */
   readonly taken = { runs: 0, snapshots: 0 }
   /** Whom it knows before its log says so: the founders, or those who invited it. */

@@ -65,8 +65,8 @@ export interface Profile {
   readonly crashAtHealPercent: number
   /** The devices regroup, so that two are by themselves. */
   readonly meetingEveryMs: number
-  /** The member with this id neither gives nor takes committed entries, like an older release; 0: none. */
-  readonly olderMember: number
+  /** The member with this id neither gives nor takes committed entries, so it depends on a leader; 0: none. */
+  readonly memberWithoutCatchUp: number
   // People
   readonly writeEveryMs: number
   /** Of those who write: how many replace something. */
@@ -151,7 +151,7 @@ export function drawProfile(dice: Dice): Profile {
     filesEveryMs: some(25, () => dice.pick([100, 400, 1_500]), 0),
     killPercent: some(40, () => between(30, 70), 0),
     meetingEveryMs: 0,
-    olderMember: 0,
+    memberWithoutCatchUp: 0,
   }
   if (dice.chance(20)) return { ...profile, ...drawDays(dice) }
   if (dice.chance(15)) return withLulls(profile, dice)
@@ -167,7 +167,7 @@ function drawMeetings(dice: Dice): Partial<Profile> {
     syncMsMax: dice.pick([1, 5, 30]),
     writeEveryMs: dice.pick([60, 250]),
     meetingEveryMs: 600 + dice.below(1_500),
-    olderMember: dice.chance(25) ? 1 + dice.below(4) : 0,
+    memberWithoutCatchUp: dice.chance(25) ? 1 + dice.below(4) : 0,
   }
 }
 
@@ -231,7 +231,7 @@ export const quietProfile: Profile = {
   flapPercent: 0,
   crashAtHealPercent: 0,
   meetingEveryMs: 0,
-  olderMember: 0,
+  memberWithoutCatchUp: 0,
   writeEveryMs: 0,
   deletePercent: 0,
   pasteEveryMs: 0,

@@ -1,6 +1,7 @@
 import type { WholeMembership } from '../../src-main/app/membership/membership.ts'
 import type { RawNode } from '../../src-main/consensus/raft/raw-node.ts'
 import type { Committed, Taking } from '../../src-main/consensus/raft/take-committed.ts'
+import { logRequest, snapshotRequest } from '../../src-main/core/cluster/catch-up/log-server.ts'
 import type { StateMachine } from '../../src-main/core/state/machine.ts'
 import { digestHex } from '../../src-main/logic/replicated/digest.ts'
 import { assert } from '../../src-shared/basics/assert.ts'
@@ -41,7 +42,7 @@ export function watchMachine(machine: StateMachine, member: Member, founders: nu
   }
 }
 
-/** Counts the entries that pass between members, checks them against [G8], and disables catch-up for an older release. */
+/** Counts the entries that pass between members, checks them against [G8], and disables catch-up where the member skips it. */
 export function watchCatchUp(
   app: WholeMembership,
   member: Member,
@@ -82,9 +83,13 @@ export function watchCatchUp(
     return confirm(id, index)
   }
   peers.handle = (from, name, body) =>
-    handle(from, member.isOlderRelease && name.startsWith('log/') ? 'newer' : name, body)
+    handle(
+      from,
+      member.skipsCatchUp && [logRequest, snapshotRequest].includes(name) ? 'unknown' : name,
+      body,
+    )
   const hurry = logFetcher.hurry.bind(logFetcher)
-  logFetcher.hurry = (id) => (member.isOlderRelease ? undefined : hurry(id))
-  logFetcher.tick = () => (member.isOlderRelease ? undefined : tick())
-  logFetcher.onReport = (from, index) => (member.isOlderRelease ? undefined : onReport(from, index))
+  logFetcher.hurry = (id) => (member.skipsCatchUp ? undefined : hurry(id))
+  logFetcher.tick = () => (member.skipsCatchUp ? undefined : tick())
+  logFetcher.onReport = (from, index) => (member.skipsCatchUp ? undefined : onReport(from, index))
 }

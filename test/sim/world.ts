@@ -131,7 +131,7 @@ export class World {
     const options = { sectorBytes, isFounder: id <= founders, checkers: this.#checkers }
     const member = new Member(id, options)
     member.seeds = Array.from({ length: founders }, (_, at) => founderRecord(at + 1))
-    member.isOlderRelease = id === this.profile.olderMember
+    member.skipsCatchUp = id === this.profile.memberWithoutCatchUp
     this.members.set(id, member)
     return member
   }

@@ -172,6 +172,10 @@ export class DeviceParts {
       log,
       member: () => this.hostingMember(),
       forked: () => this.activity.record({ kind: 'older-copy' }),
+      changed: () => {
+        this.events.emit({ name: 'phones', event: null })
+        this.events.status()
+      },
     })
     this.pictures = new PictureReading(settings, ports, () => void this.#followPictureChoice())
     this.memberships = new CurrentMembership({
@@ -281,6 +285,7 @@ export class DeviceParts {
       join: (joining) => joinGroup(memberships, joining),
       redirectJoin: (invitation, hostPin) => redirectJoin(memberships, invitation, hostPin),
       recover,
+      version: appVersion,
       discovery,
       name,
       onQueueChange: changed,

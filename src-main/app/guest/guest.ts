@@ -22,6 +22,7 @@ import {
 import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import type { PeerReply } from '../../network/transport/peer-requests.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
+import { appVersion } from '../version.ts'
 import { findGuest, otherDir, type StoredGuest, writeGuest } from './guest-file.ts'
 import type { GuestMembership } from './guest-membership.ts'
 import {
@@ -206,7 +207,13 @@ export class Guest {
     const copies = [logCopyOf(this.#stored, this.current)]
     if (this.#next !== null) copies.push(logCopyOf(this.#next.stored, this.#next.member))
     const hasPending = [...this.current.documents.withPending()].length > 0
-    const hello = { follows: this.#stored.hostId, reads: commandVersion, copies, hasPending }
+    const hello = {
+      follows: this.#stored.hostId,
+      version: appVersion,
+      reads: commandVersion,
+      copies,
+      hasPending,
+    }
     const response = await link.channel.request(helloRequest, hello, greetingMs)
     const greeting = response.ok ? greetingSchema.safeParse(response.value).data : undefined
     if (greeting === undefined || link !== this.#link) return

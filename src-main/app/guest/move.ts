@@ -2,7 +2,7 @@ import { assert } from '../../../src-shared/basics/assert.ts'
 import { toHex } from '../../../src-shared/basics/bytes.ts'
 import { bringUnsent } from '../../features/guests/bringing.ts'
 import { LostLog } from '../../features/guests/fork/lost-log.ts'
-import { fits, type Greeting, type LogCopy } from '../../features/guests/protocol.ts'
+import type { Greeting, LogCopy } from '../../features/guests/protocol.ts'
 import { otherDir, type StoredGuest } from './guest-file.ts'
 import type { GuestMembership } from './guest-membership.ts'
 import { type GuestPorts, type GuestWiring, openEmpty } from './guest-storage.ts'
@@ -26,7 +26,7 @@ export function servedCopy(
   { hostId, verdicts, obstacle }: Greeting,
 ): string | null {
   if (obstacle === 'replaced') return null
-  const served = copies.find((copy, at) => copy.hostId === hostId && fits(verdicts[at]))
+  const served = copies.find((copy, at) => copy.hostId === hostId && verdicts[at]?.kind === 'fits')
   return served?.id ?? null
 }
 

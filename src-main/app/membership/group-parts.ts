@@ -21,7 +21,6 @@ import type { HashesVerdict } from '../../core/state/state-hashes.ts'
 import { StateRepair } from '../../core/state/state-repair.ts'
 import { isQueued } from '../../features/pairing/invitation-file.ts'
 import { voterLimitOf } from '../../logic/replicated/members/table.ts'
-import { namesCopies } from '../../network/transport/hello-verdict.ts'
 import { quarantineNotes } from '../doctor/quarantine-notes.ts'
 import { catchUpTicks, type NoteParts } from './note-parts.ts'
 
@@ -67,11 +66,6 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     voterLimit: () => voterLimitOf(machine.state.members),
     proposeEntry: (entry) => replica.propose(entry),
     isRemoved: () => self.isRemoved,
-    leaderNamesCopies: () => {
-      const version =
-        self.leaderId === selfId ? options.version : roster.versionOf(self.leaderId ?? '')
-      return version === null ? null : namesCopies({ version })
-    },
     left: listeners.left,
     wall: () => clock.wall(),
   })
@@ -247,15 +241,13 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
 }
 
 function createAbsenceReports(parts: NoteParts): AbsenceReports {
-  const { selfId, peers, files, self, replica, roster, chosenVoters } = parts
+  const { selfId, peers, files, self, replica } = parts
   return new AbsenceReports({
     selfId,
     peers,
     hours: files.hours,
     leaderId: () => self.leaderId,
     voters: () => replica.confState.voters.map(String),
-    members: () => roster.members(),
     hasMet: (id) => files.peerRecords.get(id) !== undefined,
-    isChosen: (id) => chosenVoters.chosenAt(id) !== undefined,
   })
 }

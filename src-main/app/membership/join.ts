@@ -19,6 +19,7 @@ import { joinProgressOf, reportJoinProgress } from '../../features/pairing/join-
 import { bytesNeeded, isDiskFull, JoinRoom } from '../../features/pairing/join-room.ts'
 import type { JoinRequest } from '../../features/pairing/pairing-member.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
+import { updateFirst } from '../../network/identity/error-messages.ts'
 import {
   createIdentity,
   type Identity,
@@ -26,7 +27,7 @@ import {
   replaceIdentity,
 } from '../../network/identity/identity.ts'
 import { type Invitation, joiningMs } from '../../network/identity/pairing.ts'
-import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
 import { withRoom } from '../../storage/wal/reserve.ts'
@@ -88,7 +89,7 @@ async function begin(
   const { id: nodeId, clusterId, members, queueToken } = invitation
   const fields = { nodeId, clusterId, name: name(), credential }
   const identity = await createIdentity(joiningDisk, vault, fields)
-  await writeAncestors(joiningDisk, invitation, clock.wall())
+  await writeParent(joiningDisk, invitation.ancestors ?? [], clock.wall())
   if (dialed !== null) await writeHostAddress(joiningDisk, dialed.hostId, dialed.address)
   const stored = { host, members, isCommitted: false }
   await saveInvitation(disk, stored)
@@ -103,10 +104,6 @@ async function begin(
   throw entered.error === notOpenedForRoom
     ? new DiskFailed('full', joiningDir, cause)
     : new Error(cause)
-}
-
-function writeAncestors(disk: Disk, { ancestors, parent }: Invitation, at: string): Promise<void> {
-  return writeParent(disk, ancestors ?? (parent === null ? [] : [parent]), at)
 }
 
 /**
@@ -130,7 +127,7 @@ export async function redirectJoin(
   const [typed] = hostIds.flatMap(({ id }) => before.files.hints.lasting.entryOf(id).typed ?? [])
   const redirect = async (): Promise<void> => {
     await before.lifecycle.close()
-    await writeAncestors(joiningDisk, invitation, clock.wall())
+    await writeParent(joiningDisk, invitation.ancestors ?? [], clock.wall())
     if (hostId && typed) await writeHostAddress(joiningDisk, hostId, typed)
     const stored = { host, members, isCommitted: false }
     await saveInvitation(disk, stored)
@@ -231,11 +228,24 @@ async function awaitEntry(join: Join): Promise<Outcome<null, Text>> {
     return fail(message('joining.abandoned', 'Joining {host} was canceled.', { host }))
   if (room.isExhausted) return withdraw(join)
   if (isRevoked(joining)) return stay(join, revokedMessage(host))
+  if (hasOldHost(join)) return stay(join, updateFirst(host))
   return memberships.switch(moveIn(join))
 }
 
-function isStopped({ joining, room }: Join): boolean {
-  return joining.self.isClosed || isRevoked(joining) || room.isExhausted
+function isStopped(join: Join): boolean {
+  const { joining, room } = join
+  return joining.self.isClosed || isRevoked(joining) || room.isExhausted || hasOldHost(join)
+}
+
+/**
+ * A host that has typed the code shows its release only in its hello [N19]. It removes this device again when it gets the reply to its
+ * invitation, or hears that a queued addition is canceled.
+ */
+function hasOldHost({ joining, stored }: Join): boolean {
+  if (stored.isCommitted || isCommitted(joining)) return false
+  return stored.members.some(
+    ({ id, name }) => name === stored.host && joining.roster.needsUpdate(id),
+  )
 }
 
 async function waitUntil(join: Join, isMet: () => boolean): Promise<void> {

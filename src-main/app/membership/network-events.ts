@@ -83,6 +83,11 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       if (bye.reason === 'clone' || bye.reason === 'forgetful')
         lifecycle.fencePermanently(bye.reason)
     },
+    onTooOld: (id, hello) => {
+      member.roster.onHello(id, hello)
+      member.memberReports.markOlder(id)
+      member.conditions.check()
+    },
     onRefusedKey: (pin) => member.unmet.onRefusedKey(pin),
     onHungUp: (pin) => member.unmet.onHungUp(pin),
     onFenced: (id) => {

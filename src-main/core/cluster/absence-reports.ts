@@ -2,16 +2,11 @@ import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { countSchema, deviceIdSchema, membersMax } from '../../network/identity/schemas.ts'
-import { isUnknownRequest, type Peers } from '../../network/transport/peer-requests.ts'
-import { dayHours } from './roles.ts'
-import type { MemberView } from './status-sentence.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
 import { noticedHoursMin, type Uptime } from './uptime.ts'
 
-/** Earlier releases reject it. */
 const absencesRequest = 'group/absences'
 const requestMs = 5_000
-/** Ticks that a leader of an earlier release gets to make a due swap by its own record. */
-const olderLeaderTicks = 10
 
 const absencesSchema = z.object({
   ran: z.array(countSchema).max(noticedHoursMin),
@@ -23,13 +18,11 @@ const absencesSchema = z.object({
 export interface AbsenceReportsPorts {
   readonly selfId: DeviceId
   readonly peers: Peers
-  readonly hours: Pick<Uptime, 'absences' | 'recordAbsences' | 'away' | 'isSettled'>
+  readonly hours: Pick<Uptime, 'absences' | 'recordAbsences'>
   leaderId(): DeviceId | null
   voters(): readonly DeviceId[]
-  members(): readonly MemberView[]
   /** Whether this device has ever heard from the member. */
   hasMet(id: DeviceId): boolean
-  isChosen(id: DeviceId): boolean
 }
 
 /**
@@ -40,8 +33,6 @@ export class AbsenceReports {
   readonly #ports: AbsenceReportsPorts
   /** The leader and the voters at the last report. */
   #reportedFor = ''
-  /** A leader that takes no reports, and for how many ticks a swap has been due under it. */
-  #olderLeader: { readonly id: DeviceId; dueTicks: number } | null = null
 
   constructor(ports: AbsenceReportsPorts) {
     this.#ports = ports
@@ -53,7 +44,7 @@ export class AbsenceReports {
 
   /** Any member may lead next, and should know before its first tick. */
   onConnected(id: DeviceId): void {
-    void this.#report(id)
+    this.#report(id)
   }
 
   /** Call once per tick, after the uptime was sampled. */
@@ -61,34 +52,13 @@ export class AbsenceReports {
     const { selfId, leaderId, voters } = this.#ports
     const leader = leaderId()
     const situation = `${leader} ${voters().join()}`
-    if (situation !== this.#reportedFor) {
-      this.#reportedFor = situation
-      this.#olderLeader = null
-      if (leader !== null && leader !== selfId) void this.#report(leader)
-    }
-    this.#relieveOlderLeader()
+    if (situation === this.#reportedFor) return
+    this.#reportedFor = situation
+    if (leader !== null && leader !== selfId) this.#report(leader)
   }
 
-  async #report(to: DeviceId): Promise<void> {
-    const { peers, hours, hasMet, leaderId } = this.#ports
-    const response = await peers.request(to, absencesRequest, hours.absences(hasMet), requestMs)
-    if (response.ok || !isUnknownRequest(response.error)) return
-    if (to === leaderId()) this.#olderLeader ??= { id: to, dueTicks: 0 }
-  }
-
-  /** Such a leader may not know of the swap. So a voter that does asks, once, to lead in its place. */
-  #relieveOlderLeader(): void {
-    const { selfId, peers } = this.#ports
-    const leader = this.#olderLeader
-    if (leader === null || !this.#isSwapDue() || ++leader.dueTicks !== olderLeaderTicks) return
-    void peers.request(leader.id, 'group/lead', { id: selfId }, requestMs)
-  }
-
-  /** Only an estimate: the leader decides. */
-  #isSwapDue(): boolean {
-    const { selfId, hours, voters, members, isChosen } = this.#ports
-    if (!hours.isSettled || !voters().includes(selfId)) return false
-    if (!voters().some((id) => hours.away(id) >= dayHours && !isChosen(id))) return false
-    return members().some(({ role, online }) => role === 'learner' && online === true)
+  #report(to: DeviceId): void {
+    const { peers, hours, hasMet } = this.#ports
+    void peers.request(to, absencesRequest, hours.absences(hasMet), requestMs)
   }
 }

@@ -9,7 +9,7 @@ import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from './file-ports.ts'
 import { membersMax } from './group-changes.ts'
 
-/** Request that sends the chosen voters to a peer. Earlier releases reject it. */
+/** Request that sends the chosen voters to a peer. */
 export const chosenRequest = 'group/chosen-voters'
 const chosenMs = 5_000
 

@@ -63,7 +63,7 @@ const removalSchema = z.strictObject({
   id: deviceIdSchema,
   /** The learner that replaces the member as voter; null: the leader chooses. */
   successor: deviceIdSchema.nullable().default(null),
-  /** A copy of the member's files has turned up [E12]. A leader up to 0.6.0 refuses a request with this field. */
+  /** A copy of the member's files has turned up [E12]. */
   isCopied: z.boolean().default(false),
 })
 

@@ -11,7 +11,6 @@ import type { PeerReply } from '../../network/transport/peer-requests.ts'
 import { type ApiError, failWith } from '../requests/errors.ts'
 import { type GroupAccess, type NewMember, tooFewOnline } from './group-changes.ts'
 import { changeMs, notLeader, transferMs } from './leader-steps.ts'
-import { voteMoveBefore } from './removal.ts'
 
 export interface GroupPorts extends GroupAccess {
   /** The user's limit on the number of voters; null if never set. */
@@ -20,8 +19,6 @@ export interface GroupPorts extends GroupAccess {
   proposeEntry(entry: Uint8Array): Outcome<unknown, unknown>
   /** The log says that this member is removed. */
   isRemoved(): boolean
-  /** Whether the leader's release can record that a copy is the cause of a removal. Null: no leader is connected. */
-  leaderNamesCopies(): boolean | null
   /** Called when the leader confirms this member's removal. */
   left(): void
   wall(): string
@@ -74,9 +71,6 @@ export class Group {
   /** `successor`: the learner that becomes a voter in the same change; null: the leader picks one if needed. */
   async remove(id: DeviceId, successor: DeviceId | null): ChangeResult {
     if (!this.#isMember(id)) return fail(unknownDevice)
-    const mover = this.#leaderNeededToRemove(id)
-    const led = mover === null ? ok(null) : await this.lead(mover)
-    if (!led.ok) return led
     const response = await this.#requestFromLeader('group/remove', { id, successor })
     if (id === this.#ports.selfId) {
       // The removal closes the link, so the reply may be lost. In that case wait to see the removal itself.
@@ -89,10 +83,6 @@ export class Group {
 
   /** Removes another member because a copy of its files has turned up [E12]. */
   async retire(id: DeviceId): ChangeResult {
-    const { conditions, leaderNamesCopies } = this.#ports
-    if (!(await conditions.until(() => leaderNamesCopies() !== null, transferMs)))
-      return failWith('not-now', tooFewOnline)
-    if (leaderNamesCopies() === false) return this.remove(id, null)
     const response = await this.#requestFromLeader('group/remove', { id, isCopied: true })
     return this.#whenApplied(response, () => !this.#isMember(id))
   }
@@ -134,7 +124,7 @@ export class Group {
     const result = votes()
       ? ok(null)
       : await this.#whenApplied(await this.#requestFromLeader('group/vote', { id }), votes)
-    // The leader records it too, unless it runs an earlier release.
+    // The leader was not asked if the member voted already.
     if (result.ok) this.#ports.choose(id)
     return result
   }
@@ -159,15 +149,6 @@ export class Group {
       const base = known?.index ?? 0
       return { kind: 'device.voters', maxVoters, base, client: selfId, at: wall() }
     })
-  }
-
-  /** A voter that must lead first, because the removal begins by moving a vote, and the leader's release would refuse it. */
-  #leaderNeededToRemove(id: DeviceId): DeviceId | null {
-    const members = this.#ports.members()
-    const leaderId = this.#ports.leaderId()
-    const target = members.find((member) => member.id === id)
-    const leaders = (target && voteMoveBefore({ members, leaderId }, target)?.leaders) ?? []
-    return leaders.some((voter) => voter.id === leaderId) ? null : (leaders[0]?.id ?? null)
   }
 
   /** The change may have committed even if the response was lost, so the applied state decides. */

@@ -14,6 +14,8 @@ export interface GuestPeers extends PeersPorts {
   /** This peer has sent a parcel of this device's own, which this device has lost. */
   onReturned(from: DeviceId): void
   hasAny(): boolean
+  /** The guests that are refused until they are updated [N19]. */
+  listTooOld(): readonly { readonly id: DeviceId; readonly name: string }[]
 }
 
 export const noGuests: GuestPeers = {
@@ -23,4 +25,5 @@ export const noGuests: GuestPeers = {
   mayBring: () => true,
   onReturned: () => undefined,
   hasAny: () => false,
+  listTooOld: () => [],
 }

@@ -6,7 +6,7 @@ import { selectForHello } from '../../network/transport/hello.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
 import { commitRepeatTicks, commitRequestTimeoutMs } from './commit-exchange.ts'
 
-/** Request for a peer's member table, as its hello would give it now. Earlier releases refuse it. */
+/** Request for a peer's member table, as its hello would give it now. */
 const membersRequest = 'group/members'
 
 export interface MemberExchangePorts {

@@ -2,14 +2,13 @@ import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { countSchema, deviceIdSchema } from '../../network/identity/schemas.ts'
-import { isUnknownRequest, type Peers } from '../../network/transport/peer-requests.ts'
+import type { Peers } from '../../network/transport/peer-requests.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { RewrittenFile } from '../../storage/disk/rewritten-file.ts'
 import type { FilePorts } from './file-ports.ts'
 import { membersMax } from './group-changes.ts'
 
-/** Earlier releases reject it. */
 const reportsRequest = 'group/reports'
 const requestMs = 5_000
 
@@ -21,7 +20,7 @@ const reportSchema = z.object({
   applied: countSchema.nullable(),
   /** The number of its changes that wait for a majority. */
   waiting: countSchema,
-  /** Added by a member that found it running a release without reports. */
+  /** Added by a member that has refused it for its release [N19]. Its own next report ends that. */
   isOlder: z.boolean().optional(),
 })
 
@@ -92,6 +91,13 @@ export class MemberReports {
     return this.#reports.get(id)
   }
 
+  /** The member was refused until it is updated. That is stored and passed on like a report. */
+  markOlder(id: DeviceId): void {
+    const { boot = 0, serial = 0, isOlder } = this.#reports.get(id) ?? {}
+    if (!isOlder)
+      this.#store(id, { boot, serial: serial + 1, applied: null, waiting: 0, isOlder: true })
+  }
+
   /** Each meeting gets a new report. */
   onConnected(id: DeviceId): void {
     this.#told.delete(id)
@@ -119,15 +125,7 @@ export class MemberReports {
     this.#told.add(to)
     const reports = { ...this.#ofOthers, [selfId]: { boot, serial: ++this.#serial, ...own } }
     const response = await peers.request(to, reportsRequest, reports, requestMs)
-    if (response.ok) return
-    if (isUnknownRequest(response.error)) this.#markOlder(to)
-    else this.#told.delete(to)
-  }
-
-  #markOlder(id: DeviceId): void {
-    const { boot = 0, serial = 0, isOlder } = this.#reports.get(id) ?? {}
-    if (!isOlder)
-      this.#store(id, { boot, serial: serial + 1, applied: null, waiting: 0, isOlder: true })
+    if (!response.ok) this.#told.delete(to)
   }
 
   /** Only a new gist is passed on at once, so the exchange ends although the applied indices keep growing. */

@@ -15,6 +15,7 @@ import {
   offlineSentence,
   someOf,
   unsyncedSentence,
+  updateAdvice,
 } from './status-sentence.ts'
 
 export interface RemovalView {
@@ -53,8 +54,8 @@ export function removalConsequences(view: RemovalView): Consequences {
   const others = view.members.filter((member) => member !== target)
   const error = others.length === 0 ? onlyDevice : removalBlocker(view, target)
   const move = voteMoveBefore(view, target)
-  if (error !== null && move === null) return consequences(false, [error])
-  if (move?.leaders.length === 0) return consequences(false, [error, updateLine(view, move)])
+  if (error !== null && move === null)
+    return consequences(false, [updateAdvice(view.members), error])
   const learners = others.filter(({ role, online }) => role === 'learner' && online === true)
   const oneRemains = message('removal.one-remains', 'Your notes will then be on one device only.')
   return consequences(true, [
@@ -91,7 +92,7 @@ function moveLines({ members, targetId }: RemovalView, { from, to }: VoteMove): 
       name: from.name,
       names: someOf(to, 1),
     }),
-    isThirdAgain && !members.some(({ isOlder }) => isOlder)
+    isThirdAgain
       ? message(
           'removal.vote-returns',
           '{name} must then meet {next} and sync. It gets a vote again when {voters} are next online together after that.',
@@ -103,14 +104,6 @@ function moveLines({ members, targetId }: RemovalView, { from, to }: VoteMove): 
         )
       : null,
   ]
-}
-
-function updateLine({ members }: RemovalView, { from }: VoteMove): Message {
-  return message(
-    'removal.move-needs-update',
-    'Or update Quire on {names}, so that another device can take the vote of {name}.',
-    { names: nameList(members.filter(isVoter).filter(isOnline)), name: from.name },
-  )
 }
 
 function lostNotesLine(count: number): Message | null {
@@ -163,8 +156,6 @@ function removeLines({ name, online }: MemberView): Message[] {
 export interface VoteMove {
   readonly from: MemberView
   readonly to: readonly MemberView[]
-  /** The online voters whose release can make that step. */
-  readonly leaders: readonly MemberView[]
 }
 
 /** Null unless the removal is refused as things are, and allowed after the move. A vote that the user gave stays. */
@@ -184,7 +175,7 @@ export function voteMoveBefore(
     return member === to[0] ? { ...member, role: 'voter' } : member
   })
   if (removalBlocker({ members: after, leaderId }, target) !== null) return null
-  return { from, to, leaders: online.filter(({ isOlder }) => !isOlder) }
+  return { from, to }
 }
 
 /** Null when it may be removed: the remaining voters that can be reached are a majority, before the change and after it. */

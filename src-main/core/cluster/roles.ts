@@ -25,8 +25,6 @@ export interface RoleView {
   readonly chosenAt?: number | undefined
   /** The applied index in its last report as a learner; null if there is none. */
   readonly reportedIndex: number | null
-  /** Its release compares logs [E34]. */
-  readonly comparesLogs: boolean
 }
 
 export interface GroupRoles {
@@ -121,10 +119,8 @@ function mayVoteWhileOffline(group: GroupRoles, learner: RoleView): boolean {
   if (voters.length !== 2) return false
   // It reports only once it has taken over. Without the last change, it would refuse a voter that it has never heard of.
   if (learner.reportedIndex === null || learner.reportedIndex < group.membersChangedAt) return false
-  // Two majorities that never meet can fork the log, and only a device that compares logs would then keep its words.
-  return voters.every(
-    ({ active, match, comparesLogs }) => active && match >= group.membersChangedAt && comparesLogs,
-  )
+  // Two majorities that never meet can fork the log. Comparing the logs then keeps the words of both [E34].
+  return voters.every(({ active, match }) => active && match >= group.membersChangedAt)
 }
 
 /**

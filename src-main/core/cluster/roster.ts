@@ -14,6 +14,7 @@ import {
   sortedMembers,
   voterLimitOf,
 } from '../../logic/replicated/members/table.ts'
+import { isTooOld } from '../../network/identity/releases.ts'
 import type { Hello } from '../../network/transport/hello.ts'
 import type { HoursOn, StatusRow } from '../../network/transport/member-messages.ts'
 import type { MemberReport } from './member-reports.ts'
@@ -59,7 +60,7 @@ export class Roster {
     this.#reported = ports.seeds
   }
 
-  /** Call on a member's hello. */
+  /** Call on a member's hello, also on one that is refused for its release. */
   onHello(id: DeviceId, { isJoining, version }: Pick<Hello, 'isJoining' | 'version'>): void {
     this.#versions.set(id, version)
     if (isJoining) this.#joining.add(id)
@@ -69,6 +70,16 @@ export class Roster {
   /** Another member's app version. Null without a link, because it may have been updated since its last hello. */
   versionOf(id: DeviceId): string | null {
     return this.#ports.isLinked(id) ? (this.#versions.get(id) ?? null) : null
+  }
+
+  /** The member's release is refused [N19]. Its report is preferred, because that also comes through others, and outlasts a restart. */
+  needsUpdate(id: DeviceId): boolean {
+    const { isLinked, reportOf } = this.#ports
+    if (isLinked(id)) return false
+    const report = reportOf(id)
+    if (report !== undefined) return report.isOlder === true
+    const version = this.#versions.get(id)
+    return version !== undefined && isTooOld(version)
   }
 
   isJoining(id: DeviceId): boolean {
@@ -172,7 +183,7 @@ export class Roster {
         online: this.isOnline(id),
         holdsAll,
         ...(this.#ports.chosenAt(id) !== undefined && { isChosen: true }),
-        ...(this.#ports.reportOf(id)?.isOlder && { isOlder: true }),
+        ...(this.needsUpdate(id) && { needsUpdate: true }),
       }
     })
   }
@@ -204,12 +215,8 @@ export class Roster {
         joined: this.joinStageOf(id),
       }
       const uptime = { hours: this.hoursOf(id)?.on ?? 0, away: isSelf ? 0 : hours.away(id) }
-      const report = this.#ports.reportOf(id)
-      const reported = {
-        reportedIndex: report?.applied ?? null,
-        comparesLogs: isSelf || (report !== undefined && !report.isOlder),
-      }
-      return { ...info, ...uptime, ...reported, chosenAt: this.#ports.chosenAt(id) }
+      const reportedIndex = this.#ports.reportOf(id)?.applied ?? null
+      return { ...info, ...uptime, reportedIndex, chosenAt: this.#ports.chosenAt(id) }
     })
     const { isSettled } = hours
     const voterLimit = voterLimitOf(table)?.maxVoters ?? null

@@ -31,8 +31,8 @@ export interface MemberView {
   readonly needsCode?: boolean
   /** The user made it a voter. */
   readonly isChosen?: boolean
-  /** It runs 0.7.0 or earlier, which neither compares logs nor moves a vote before a removal. */
-  readonly isOlder?: boolean
+  /** Its release is refused, so it counts as offline until it is updated [N19]. */
+  readonly needsUpdate?: boolean
 }
 
 export interface GroupView {
@@ -54,6 +54,8 @@ export interface GroupView {
   readonly isCalledByUnknown?: boolean
   /** A sentence for each device on which changes wait for a majority. */
   readonly waiting?: readonly Text[]
+  /** This device's phones that are refused until they are updated. */
+  readonly phonesToUpdate?: readonly { readonly name: string }[]
   readonly failure: Text | null
   /** Set once this device is removed. `by`: name of the device that removed it, if known. `hasLeft`: it removed itself. */
   readonly removed: {
@@ -68,7 +70,9 @@ export const recoverAfterHours = 24
 
 /** The one sentence of the sidebar. */
 export function sentence(group: GroupView): Text {
-  const first = syncSentence(group)
+  const isSyncing = group.failure === null && group.removed === null
+  const update = isSyncing ? updateAdvice(group.members, group.phonesToUpdate) : null
+  const first = update === null ? syncSentence(group) : sentences(update, syncSentence(group))
   const shortages = group.members.flatMap((member) =>
     member.lacksRoom && group.removed === null ? [roomSentence(member, member.lacksRoom)] : [],
   )
@@ -77,11 +81,25 @@ export function sentence(group: GroupView): Text {
   return rest.length === 0 ? first : sentences(first, ...rest)
 }
 
+/** Null if nobody needs an update. It comes before any advice to recover, which would split the group for nothing. */
+export function updateAdvice(
+  members: readonly Pick<MemberView, 'name' | 'needsUpdate'>[],
+  phones: GroupView['phonesToUpdate'] = [],
+): Message | null {
+  const old = [...members.filter(({ needsUpdate }) => needsUpdate), ...phones]
+  if (old.length === 0) return null
+  return message(
+    'status.update',
+    'Update Quire on {names} to sync with {count, plural, one {it} other {them}} again.',
+    subjectParameters(old),
+  )
+}
+
 /** Both of two members that do not know each other say what to do [E35]. */
 function codeAdvice(group: GroupView): Message | null {
   const { members, leaderId, failure, removed, isCalledByUnknown } = group
   if (failure !== null || removed !== null) return null
-  const unmet = members.filter(({ needsCode }) => needsCode)
+  const unmet = members.filter(({ needsCode, needsUpdate }) => needsCode && !needsUpdate)
   if (unmet.length > 0) {
     return message(
       'status.unmet',
@@ -105,7 +123,8 @@ function syncSentence(group: GroupView): Text {
   if (isStoppedByFullDisks(group)) return editsSavedSentence(group.pending)
   if (group.leaderId === null) return leaderlessSentence(group)
   const away = group.members.filter(
-    (member) => !member.isSelf && member.online === false && !member.isJoining,
+    (member) =>
+      !member.isSelf && member.online === false && !member.isJoining && !member.needsUpdate,
   )
   const offline = away.filter(({ isUnreachable }) => !isUnreachable)
   return sentences(
@@ -211,8 +230,10 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
   const needed = majority(voters.length) - (voters.length - missing.length)
   const fenced = missing.filter(({ isFenced }) => isFenced)
   const awaited = missing.filter(({ isFenced }) => !isFenced)
-  const offline = awaited.filter(({ isUnreachable }) => !isUnreachable)
-  const recent = awaited.filter(({ awayHours = 0 }) => awayHours < recoverAfterHours)
+  const offline = awaited.filter(({ isUnreachable, needsUpdate }) => !isUnreachable && !needsUpdate)
+  const recent = awaited.filter(
+    ({ awayHours = 0, needsUpdate }) => needsUpdate || awayHours < recoverAfterHours,
+  )
   const [first, ...others] = [
     fenced.length === 0
       ? null
@@ -229,7 +250,8 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
   const outlook = isSharing
     ? safeLaterSentence(needed, awaited.length)
     : outlookSentence(pending, needed, awaited.length)
-  if (first === undefined) return outlook
+  // Only members that need an update are missing, and `updateAdvice` names them.
+  if (first === undefined) return needed > 0 ? editsSavedSentence(pending) : outlook
   if (needed > 0 && fenced.length === members.length - 1)
     return sentences(first, editsSavedSentence(pending), deadlockAdvice)
   const isRecoverOffered = recent.length < needed && awaited.length >= needed

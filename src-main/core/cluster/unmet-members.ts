@@ -15,7 +15,7 @@ export const refusedKeyMs = 60_000
 /** A member that hangs up this often in a row does not know this device. Fewer may be a bad connection, or a kill. */
 export const hangUpsMin = 3
 
-/** Request for how much of the log each member is known to hold. Earlier releases reject it. */
+/** Request for how much of the log each member is known to hold. */
 const heldRequest = 'group/held'
 const heldMs = 5_000
 const heldSchema = z.array(z.tuple([deviceIdSchema, countSchema])).max(membersMax)

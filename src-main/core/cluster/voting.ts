@@ -4,40 +4,18 @@ import type { Voting } from '../../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import type { HoursOn } from '../../network/transport/member-messages.ts'
 import { dayHours } from './roles.ts'
-import {
-  type MemberView,
-  majority,
-  nameList,
-  someOf,
-  subjectParameters,
-} from './status-sentence.ts'
+import { type MemberView, majority, nameList, subjectParameters } from './status-sentence.ts'
 import { isAlwaysOn } from './uptime.ts'
 
-type Voter = Pick<MemberView, 'name' | 'role' | 'online' | 'isChosen' | 'isOlder'> & {
+type Voter = Pick<MemberView, 'name' | 'role' | 'isChosen'> & {
   /** Null: no uptime reported yet. */
   readonly hours: HoursOn | null
 }
 
 /** Tells the user which devices vote and why. */
 export function votingOf(members: readonly Voter[], voterLimit: MaxVoters | null): Voting {
-  const text = updateSentence(members) ?? (members.length <= 3 ? null : votingSentence(members))
+  const text = members.length <= 3 ? null : votingSentence(members)
   return { most: voterLimit ?? 3, ...textField('sentence', text) }
-}
-
-/** Names the devices whose release keeps a learner from becoming the third voter while it is off [E33]. */
-function updateSentence(members: readonly Voter[]): Message | null {
-  const voters = members.filter(({ role }) => role === 'voter')
-  const learners = members.filter(({ role }) => role === 'learner')
-  const isAboutToVote = [voters, learners.slice(0, 1)].flat().every(({ online }) => online === true)
-  if (voters.length !== 2 || learners.length === 0 || isAboutToVote) return null
-  const needed = learners.every(({ isOlder }) => isOlder) ? members : voters
-  const older = needed.filter(({ isOlder }) => isOlder)
-  if (older.length === 0) return null
-  return message(
-    'voting.needs-update',
-    '{names} gets a vote once Quire is updated on {older}, or when it is online together with {voters}.',
-    { names: someOf(learners, 1), older: nameList(older), voters: nameList(voters) },
-  )
 }
 
 function votingSentence(members: readonly Voter[]): Message {

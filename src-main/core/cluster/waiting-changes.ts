@@ -38,7 +38,7 @@ export function waitingSentence(
   const needed = majority(voters.length) - Number(role === 'voter')
   const names = nameList(others)
   const isThirdVoter = role === 'learner' && voters.length === 2 && members.length === 3
-  if (isThirdVoter && !members.some(({ isOlder }) => isOlder)) {
+  if (isThirdVoter) {
     return isSelf
       ? message(
           'waiting.vote-here',

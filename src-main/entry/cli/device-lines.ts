@@ -70,7 +70,8 @@ function memberLine(member: MemberStatus, total: number): string {
   return `${printableField(member.name)} (${member.id}): ${metadata.join(', ')}`
 }
 
-function connectionText({ online, isApart, isJoining }: MemberStatus): string {
+function connectionText({ online, isApart, isJoining, needsUpdate }: MemberStatus): string {
+  if (needsUpdate) return 'needs an update'
   if (isJoining) return 'joining'
   if (isApart) return 'online but blocked by a firewall'
   return online ? 'online' : 'offline'

@@ -107,7 +107,8 @@ function codeLines({ invitation }: PhonesState): readonly string[] {
 export async function listPhones({ api, context: { out } }: Request): Promise<void> {
   const state = await api.call('GET /v1/phones')
   const { listener, problem, asking, phones } = state
-  const rows = phones.map(({ id, name, lastContact, isConnected }) => {
+  const rows = phones.map(({ id, name, lastContact, isConnected, needsUpdate }) => {
+    if (needsUpdate) return [id, 'needs an update', name]
     const contact = lastContact === null ? 'never connected' : formatTime(lastContact)
     return [id, isConnected ? 'connected' : contact, name]
   })

@@ -7,7 +7,7 @@ import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { GuestTable } from './guest-table.ts'
 import { MergeTurns } from './merge-turns.ts'
-import { fits, type Greeting, type Hello, type LogCopy, type Verdict } from './protocol.ts'
+import type { Greeting, Hello, LogCopy, Verdict } from './protocol.ts'
 import type { RequestChannel } from './request-channel.ts'
 import type { ServedCopies, ServedLog } from './served-copies.ts'
 
@@ -61,16 +61,16 @@ export class Greeter {
     if (brought === undefined)
       return { hostId, clusterId, move: null, verdicts: [], obstacle: 'replaced' }
     const [current] = copies
-    if (current !== undefined) await this.#served.retain(id, copies)
+    await this.#served.retain(id, copies)
     const verdicts: Verdict[] = []
-    for (const copy of copies) verdicts.push(await this.judge(visit, copy))
-    const isFitting = fits(verdicts[0])
+    for (const copy of copies) verdicts.push(await this.#judge(visit, copy))
+    const isFitting = verdicts[0]?.kind === 'fits'
     if (isFitting && !hasPending) await this.turns.end(id)
-    if (isFitting && current !== undefined && this.turns.mustMove(id, current.id)) {
+    if (isFitting && this.turns.mustMove(id, current.id)) {
       verdicts[0] = { kind: 'forked', shared: current.index }
     }
     const mayMove =
-      current !== undefined && verdicts[0]?.kind === 'forked'
+      verdicts[0]?.kind === 'forked'
         ? await this.turns.take(id, current.id, !isFitting)
         : isFitting && follows !== hostId
     // While anything is pending here, what the host holds of the guest's may not be in the log yet.
@@ -80,7 +80,7 @@ export class Greeter {
   }
 
   /** Resolves when a copy that fits may be served. */
-  async judge(visit: Visit, copy: LogCopy): Promise<Verdict> {
+  async #judge(visit: Visit, copy: LogCopy): Promise<Verdict> {
     const { id, member } = visit
     const first = this.#served.judge(id, copy, member)
     if (first.kind !== 'fits' && !(await catchesUp(member))) return { ...first, kind: 'behind' }

@@ -2,7 +2,7 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
-import { logRequest, logSchema } from '../../core/cluster/catch-up/log-server.ts'
+import { logRequest } from '../../core/cluster/catch-up/log-server.ts'
 import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { Ticker } from '../../core/cluster/timing/ticker.ts'
@@ -10,22 +10,26 @@ import type { Carrier } from '../../core/notes/carrying/carrier.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import { commandVersion } from '../../logic/replicated/command-codec.ts'
+import { isFromOldRelease } from '../../network/identity/releases.ts'
 import type { RequestResult } from '../../network/transport/network.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import { Allowance } from './allowance.ts'
 import { countBrought } from './bringing.ts'
 import { Greeter, type GreeterPorts, type GreetingMember, type Visit } from './greeter.ts'
+import type { GuestRecord } from './guest-table.ts'
 import {
   carryingRequests,
   erasedRequest,
   firstGuestFormat,
-  fits,
   helloRequest,
   helloSchema,
+  malformed,
   notAllowed,
   notNow,
   readingRequests,
+  releaseSchema,
   tooMany,
+  tooOld,
 } from './protocol.ts'
 import { type MessageSocket, RequestChannel, type SocketListener } from './request-channel.ts'
 import { ServedCopies, type ServedLog } from './served-copies.ts'
@@ -47,14 +51,14 @@ export interface GuestHostPorts extends GreeterPorts {
   readonly clock: Clock
   /** Null while the device starts, switches to another group or closes. */
   member(): HostingMember | null
+  /** A guest was updated, or has turned out to need an update. */
+  changed?(): void
 }
 
 interface Connection extends Visit {
   /** A connection never sees the logs of two memberships. */
   readonly member: HostingMember
   stage: 'new' | 'switching' | 'following'
-  /** The greeting has named the guest's copies. */
-  hasCopies: boolean
 }
 
 /** Serves a device's guests, and enforces their rights [V14]. The caller authenticates them. */
@@ -126,7 +130,7 @@ export class GuestHost implements GuestPeers {
         member.carrier.onConnectionChange(id)
       },
     })
-    const connection: Connection = { id, channel, member, stage: 'new', hasCopies: false, reach: 0 }
+    const connection: Connection = { id, channel, member, stage: 'new', reach: 0 }
     this.#connections.set(id, connection)
     return channel
   }
@@ -162,7 +166,18 @@ export class GuestHost implements GuestPeers {
   async recordFormat(id: DeviceId, reads: number): Promise<void> {
     const { table } = this.#ports
     const record = table.get(id)
-    if (record !== undefined && record.reads !== reads) await table.put({ ...record, reads })
+    if (record === undefined || record.reads === reads) return
+    const saving = table.put({ ...record, reads })
+    this.#ports.changed?.()
+    await saving
+  }
+
+  /** By their last greeting: a guest gets its update only from this device. One that has never connected holds no notes. */
+  listTooOld(): readonly GuestRecord[] {
+    return this.#ports.table
+      .all()
+      .filter(({ isRevoked, lastContact }) => !isRevoked && lastContact !== null)
+      .filter(isFromOldRelease)
   }
 
   /** The guests that cannot read the newest format. One that has never connected holds no notes, and does not count. */
@@ -189,7 +204,7 @@ export class GuestHost implements GuestPeers {
 
   /** A guest may not bring it under that name [V14], but a move makes it the guest's own. */
   onReturned(from: DeviceId): void {
-    if (this.#connections.get(from)?.hasCopies) void this.#greeter.turns.requireMove(from)
+    if (this.#connections.has(from)) void this.#greeter.turns.requireMove(from)
   }
 
   online(): readonly DeviceId[] {
@@ -225,15 +240,8 @@ export class GuestHost implements GuestPeers {
     return member.peers.handleFromPeer(id, name, body)
   }
 
-  /** A guest of 0.5.0 shows only here how much it has. After a fork it gets nothing, and so keeps its notes until it is updated. */
   async #readLog(connection: Connection, body: unknown): Promise<PeerReply> {
-    const { id, member, hasCopies } = connection
-    const index = logSchema.safeParse(body).data?.after
-    if (!hasCopies && index !== undefined) {
-      const copy = { id: member.selfId, hostId: member.selfId, index }
-      const verdict = await this.#greeter.judge(connection, copy)
-      if (verdict.kind !== 'fits') return fail(notNow)
-    }
+    const { id, member } = connection
     const reply = await member.peers.handleFromPeer(id, logRequest, body)
     connection.reach = Math.max(connection.reach, member.machine.index)
     return reply
@@ -241,13 +249,16 @@ export class GuestHost implements GuestPeers {
 
   async #greet(connection: Connection, body: unknown): Promise<PeerReply> {
     const { id, member } = connection
+    const release = releaseSchema.safeParse(body)
+    if (!release.success) return fail(malformed)
+    this.recordFormat(id, release.data.reads).catch(() => undefined) // the table repeats its write
+    // Its socket stays open, because an old phone looks for its update when that is welcomed.
+    if (isFromOldRelease(release.data)) return fail(tooOld)
     const hello = helloSchema.safeParse(body)
-    if (!hello.success) return fail({ kind: 'malformed', message: 'The request is malformed.' })
-    const { follows, reads, copies } = hello.data
-    this.recordFormat(id, reads).catch(() => undefined) // the table repeats its write
-    connection.hasCopies = copies.length > 0
+    if (!hello.success) return fail(malformed)
+    const { follows } = hello.data
     const greeting = await this.#greeter.answer(connection, hello.data)
-    const isFollowing = follows === member.selfId && fits(greeting.verdicts[0])
+    const isFollowing = follows === member.selfId && greeting.verdicts[0]?.kind === 'fits'
     if (isFollowing && connection.stage !== 'following') member.attachments.onPeerConnected()
     if (isFollowing) member.ticker.wakeIfIsolated()
     connection.stage = isFollowing ? 'following' : 'switching'

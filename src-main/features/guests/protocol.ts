@@ -43,20 +43,21 @@ const verdictSchema = z.union([
 
 export type Verdict = z.infer<typeof verdictSchema>
 
-/** A release that gives no verdict serves any copy. */
-export function fits(verdict: Verdict | undefined): boolean {
-  return verdict === undefined || verdict.kind === 'fits'
-}
+/** What is read of a greeting before its release is accepted. */
+export const releaseSchema = z.object({
+  /** Absent up to 0.8.0. */
+  version: z.string().optional(),
+  /** The newest format that the guest reads. */
+  reads: z.int().min(firstGuestFormat).default(firstGuestFormat),
+})
 
 export const helloSchema = z.object({
   /** The host's id in the group whose log the guest has. */
   follows: deviceIdSchema,
-  /** The newest format that the guest reads. */
-  reads: z.int().min(firstGuestFormat).default(firstGuestFormat),
-  /** The current one, and the next during a move. 0.5.0 names none. */
-  copies: z.array(copySchema).max(2).default([]),
+  /** The current one, and the next during a move. */
+  copies: z.tuple([copySchema], copySchema).refine((copies) => copies.length <= 2),
   /** The current one has edits that are not committed. */
-  hasPending: z.boolean().default(false),
+  hasPending: z.boolean(),
 })
 
 export type Hello = z.infer<typeof helloSchema>
@@ -72,10 +73,10 @@ export const greetingSchema = z.object({
       brought: z.record(z.string(), z.int().min(0)),
     })
     .nullable(),
-  /** One for each of the guest's copies. 0.5.0 gives none. */
-  verdicts: z.array(verdictSchema).default([]),
+  /** One for each of the guest's copies; none if the host was replaced. */
+  verdicts: z.array(verdictSchema),
   /** See `HostProblem`. */
-  obstacle: z.enum(['removed', 'stopped', 'replaced']).nullable().default(null),
+  obstacle: z.enum(['removed', 'stopped', 'replaced']).nullable(),
 })
 
 export type Greeting = z.infer<typeof greetingSchema>
@@ -99,10 +100,12 @@ export const carryingRequests: ReadonlySet<string> = new Set([
   linkReportRequest,
 ])
 
-// None is `unknown-ask`, after which the sender would not ask again on this connection.
+// None is `unknown-ask`, after which a sender of 0.8.0 would not ask again on this connection.
 export const notAllowed: PeerError = {
   kind: 'not-allowed',
   message: 'This request is not allowed between a guest and its host.',
 }
 export const notNow: PeerError = { kind: 'not-now', message: 'This request can’t be answered now.' }
+export const malformed: PeerError = { kind: 'malformed', message: 'The request is malformed.' }
+export const tooOld: PeerError = { kind: 'not-now', message: 'Update Quire on this phone first.' }
 export const tooMany: PeerError = { kind: 'too-many', message: 'There are too many requests.' }

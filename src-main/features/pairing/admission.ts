@@ -12,7 +12,6 @@ import type { JoinerInfo, PairedJoiner, PendingJoin } from '../../network/identi
 import { queueTokenBytes } from '../../network/identity/schemas.ts'
 import type { CodePorts } from './code-ports.ts'
 import { type InvitationPorts, invitationFor } from './invitation.ts'
-import { checkJoinerFormat } from './joiner-format.ts'
 import type { PairingMember } from './pairing-member.ts'
 import type { AdditionQueue } from './queue/addition-queue.ts'
 import { hostObstacle, type Stalls } from './stalls.ts'
@@ -54,7 +53,7 @@ export async function chooseAdmission(
   }
   const cannotWait = message(
     'pairing.cannot-queue',
-    '{name} can’t wait for them, because it runs an older version of Quire or is still in a group.',
+    '{name} can’t wait for them, because it is still in a group.',
     { name: joiner.name },
   )
   return failWith(can.error.kind, sentences(causeOf(can.error), cannotWait))
@@ -98,12 +97,7 @@ async function admitJoiner(
 ): Promise<AddResult> {
   const { member } = ports
   const { id, name, addresses, pin } = paired.joiner
-  // The group may have switched its format while the user was asked.
-  const outdated = checkJoinerFormat(member, paired.joiner)
-  const added =
-    outdated !== null
-      ? fail(outdated)
-      : await member.group.add({ id, name, addresses: [...addresses], pin })
+  const added = await member.group.add({ id, name, addresses: [...addresses], pin })
   if (!added.ok) {
     paired.reject(added.error.message)
     return added

@@ -3,7 +3,7 @@
  * joiner types it. Knowing the code is not enough; the user must approve on the member before any group data is sent.
  */
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { causeOf, sentences, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
@@ -19,17 +19,9 @@ import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import { chooseAdmission } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
 import { collectionsText, mismatchWarning } from './collection-names.ts'
-import { historyWarning, type InvitingPorts } from './inviting.ts'
+import type { InvitingPorts } from './inviting.ts'
 import { burntMessage } from './join-messages.ts'
-import { checkJoinerFormat } from './joiner-format.ts'
-import {
-  admitRelink,
-  claimOf,
-  isRelink,
-  type Relink,
-  relationTo,
-  relinkUpdateMessage,
-} from './relinking.ts'
+import { admitRelink, claimOf, isRelink, type Relink, relationTo } from './relinking.ts'
 
 export interface HostingPorts extends CodePorts {
   invitingPorts(): InvitingPorts
@@ -138,21 +130,11 @@ export class Hosting {
     const params = { name: joiner.name }
     const relation = relationTo(member(), joiner)
     if (isRelink(relation)) return this.#relink(request, relation)
-    if (relation.kind === 'needs-update') {
-      const text = relinkUpdateMessage(joiner.name)
-      request.reject(text.text)
-      return this.#setState('failed', text)
-    }
     // A former member is added like a new device. So is one of another group: it asks only if it has no leader there, as after a
     // recovery that left it out.
     if (relation.kind === 'duplicate' || relation.kind === 'stranger') {
       request.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
       return this.#setState('closed')
-    }
-    const outdated = checkJoinerFormat(member(), joiner)
-    if (outdated !== null) {
-      request.reject(outdated.message)
-      return this.#setState('failed', causeOf(outdated))
     }
     if (!(await this.#approveAddition(joiner))) return this.#decline(request)
     const sides = { joiner, host: this.#ports.side() }
@@ -201,10 +183,9 @@ export class Hosting {
   }
 
   #approveAddition(joiner: JoinerInfo): Promise<boolean> {
-    const question = sentences(
-      message('pairing.confirm', 'Add {name} to your devices?', { name: joiner.name }),
-      historyWarning(joiner),
-    )
+    const question = message('pairing.confirm', 'Add {name} to your devices?', {
+      name: joiner.name,
+    })
     const host = this.#ports.side()
     const mismatch = mismatchWarning(joiner, host)
     const collections =

@@ -1,4 +1,4 @@
-import type { ClusterId, DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { ancestorsOf, type Parent } from '../../core/data-dir/parent-file.ts'
 import { type Invitation, invitedAncestorsMax } from '../../network/identity/pairing.ts'
 import type { PairingMember } from './pairing-member.ts'
@@ -14,7 +14,7 @@ export interface InvitationPorts {
 /** What the host tells a joiner of its group. */
 export function invitationFor(
   ports: InvitationPorts,
-  { id, present }: { readonly id: DeviceId; readonly present?: { readonly clusterId: ClusterId } },
+  { id }: { readonly id: DeviceId },
   bring: boolean,
 ): Invitation {
   const { member, addresses } = ports
@@ -23,8 +23,6 @@ export function invitationFor(
     .addressBook()
     .filter(({ isUnconfirmed }) => !isUnconfirmed)
     .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
-  const all = ancestorsOf(ports.parent)
-  const parent = all.find((each) => each.clusterId === present?.clusterId) ?? all[0] ?? null
-  const ancestors = all.slice(0, invitedAncestorsMax)
-  return { clusterId: member.identity.clusterId, id, members, bring, parent, ancestors }
+  const ancestors = ancestorsOf(ports.parent).slice(0, invitedAncestorsMax)
+  return { clusterId: member.identity.clusterId, id, members, bring, ancestors }
 }

@@ -1,6 +1,6 @@
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
-import { causeOf, sentences, textField, userError } from '../../../src-shared/i18n/fields.ts'
-import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { causeOf, sentences, userError } from '../../../src-shared/i18n/fields.ts'
+import { message } from '../../../src-shared/i18n/message.ts'
 import { withProven } from '../../core/cluster/discovery/member-addresses.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
@@ -12,17 +12,9 @@ import { dialFirstAvailable, pairingDialer } from '../../network/transport/pairi
 import { type AddResult, type AdmissionPorts, chooseAdmission } from './admission.ts'
 import type { CodePorts } from './code-ports.ts'
 import { collectionsText, describeJoin, mismatchWarning } from './collection-names.ts'
-import { checkJoinerFormat } from './joiner-format.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
-import {
-  claimOf,
-  finishRelink,
-  isRelink,
-  type Relink,
-  relationTo,
-  relinkUpdateMessage,
-} from './relinking.ts'
+import { claimOf, finishRelink, isRelink, type Relink, relationTo } from './relinking.ts'
 
 export interface InvitingPorts extends AdmissionPorts, Pick<CodePorts, 'clock'> {
   readonly channel: ChannelOf
@@ -94,11 +86,6 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   }
   const relation = relationTo(member, joiner)
   if (isRelink(relation)) return relink(ports, paired.value, relation)
-  // With a majority it is added like a copy of a member, from which its release cannot tell it apart.
-  if (relation.kind === 'needs-update' && !(await member.group.canChange()).ok) {
-    paired.value.abandon()
-    return failWith('not-now', relinkUpdateMessage(joiner.name))
-  }
   const mismatch = checkCollections ? mismatchWarning(joiner, side) : null
   if (mismatch !== null) {
     paired.value.postpone(side)
@@ -110,8 +97,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   }
   const error = invitationBlocker(ports, paired.value, bring)
   // A former member has no group whose majority could return, though it may not know that.
-  const isFormer = relation.kind === 'former' && joiner.member !== undefined
-  const candidate: JoinerInfo = isFormer ? { ...joiner, mayQueue: true } : joiner
+  const candidate: JoinerInfo = relation.kind === 'former' ? { ...joiner, mayQueue: true } : joiner
   const admit = error === null ? await chooseAdmission(ports, candidate, queue) : fail(error)
   if (!admit.ok) {
     if (error?.kind === 'newcomer-has-notes') paired.value.postpone(side)
@@ -154,8 +140,7 @@ async function relink(
 
 /** Whether only the vote of a retired id is missing to add the joiner. */
 function needsRecovery(member: PairingMember, joiner: JoinerInfo, bring: boolean): boolean {
-  const isWelcome = checkJoinerFormat(member, joiner) === null && (bring || !joiner.hasNotes)
-  return isWelcome && member.outdatedMembers.isDeadlocked
+  return (bring || !joiner.hasNotes) && member.outdatedMembers.isDeadlocked
 }
 
 /** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader that could remove it. */
@@ -175,38 +160,22 @@ function firewallError(name: string): ApiError {
   )
 }
 
-/**
- * A warning that the joiner's notes would arrive without their history, or null. Only old releases omit `reads`, and they bring none.
- */
-export function historyWarning({ name, hasNotes, reads }: JoinerInfo): Message | null {
-  if (!hasNotes || reads !== undefined) return null
-  return message(
-    'pairing.history-left',
-    '{name} runs an older version of Quire, so the version history of its notes won’t be included. To keep the history, update Quire on {name} first.',
-    { name },
-  )
-}
-
 /** Why the joiner cannot be added now; null if it can. These checks do not consume the code. */
 function invitationBlocker(
-  { member, side: host }: InvitingPorts,
+  { side: host }: InvitingPorts,
   { joiner }: PairedJoiner,
   bring: boolean,
 ): ApiError | null {
-  const outdated = checkJoinerFormat(member, joiner)
-  if (outdated !== null) return outdated
   if (joiner.hasNotes && !bring) {
     const text = message(
       'pairing.has-notes',
       '{name} already has notes. To add it, include its notes; the code is still valid.',
       { name: joiner.name },
     )
-    const warning = historyWarning(joiner)
-    const error = {
-      ...userError('newcomer-has-notes', sentences(text, describeJoin({ joiner, host }), warning)),
+    return {
+      ...userError('newcomer-has-notes', sentences(text, describeJoin({ joiner, host }))),
       ...collectionsText({ joiner, host }),
     }
-    return warning === null ? error : { ...error, ...textField('warning', warning) }
   }
   return null
 }

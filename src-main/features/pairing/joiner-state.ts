@@ -43,6 +43,8 @@ export function toPairingState(ports: JoinerStatePorts, state: PairingWindowStat
     case 'queued':
       return pairingState('queued', messages.queuedMessage(state.host.name))
     case 'linked':
+      if (ports.member().roster.needsUpdate(state.host.id))
+        return withAddress('failed', updateFirst(state.host.name))
       return withAddress('joined', messages.reconnectedMessage(state.host.name))
     case 'burnt':
       return withAddress('burnt', messages.burntMessage(state.hosts))

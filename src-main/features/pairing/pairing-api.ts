@@ -59,6 +59,7 @@ export interface PairingPorts
   extends Omit<CodePorts, 'addresses' | 'member' | 'onChange' | 'side'>,
     Pick<AdditionQueuePorts, 'disk' | 'onQueueChange' | 'redirectJoin'>,
     PortChoice {
+  readonly version: string
   /** Null: the collection has no name. */
   collectionName(): string | null
   readonly channel: ChannelOf
@@ -330,7 +331,8 @@ export class PairingApi {
   /** Cleaned as the other side cleans it, so that equal names stay equal. */
   #side(): Side {
     const collection = cleanName(this.#ports.collectionName() ?? '')
-    return { name: this.#ports.name(), ...(collection !== '' && { collection }) }
+    const { name, version } = this.#ports
+    return { name: name(), version, ...(collection !== '' && { collection }) }
   }
 
   #invitingPorts(member: Member): InvitingPorts {

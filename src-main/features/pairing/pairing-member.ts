@@ -39,6 +39,7 @@ export interface PairingMember {
     | 'memberIds'
     | 'addressBook'
     | 'joinStageOf'
+    | 'needsUpdate'
     | 'versionOf'
   >
   readonly group: Pick<Group, 'add' | 'announceFor' | 'remove' | 'canChange'>

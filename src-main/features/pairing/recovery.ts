@@ -8,7 +8,12 @@ import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { DestructiveAction } from '../../../src-shared/ipc/devices.ts'
 import type { MemberTable } from '../../../src-shared/members/member.ts'
 import { consequences } from '../../core/cluster/removal.ts'
-import { type GroupView, nameList, onlyHere } from '../../core/cluster/status-sentence.ts'
+import {
+  type GroupView,
+  nameList,
+  onlyHere,
+  updateAdvice,
+} from '../../core/cluster/status-sentence.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { cleanName } from '../../network/identity/name.ts'
@@ -53,6 +58,7 @@ export function describeRecovery(
     { pending },
   )
   const lines = [
+    updateAdvice(members),
     message(
       'recover.new-group',
       'This device starts a new group with all its notes, without {names}.',

@@ -11,7 +11,7 @@ import { isOlderCopy } from '../../network/transport/hello-verdict.ts'
 import type { PairingMember } from './pairing-member.ts'
 
 /** What a device has said about itself, after the code was proven. */
-type OtherDevice = Pick<JoinerInfo, 'name' | 'addresses' | 'present' | 'member'>
+type OtherDevice = Pick<JoinerInfo, 'name' | 'addresses' | 'member'>
 
 /** What the other device is to this one's group. */
 export type Relation =
@@ -21,8 +21,6 @@ export type Relation =
   | { readonly kind: 'member'; readonly id: DeviceId }
   /** It says that it was added after all that this device has applied. */
   | { readonly kind: 'unconfirmed'; readonly id: DeviceId; readonly record: MemberRecord }
-  /** One of the two has not heard of the other, and its release cannot be connected by a code. */
-  | { readonly kind: 'needs-update' }
   /** It was removed, or is an older copy of a member. It can return only under a new id. */
   | { readonly kind: 'former' }
   /** Its id is in use: here, or by a member that is connected. */
@@ -55,30 +53,28 @@ export function claimOf(member: PairingMember): MemberClaim | null {
 
 export function relationTo(member: PairingMember, other: OtherDevice): Relation {
   const { selfId, identity, self, machine, roster, network, outdatedMembers, files } = member
-  const { member: claim, present } = other
-  const named = claim ?? present
-  if (named?.clusterId !== identity.clusterId || self.isRemoved || self.isFenced)
+  const { member: claim } = other
+  if (claim?.clusterId !== identity.clusterId || self.isRemoved || self.isFenced)
     return { kind: 'foreign' }
-  const { id } = named
+  const { id } = claim
   if (id === selfId) return { kind: 'duplicate' }
   const record =
     machine.state.members.get(id) ?? roster.addressBook().find((each) => each.id === id)
-  if (record === undefined) return relationToUnknown(member, other)
+  if (record === undefined) return relationToUnknown(member, other, claim)
   if (record.removedAt !== null || outdatedMembers.has(id)) return { kind: 'former' }
-  if (claim !== undefined && claim.pin !== record.pin) return { kind: 'stranger' }
+  if (claim.pin !== record.pin) return { kind: 'stranger' }
   if (network.isOnline(id)) return { kind: 'duplicate' }
-  if (claim === undefined)
-    return present?.others.includes(selfId) ? { kind: 'member', id } : { kind: 'needs-update' }
   // A copy that knows this device gets as far as its hello, which retires its id [E12].
   const knowsThisDevice = claim.applied >= (machine.state.members.get(selfId)?.addedAt ?? 0)
   const isCopy = !knowsThisDevice && isOlderCopy(claim, files.peerRecords.get(id))
   return isCopy ? { kind: 'former' } : { kind: 'member', id }
 }
 
-function relationToUnknown({ selfId, machine }: PairingMember, other: OtherDevice): Relation {
-  const { member: claim, present, name, addresses } = other
-  if (claim === undefined)
-    return { kind: present?.others.includes(selfId) ? 'needs-update' : 'stranger' }
+function relationToUnknown(
+  { machine }: PairingMember,
+  { name, addresses }: OtherDevice,
+  claim: MemberClaim,
+): Relation {
   const { id, pin, addedAt, applied } = claim
   if (addedAt <= machine.index || applied < addedAt) return { kind: 'stranger' }
   const record = { id, name, addresses, pin, addedAt, removedAt: null, removedBy: null }
@@ -137,14 +133,6 @@ export async function finishRelink(
       '{name} is already in your group, but couldn’t be reached. Keep both devices online for a moment.',
       { name },
     ),
-  )
-}
-
-export function relinkUpdateMessage(name: string): Message {
-  return message(
-    'relink.update-first',
-    'Update Quire on {name}, then enter a new code. Both devices are in your group, but one hasn’t met the other, and that version can’t connect them. Nothing was changed.',
-    { name },
   )
 }
 

@@ -82,7 +82,7 @@ export function joinerObstacle(member: PairingMember, host: string): Message | n
 function noConnection(name: string, addresses: readonly string[]): Message {
   return message(
     'pairing.stalled',
-    'The code was right, but there is no connection to {name}. Quire has tried {addresses}. Check the firewall or the forwarded port, and update Quire on both devices.',
+    'The code was right, but there is no connection to {name}. Quire has tried {addresses}. Check the firewall or the forwarded port.',
     { name, addresses: listOf([...new Set(addresses)], addressesShownMax) },
   )
 }
@@ -98,7 +98,7 @@ function noLeader(name: string): Message {
 function noLeaderHere(host: string): Message {
   return message(
     'joining.stalled-leader',
-    'This device is connected to the group of {host}, but not to its leader, which has to send the notes. Update Quire on {host}, or make it the leader.',
+    'This device is connected to the group of {host}, but not to its leader, which has to send the notes. Make {host} the leader.',
     { host },
   )
 }

@@ -23,7 +23,7 @@ export const pairingErrorMessages: Record<PairingErrorKind, Message> = {
   failed: message('pairing.failed', 'The new device couldn’t join.'),
 }
 
-/** Shown on both devices when one of them runs release 7101224, or does not read the group's format. */
+/** Shown on both devices when one of them runs a release that is refused [N19]. */
 export function updateFirst(name: string): Message {
   return message(
     'pairing.update-first',

@@ -20,6 +20,7 @@ import {
 } from './pairing.ts'
 import type { PairingMessage } from './pairing-message.ts'
 import { PairingSession, type Silence } from './pairing-session.ts'
+import { isFromOldRelease } from './releases.ts'
 
 export interface PairWith {
   /** "HOST:PORT" of the joiner's peer listener. */
@@ -73,7 +74,7 @@ async function prove(
   // The peer must prove the code too: an impostor could simply accept any code.
   if (!typed.accepts(theirs)) return reject('malformed', notQuire)
   if (joiner.pin !== link.pin) return reject('malformed', notQuire)
-  if (link.isPeerOutdated()) {
+  if (isFromOldRelease({ version: joiner.version, keepAlive })) {
     session.send({ kind: 'abandon' })
     return reject('not-allowed', updateFirst(joiner.name))
   }
@@ -97,16 +98,14 @@ async function prove(
     },
     linked: async (host, from) => {
       session.send({ kind: 'linked', host, ...(from && { from }) })
-      // An earlier release does not answer.
       const isAnswered = from !== undefined && joiner.member !== undefined
       const reply = isAnswered ? await expectReply(session, ['confirmed'], provenMs) : ok(null)
       session.close()
       return reply.ok ? ok(null) : reply
     },
     requestJoin: async (asked) => {
-      session.send({ kind: 'join-request', ...asked, keepAlive })
-      const silenceMs = keepAlive ? silentHostMs : joinRequestTimeoutMs
-      const reply = await expectDecision(session, request.clock, silenceMs)
+      session.send({ kind: 'join-request', ...asked, keepAlive: true })
+      const reply = await expectDecision(session, request.clock)
       if (reply.ok) return reply
       session.close()
       return fail({ ...reply.error, triesLeft: null })
@@ -143,12 +142,11 @@ type Reply<K extends PairingMessage['kind']> = Extract<PairingMessage, { kind: K
 async function expectDecision(
   session: PairingSession,
   clock: Clock,
-  silenceMs: number,
 ): Promise<Outcome<Reply<'invitation' | 'linked'>, PairingError>> {
   const deadline = clock.now() + joinRequestTimeoutMs
   for (let leftMs = joinRequestTimeoutMs; leftMs > 0; leftMs = deadline - clock.now()) {
     const kinds = ['invitation', 'linked', 'keep-alive'] as const
-    const reply = await expectReply(session, kinds, Math.min(silenceMs, leftMs))
+    const reply = await expectReply(session, kinds, Math.min(silentHostMs, leftMs))
     if (!reply.ok) return reply
     if (reply.value.kind !== 'keep-alive') return ok(reply.value)
   }

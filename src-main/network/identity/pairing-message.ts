@@ -21,7 +21,7 @@ const bytesSchema = textSchema(proofBytesMax * 2)
   .refine(isBase64)
   .transform((text): Uint8Array => new Uint8Array(Buffer.from(text, 'base64')))
 
-/** See queue-check.ts. Releases up to 0.7.0 know only `isCanceled`. */
+/** See queue-check.ts. */
 const queueStateSchema = z.object({
   isCanceled: z.boolean(),
   /** From the joiner: the group that it waits for. */
@@ -31,7 +31,7 @@ const queueStateSchema = z.object({
 })
 export type QueueState = Readonly<z.infer<typeof queueStateSchema>>
 
-/** The sender knows the message `keep-alive`, which releases up to 0.7.0 reject. */
+/** Always sent: it tells 0.8.0 from earlier releases, and 0.8.0 sends `keep-alive` only to a device that has it. */
 const keepAlive = lenient(z.literal(true))
 
 // On the wire, `joiner` is spelled `newcomer`, and `join-request` is spelled `ask-in`.

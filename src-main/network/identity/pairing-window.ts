@@ -32,6 +32,7 @@ import {
   windowMs,
 } from './pairing.ts'
 import { PairingSession } from './pairing-session.ts'
+import { isFromOldRelease } from './releases.ts'
 
 export interface OpenPairing {
   readonly random: Random
@@ -161,20 +162,18 @@ export class PairingWindow {
   async #awaitConfirmation(session: PairingSession, joiner: JoinerInfo): Promise<void> {
     const response = await session.next(provenMs)
     if (!response.ok || this.#rejectIfBlocked(session)) return
-    if (session.link.isPeerOutdated()) {
-      // The confirmation is its first message with a name, and it changes its group only after our response.
-      if (response.value.kind !== 'confirm') return
-      this.#outdated = response.value.host.name
-      this.#reject(session, 'not-allowed', updateFirst(this.#outdated).text)
-      return this.#notify()
-    }
     if (response.value.kind === 'abandon') {
       this.#postponedBy = response.value.from
       return this.#notify()
     }
     const { admit } = this.#options
     if (response.value.kind === 'join-request' && admit !== undefined) {
-      if (response.value.keepAlive) session.keepAlive()
+      const {
+        joiner: { name, version },
+        keepAlive,
+      } = response.value
+      if (isFromOldRelease({ version, keepAlive })) return this.#rejectOldRelease(session, name)
+      session.keepAlive()
       return this.#onJoinRequest(session, response.value, admit)
     }
     if (admit !== undefined) return
@@ -188,6 +187,13 @@ export class PairingWindow {
       return this.#become({ kind: 'failed', reason: describeUnfinishedJoin(host.name) })
     }
     await this.#join(session, { host, joiner, invitation: invited.value.invitation })
+  }
+
+  /** The code stays valid, so that it can be typed again after the update. */
+  #rejectOldRelease(session: PairingSession, name: string): void {
+    this.#outdated = name
+    this.#reject(session, 'not-allowed', updateFirst(name).text)
+    this.#notify()
   }
 
   async #onLinked(

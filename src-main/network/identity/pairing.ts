@@ -28,7 +28,7 @@
  *
  *   joiner                            member
  *   ask-in {joiner}      ->                       the code is spent; a person is asked
- *                          <-  keep-alive         repeated meanwhile, if both `welcome` and `ask-in` had `keepAlive`
+ *                          <-  keep-alive         repeated meanwhile
  *                          <-  invitation {cluster…}, or linked, or refused
  *   joined                 ->
  */
@@ -48,6 +48,8 @@ import {
   membersSchema,
   pinSchema,
   queueTokenSchema,
+  textSchema,
+  versionLengthMax,
   withoutAbsent,
 } from './schemas.ts'
 
@@ -84,8 +86,6 @@ export interface PairingLink {
   readonly pin: string
   /** See ChannelProof. Binds the code to this channel. */
   exported(label: string, length: number): Uint8Array
-  /** The peer runs a release that cannot share a group with this one. Reliable once it has responded to a message. */
-  isPeerOutdated(): boolean
   send(bytes: Uint8Array): void
   /** Call when the peer has proven the code: newer connections then cannot evict this one. */
   proven(): void
@@ -133,11 +133,16 @@ interface CodeResponder {
 
 const nameSchema = deviceNameSchema.transform(cleanName)
 
-/** Absent: the collection has no name, or the device runs a release up to 0.6.0. */
+/** Absent: the collection has no name. */
 const collectionSchema = lenient(nameSchema.refine((name) => name !== ''))
 
 /** A device and its collection, as the other side shows them. */
-export const sideSchema = z.object({ name: nameSchema, collection: collectionSchema })
+export const sideSchema = z.object({
+  name: nameSchema,
+  collection: collectionSchema,
+  /** Absent up to 0.8.0. */
+  version: lenient(textSchema(versionLengthMax)),
+})
 export type Side = Readonly<z.infer<typeof sideSchema>>
 
 const presentGroupSchema = z.object({
@@ -180,7 +185,7 @@ export const joinerSchema = z
     pin: pinSchema,
     /** It has notes of its own, to be brought along or left. */
     hasNotes: z.boolean(),
-    /** The newest command format that it reads. Absent in release 64d3656, which also brings its notes without their versions. */
+    /** The newest command format that it reads. */
     reads: lenient(countSchema),
     /** The phone for whose sake `reads` is lower than what the device itself reads. */
     outdatedPhone: lenient(nameSchema),
@@ -188,9 +193,9 @@ export const joinerSchema = z
     isHost: lenient(z.literal(true)),
     /** It can wait for an addition that is queued. */
     mayQueue: lenient(z.literal(true)),
-    /** The group that it is in now; absent: none, or an older version that does not say. */
+    /** The group that it is in now; absent: none. */
     present: lenient(presentGroupSchema),
-    /** Absent: it is in no group, or runs a release up to 0.7.0. */
+    /** Absent: it is in no group. */
     member: lenient(memberClaimSchema),
   })
   .transform(withoutAbsent)
@@ -214,9 +219,7 @@ export const invitationSchema = z.object({
   members: membersSchema,
   /** The addition is queued, so `members` lacks the joiner. */
   queueToken: queueTokenSchema.optional(),
-  /** For a joiner up to 0.6.0: the ancestor that it is in, or else the nearest; null: none, or not known. */
-  parent: ancestorSchema.nullable().catch(null),
-  /** The groups that this one was recovered from, nearest first, and how far their logs are the same. Absent up to 0.6.0. */
+  /** The groups that this one was recovered from, nearest first, and how far their logs are the same. */
   ancestors: lenient(z.array(ancestorSchema).max(invitedAncestorsMax).readonly()),
 })
 export type Invitation = Readonly<z.infer<typeof invitationSchema>>

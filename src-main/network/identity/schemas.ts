@@ -10,6 +10,7 @@ import {
 } from '../../../src-shared/members/member.ts'
 
 /** Size of a member table, including removed members. */
+export const versionLengthMax = 64
 export const membersMax = 256
 
 /** `lengthMax` counts UTF-16 units. */

@@ -9,7 +9,11 @@ import {
   patienceMsMax,
   redialMsMax,
   redialMsMin,
+  redialTooOldMs,
 } from './limits.ts'
+
+/** `too-old`: a member answered, and was refused for its release. */
+export type DialResult = 'connected' | 'failed' | 'too-old'
 
 export interface DialerOptions {
   readonly clock: Clock
@@ -18,8 +22,8 @@ export interface DialerOptions {
   readonly candidates: () => readonly string[] | null
   /** Whether the address belongs to this device or to an online member. */
   readonly isTaken: (text: string) => boolean
-  /** Resolves to true if a member answered at the address within `ms`. */
-  readonly dial: (address: Address, ms: number) => Promise<boolean>
+  /** Whether a member answered at the address within `ms`. */
+  readonly dial: (address: Address, ms: number) => Promise<DialResult>
 }
 
 interface Attempts {
@@ -119,11 +123,13 @@ export class Dialer {
     attempts.isBusy = true
     this.#inFlight += 1
     const ms = Math.min(patienceMsMax, handshakeMs * 2 ** Math.min(attempts.failures, 16))
-    const connected = await this.#options.dial(attempts.address, ms)
+    const result = await this.#options.dial(attempts.address, ms)
     this.#inFlight -= 1
     attempts.isBusy = false
-    attempts.failures = connected ? 0 : attempts.failures + 1
-    attempts.nextAt = this.#options.clock.now() + this.#wait(attempts.failures)
+    attempts.failures = result === 'failed' ? attempts.failures + 1 : 0
+    // The old member accepts our hello before we see its own, so it has a link for a moment each time [N19].
+    const waitMs = result === 'too-old' ? redialTooOldMs : this.#wait(attempts.failures)
+    attempts.nextAt = this.#options.clock.now() + waitMs
     this.refresh()
   }
 

@@ -7,6 +7,7 @@ import {
   type Message,
   type MessageType,
 } from '../../consensus/raft/message.ts'
+import { isTooOld } from '../identity/releases.ts'
 import type { ChannelProof } from './channel.ts'
 import { type Bye, type ByeReason, type Hello, plainBye } from './hello.ts'
 import { logIndexMax, termLeapMax } from './limits.ts'
@@ -26,11 +27,6 @@ export interface KnownIncarnation extends Incarnation {
   readonly isFenced?: boolean
 }
 
-/** Whether the release knows `copyRemover`. Those up to 0.6.0 do not. */
-export function namesCopies({ version }: Pick<Hello, 'version'>): boolean {
-  return !/^0\.[0-6]\./.test(version)
-}
-
 export interface Judging {
   readonly self: { readonly clusterId: ClusterId; readonly nodeId: DeviceId } & Incarnation
   readonly members: readonly MemberRecord[]
@@ -40,7 +36,7 @@ export interface Judging {
 
 export type HelloVerdict =
   | { readonly kind: 'welcome'; readonly record: MemberRecord }
-  | { readonly kind: 'reject'; readonly bye: Bye }
+  | { readonly kind: 'reject' | 'too-old'; readonly bye: Bye }
 
 /** Decides whether to accept a peer. A device that is not in the member table does not even learn our id. */
 export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging): HelloVerdict {
@@ -55,6 +51,8 @@ export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging):
   if (before !== undefined && isClone(hello, before)) return reject('clone', self.nodeId)
   if (before !== undefined && hasForgotten(hello, before)) return reject('forgetful', self.nodeId)
   if (record.removedAt !== null) return { kind: 'reject', bye: removedBye(self.nodeId, record) }
+  // An old release takes any other reason for a verdict on its membership, which an update would not undo [N19].
+  if (isTooOld(hello.version)) return { kind: 'too-old', bye: plainBye('closing', self.nodeId) }
   return { kind: 'welcome', record }
 }
 
@@ -66,8 +64,7 @@ function judgeForeign(hello: Hello, proof: ChannelProof, { self, members }: Judg
   const record = members.find(({ id, pin }) => id === hello.id && pin === proof.pin)
   const ownPin = members.find(({ id }) => id === self.nodeId)?.pin
   const former = hello.members.find(({ pin, removedAt }) => pin === ownPin && removedAt === null)
-  // An older release would turn read-only.
-  if (record?.removedBy !== copyRemover || former === undefined || !namesCopies(hello))
+  if (record?.removedBy !== copyRemover || former === undefined || isTooOld(hello.version))
     return reject('foreign-cluster')
   return { kind: 'reject', bye: removedBye(former.id, record) }
 }

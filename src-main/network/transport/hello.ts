@@ -18,6 +18,7 @@ import {
   membersMax,
   membersSchema,
   textSchema,
+  versionLengthMax,
 } from '../identity/schemas.ts'
 import { byeBytesMax, helloBytesMax } from './limits.ts'
 
@@ -38,7 +39,6 @@ const byeReasons = [
 
 export type ByeReason = (typeof byeReasons)[number]
 
-const versionLengthMax = 64
 const wallLengthMax = 32
 
 const helloSchema = z.object({

@@ -2,9 +2,10 @@ import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { RepeatedLines } from '../../consensus/replica/repeated-lines.ts'
 import { formatAddress, maskAddress } from './address.ts'
 import type { Address } from './address-syntax.ts'
+import type { DialResult } from './dialer.ts'
 import { encodeFrame } from './frame.ts'
 import type { Bye, Hello } from './hello.ts'
-import { judgeHello } from './hello-verdict.ts'
+import { type HelloVerdict, judgeHello } from './hello-verdict.ts'
 import { helloMs } from './limits.ts'
 import { brokenReason, PeerLink } from './link.ts'
 import type { Incoming } from './listener.ts'
@@ -53,31 +54,31 @@ export class Introductions {
         if (reason === brokenReason) events.onHungUp?.(link.proof.pin)
         return
       }
-      if (!this.#judge(link, hello.value)) return
+      if (this.#judge(link, hello.value) !== 'welcome') return
       vouched()
       this.#sendHello(link)
       this.#connect(link, hello.value)
     })
   }
 
-  /** Resolves to true if a member is at the address. */
-  async dial(address: Address, ms: number): Promise<boolean> {
+  /** Whether a member is at the address. */
+  async dial(address: Address, ms: number): Promise<DialResult> {
     const { channel, clock, log } = this.#options
     const text = formatAddress(address)
     const dialed = await dialUpgrade(channel, clock, { address, protocol: memberProtocol, ms })
     if (!dialed.ok) {
       const line = `net: cannot connect to ${maskAddress(text)}: ${dialed.error}`
       if (this.#failures.isNew(line)) log.debug(line)
-      return false
+      return 'failed'
     }
     const link = new PeerLink({ ...dialed.value, address: text, isDialed: true })
     if (!this.#isMemberKey(link.proof.pin)) {
       link.terminate('its key does not belong to a member')
-      return false
+      return 'failed'
     }
     if (!this.#handlers.isSearching()) {
       link.terminate('no longer searching for members')
-      return true
+      return 'connected'
     }
     return this.#introduce(link)
   }
@@ -91,21 +92,22 @@ export class Introductions {
     return this.#options.members().some((member) => member.removedAt === null && member.pin === pin)
   }
 
-  #introduce(link: PeerLink): Promise<boolean> {
+  #introduce(link: PeerLink): Promise<DialResult> {
     this.#sendHello(link)
     return new Promise((settle) => {
       this.#awaitHello(link, (hello) => {
         if (hello.ok) {
-          const isWelcome = this.#judge(link, hello.value)
-          if (isWelcome) this.#connect(link, hello.value)
-          return settle(isWelcome)
+          const verdict = this.#judge(link, hello.value)
+          if (verdict !== 'welcome') return settle(verdict === 'too-old' ? verdict : 'failed')
+          this.#connect(link, hello.value)
+          return settle('connected')
         }
         const { reason, bye } = hello.error
         const line = `net: not accepted by ${maskAddress(link.address)}: ${reason}`
         if (this.#failures.isNew(line)) this.#options.log.info(line)
         if (bye !== null) this.#handlers.onRejected(bye, link)
         link.terminate(reason)
-        settle(false)
+        settle('failed')
       })
     })
   }
@@ -155,23 +157,29 @@ export class Introductions {
     link.send(encodeFrame({ kind: 'hello', hello }))
   }
 
-  /** False: the hello was refused, and the link was closed with the reason. */
-  #judge(link: PeerLink, hello: Hello): boolean {
+  /** Closes the link of a refused hello, with the reason. */
+  #judge(link: PeerLink, hello: Hello): HelloVerdict['kind'] {
     const { self, members, log, events } = this.#options
     const verdict = judgeHello(hello, link.proof, {
       self: { ...self, boot: self.bootCounter, session: this.#session },
       members: members(),
       incarnations: this.#options.incarnations,
     })
-    if (verdict.kind === 'welcome') return true
-    const { bye } = verdict
-    log.info(`net: refused ${hello.id} at ${maskAddress(link.address)}: ${bye.reason}`)
+    if (verdict.kind === 'welcome') return verdict.kind
+    const { kind, bye } = verdict
     link.close(bye)
+    if (kind === 'too-old') {
+      const line = `net: refused ${hello.id} until it is updated: it runs ${JSON.stringify(hello.version)}`
+      if (this.#failures.isNew(line)) log.info(line)
+      events.onTooOld?.(hello.id, hello)
+      return kind
+    }
+    log.info(`net: refused ${hello.id} at ${maskAddress(link.address)}: ${bye.reason}`)
     const isOutdated = bye.reason === 'clone' || bye.reason === 'forgetful'
     // A copy of this device says nothing against the files of this device.
     const isMember = members().some(({ id, removedAt }) => id === hello.id && removedAt === null)
     if (isOutdated && isMember && hello.id !== self.nodeId) events.onFenced(hello.id)
-    return false
+    return kind
   }
 
   #connect(link: PeerLink, hello: Hello): void {

@@ -78,6 +78,8 @@ export const snapshotCorruptionsMax = 3
 
 export const redialMsMin = 250
 export const redialMsMax = 5_000
+/** For an address at which a member needs an update. Once it has one, it dials this device at once, if it can. */
+export const redialTooOldMs = 120_000
 export const addressesMax = 64
 /** Addresses remembered per member. */
 export const addressesPerPeerMax = 16

@@ -61,6 +61,8 @@ export interface NetworkEvents {
   onPresence(id: DeviceId, online: boolean): void
   /** A peer refused us: removed, foreign, clone, forgetful. Trust it only if `known`: sent by a member with its own key. */
   onRejected(bye: Bye, known: boolean): void
+  /** A member was refused until it is updated [N19]. It dials again every few seconds. */
+  onTooOld?(id: DeviceId, hello: Hello): void
   /** A device has asked for a link with a key that is not in the member table. */
   onRefusedKey?(pin: string): void
   /** A device with a known key has dialed us, and left before its hello, as one does that does not know our key [N10]. */

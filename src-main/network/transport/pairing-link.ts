@@ -22,16 +22,8 @@ export function pairingLink(end: {
   const { socket, address, proof, proven = () => undefined } = end
   // The close event that follows reports the failure.
   socket.on('error', () => socket.terminate())
-  // Release 7101224 announces the same protocol and version as later ones. Only it answers a ping on a pairing link, and the
-  // pong precedes its response to our first message. So no later release may answer pings here.
-  let hasPonged = false
-  socket.once('pong', () => {
-    hasPonged = true
-  })
-  if (socket.readyState === socket.OPEN) socket.ping()
   return {
     address,
-    isPeerOutdated: () => hasPonged,
     pin: proof.pin,
     exported: (label, length) => proof.exported(label, length),
     send: (bytes) => {

@@ -137,7 +137,6 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
     )
   }
   if (step.kind === 'has-notes') {
-    const warning = fieldText(step.error, 'warning') ?? null
     return (
       <Confirm
         title={t('The new device already has notes')}
@@ -148,15 +147,10 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
       >
         <CollectionsLine of={step.error} />
         <p>
-          {warning === null
-            ? t(
-                'The notes on the new device will be added to all your devices, with their version history. If you cancel, nothing changes.',
-              )
-            : t(
-                'The notes on the new device will be added to all your devices. If you cancel, nothing changes.',
-              )}
+          {t(
+            'The notes on the new device will be added to all your devices, with their version history. If you cancel, nothing changes.',
+          )}
         </p>
-        {warning === null ? null : <p className="problem">{warning}</p>}
       </Confirm>
     )
   }

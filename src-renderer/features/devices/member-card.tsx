@@ -12,7 +12,7 @@ import { useNow } from '../../ui/time.ts'
 import { cardState, isOffline, isShownAsNonVoting, learnerExplanation } from './card-state.ts'
 import { changesDisabledReason } from './devices-store.ts'
 import { MemberAddress } from './member-address.tsx'
-import { InlineForm, Problem, SyncProgress } from './parts.tsx'
+import { InlineForm, Problem, SyncProgress, UpdateAdvice } from './parts.tsx'
 import { RemoveDialog } from './remove-dialog.tsx'
 
 export function MemberCard({ member }: { readonly member: MemberStatus }) {
@@ -66,7 +66,8 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
           </p>
         )}
         <p className="member-card-state">{cardState(member, status, now)}</p>
-        {member.isUnmet ? (
+        {member.needsUpdate ? <UpdateAdvice name={member.name} /> : null}
+        {member.isUnmet && !member.needsUpdate ? (
           <p className="member-card-state">
             {t(
               'It hasn’t met this device yet. If they don’t connect, show a code on it under Advanced, and enter it here under Add a device.',

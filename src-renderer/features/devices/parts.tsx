@@ -67,3 +67,12 @@ export function InlineForm(props: InlineFormProps) {
     </form>
   )
 }
+
+/** On the card of a device or a phone whose release is refused. */
+export function UpdateAdvice({ name }: { readonly name: string }) {
+  return (
+    <p className="member-card-state">
+      {t('Update Quire on {name}. Its edits stay saved there, and it needs no new code.', { name })}
+    </p>
+  )
+}

@@ -19,6 +19,7 @@ export function groupStateOf(status: Status): GroupState {
   if (trouble !== null || device.role === 'removed' || isFileWaiting) return 'trouble'
   if (members.some(({ isSelf, isJoining }) => isSelf && isJoining)) return 'syncing'
   if (members.some(({ lacksRoom }) => lacksRoom !== undefined)) return 'trouble'
+  if (codesOf(steady.sentenceI18n).includes('status.update')) return 'trouble'
   if (members.length <= 1) return 'well'
   if (cluster.leaderId === null || members.some(isAway)) return 'trouble'
   // Only the sentence tells whether attachments are under way.

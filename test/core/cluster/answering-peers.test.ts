@@ -7,7 +7,7 @@ import {
 import { fail } from '../../../src-shared/basics/outcome.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 
-/** Peer 1 is frozen. Peer 2 refuses every request, as an older release may. */
+/** Peer 1 is frozen. Peer 2 refuses every request. */
 function twoPeers() {
   const clock = new ManualClock()
   const online = new Set(['1', '2'])

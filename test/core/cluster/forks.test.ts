@@ -174,7 +174,6 @@ interface Side {
   readonly lines: readonly Line[]
   readonly unapplied?: readonly Line[]
   readonly backing?: string
-  readonly isOlder?: boolean
   /** Its applied entries are still in its log. */
   readonly isUncompacted?: boolean
 }
@@ -183,7 +182,7 @@ interface Side {
 function meeting(...sides: Side[]) {
   const world = { isLinked: false, isCut: false, isBusy: false, sessions: ['a', 'a'], sent: [] }
   const devices = sides.map((side, self) => {
-    const { lines, unapplied, backing = 'none', isOlder, isUncompacted } = side
+    const { lines, unapplied, backing = 'none', isUncompacted } = side
     const device = { log: logOf(lines, { unapplied }), delivered: [], isOutvoted: false }
     if (!isUncompacted) device.log.storage.compact(lines.length)
     const peers = new Peers({
@@ -200,7 +199,7 @@ function meeting(...sides: Side[]) {
     })
     const logs = new LogComparison({
       selfId: String(self),
-      peers: isOlder ? new Peers(peers) : peers,
+      peers,
       terms: { term: () => fail('compacted'), snapshotMetadata: () => ({ index: 0, term: 0 }) },
       samples: {
         upTo: (index) => device.log.samples.upTo(index),
@@ -360,11 +359,4 @@ test(`a snapshot brings the samples that it covers, and the newest ${sentSamples
   expect(work.log.samples.upTo(99)).toEqual(home.log.samples.upTo(6))
   await tick()
   expect(world.sent.at(-1).samples).toEqual(home.log.samples.upTo(99).slice(-sentSamplesMax))
-})
-
-test('a release that cannot compare syncs as before', async () => {
-  const { devices } = meeting({ lines: common }, { lines: atHome, isOlder: true })
-  devices[0].logs.holds(heartbeat(1))
-  await turns()
-  expect(devices[0].delivered).toEqual([1])
 })

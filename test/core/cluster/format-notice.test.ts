@@ -2,13 +2,12 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { FormatNotice, formatRetryMs } from '../../../src-main/core/cluster/format-notice.ts'
-import { checkJoinerFormat } from '../../../src-main/features/pairing/joiner-format.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
 import { usesDataNotes } from '../../../src-main/logic/replicated/format.ts'
 import { applyMemberChange } from '../../../src-main/logic/replicated/members/table.ts'
 import { newState } from '../../../src-main/logic/replicated/state.ts'
-import { errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
+import { Household, until, value, wait } from '../../app/support/devices.ts'
 import { at } from '../../logic/replicated/commands.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
@@ -96,12 +95,6 @@ test('a host keeps canvases as attachments until its phone reads data notes, als
   await allowDataNotes(host)
   await noteAt(host, 'Plan.canvas')
   expect((await host.status()).awaitedUpdate).toBeUndefined()
-
-  const joiner = await house.start('Desktop')
-  await holdDataNotes(joiner)
-  const { code, address } = value(await joiner.pairing.open())
-  const added = await host.pairing.add({ ref: null, address, code, bring: false })
-  expect(errorOf(added).message).toContain('Old phone')
 })
 
 test.each([1, 2])(
@@ -123,15 +116,3 @@ test.each([1, 2])(
     expect((await host.member()).machine.state.members.get(host.id).reads).toBe(4)
   },
 )
-
-test('an earlier release cannot join once there is a data note, even before the switch', () => {
-  const group = (size: number) => ({
-    machine: { state: newState() },
-    attachments: { dataFiles: { size } },
-  })
-  expect(checkJoinerFormat(group(0), { name: 'Desktop', reads: 4 })).toBeNull()
-  expect(checkJoinerFormat(group(1), { name: 'Desktop', reads: 4 }).message).toContain(
-    'Update Quire on Desktop',
-  )
-  expect(checkJoinerFormat(group(1), { name: 'Desktop', reads: 5 })).toBeNull()
-})

@@ -3,11 +3,9 @@ import { expect, test } from 'vitest'
 import { listedChangesMax, waitingChangesOf } from '../../../src-main/app/api/status/waiting.ts'
 import { leavingDetail } from '../../../src-main/core/cluster/quit-warning.ts'
 import { removalConsequences } from '../../../src-main/core/cluster/removal.ts'
-import { votingOf } from '../../../src-main/core/cluster/voting.ts'
 
 const learner = { role: 'learner' }
 const off = { online: false }
-const older = { isOlder: true }
 
 /** The first is this device. */
 function membersOf(changes: Record<string, object>) {
@@ -45,7 +43,6 @@ test.each([
     ],
   ],
   ['Home is on', { Home: {} }, true, ['New will vote in its place.']],
-  ['Work needs an update', { Work: older }, true, [moves]],
   ['the user gave Home its vote', { Home: { ...off, isChosen: true } }, false, [stalls]],
   ['the new laptop is off', { New: { ...learner, ...off, isSelf: false } }, false, [stalls]],
   [
@@ -57,25 +54,8 @@ test.each([
       'Another of them then gets the vote of Laptop.',
     ],
   ],
-  [
-    'both voters need an update',
-    { Work: older, Laptop: older },
-    false,
-    [
-      stalls,
-      'Or update Quire on Laptop and Work, so that another device can take the vote of Home.',
-    ],
-  ],
 ])('the dialog predicts the removal of the laptop when %s', (_, changes, allowed, lines) => {
   expect(removingLaptop(changes)).toEqual({ allowed, lines })
-})
-
-test.each(['Laptop', 'Work', 'Home'])('the third vote waits for an update of %s', (name) => {
-  const all = { Laptop: {}, Work: {}, Home: { ...learner, ...off } }
-  expect(votingOf(membersOf(all), null).sentence).toBe(null)
-  expect(votingOf(membersOf({ ...all, [name]: { ...all[name], ...older } }), null).sentence).toBe(
-    `Home gets a vote once Quire is updated on ${name}, or when it is online together with Laptop and Work.`,
-  )
 })
 
 function waitingOn(changes: Record<string, object>, { purges = 1, leaderId = null } = {}) {
@@ -103,7 +83,7 @@ function waitingOn(changes: Record<string, object>, { purges = 1, leaderId = nul
 const apart = { Home: learner, Laptop: off, Work: off }
 
 test('a learner lists each kind of change that no device can carry', () => {
-  const [{ detail, changes }] = waitingOn({ ...apart, Work: { ...off, ...older } })
+  const [{ detail, changes }] = waitingOn({ ...apart, Pi: { ...learner, ...off } })
   expect(detail).toBe('7 changes wait until this device is online together with Laptop and Work.')
   expect(changes.map((change) => change.detail)).toEqual([
     'Rename “Food” to “Meals”',

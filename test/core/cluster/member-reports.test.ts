@@ -15,7 +15,7 @@ const log = { debug() {}, info() {}, warn() {}, error() {} }
 async function household() {
   const world = { members: [home, laptop, work], failure: null, requests: 0 }
   const devices = {}
-  const start = async (selfId: string, { isOlder = false } = {}) => {
+  const start = async (selfId: string) => {
     const { disk = new LyingDisk(), boot = 0, reports: before } = devices[selfId] ?? {}
     await before?.close()
     await disk.makeDir('identity')
@@ -33,7 +33,7 @@ async function household() {
       disk,
       log,
       clock: new ManualClock(),
-      peers: isOlder ? new Peers(peers) : peers,
+      peers,
       boot: boot + 1,
       stored: await readMemberReports(disk),
       others: () => world.members.filter((id) => id !== selfId),
@@ -41,11 +41,11 @@ async function household() {
       changed: () => undefined,
     })
     const own = { applied: selfId === home ? 5 : null, waiting: 0 }
-    devices[selfId] = { disk, boot: boot + 1, peers, reports, own, isOlder }
+    devices[selfId] = { disk, boot: boot + 1, peers, reports, own }
   }
   for (const id of world.members) await start(id)
   const tick = async (...ids: string[]) => {
-    for (const id of ids.filter((each) => !devices[each].isOlder)) {
+    for (const id of ids) {
       const others = ids.filter((other) => other !== id)
       devices[id].reports.tick(devices[id].own, others)
       await turns()
@@ -104,10 +104,10 @@ test.each([
   expect(devices[laptop].reports.of(home)).toMatchObject({ applied: 5 })
 })
 
-test('a release without reports is known as older, until it is updated', async () => {
+test('[N19] a refused member is known as older to all, also after a restart, until it has reported', async () => {
   const { devices, start, meet } = await household()
-  await start(work, { isOlder: true })
-  await meet(laptop, work)
+  devices[laptop].reports.markOlder(work)
+  await start(laptop)
   await meet(laptop, home)
   expect(devices[home].reports.of(work).isOlder).toBe(true)
   await start(work)

@@ -20,7 +20,6 @@ const voter = (id: string, more: Partial<RoleView> = {}): RoleView => ({
   hours: 0,
   away: 0,
   reportedIndex: null,
-  comparesLogs: true,
   ...more,
 })
 const copy = (id: string, more: Partial<RoleView> = {}): RoleView =>
@@ -252,7 +251,6 @@ test.each([
   ['with a report from before the last change of members', {}, { reportedIndex: 899 }],
   ['while a voter lacks that change', { match: 899 }, {}],
   ['while a voter is offline', { active: false }, {}],
-  ['while a voter cannot compare logs', { comparesLogs: false }, {}],
 ])('[E33] an offline learner is not promoted %s', (_, ofVoter, ofLearner) => {
   const members = [voter('1'), voter('2', ofVoter), copy('3', { ...reported, ...ofLearner })]
   expect(nextRoleChange(group(...members))).toBe(null)

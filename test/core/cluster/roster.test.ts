@@ -33,6 +33,7 @@ function roster(table: readonly MemberEntry[], more: Partial<RosterPorts> = {}):
     holdsAll: () => false,
     hints: () => [],
     chosenAt: () => undefined,
+    reportOf: () => undefined,
     hours: {
       local: { on: 1, of: 1 },
       of: () => null,
@@ -74,4 +75,20 @@ test('a member’s recent addresses come before its join addresses, up to the ta
   const addresses = book.addressBook()[1]?.addresses ?? []
   expect(addresses.slice(0, 3)).toEqual(['10.9.9.9:1', '10.0.0.1:1', '10.0.0.0:1'])
   expect(addresses).toHaveLength(addressesMax)
+})
+
+test.each([
+  ['its hello was refused', '0.7.0', undefined, false, true],
+  ['another member has refused it', null, { isOlder: true }, false, true],
+  ['it has reported since, through another member', '0.7.0', {}, false, false],
+  ['it is connected, and has not reported yet', '0.9.0', { isOlder: true }, true, false],
+  ['it is only offline', '0.8.0', undefined, false, false],
+  ['nothing is known of it', null, undefined, false, false],
+])('[N19] whether a member needs an update if %s', (_, version, report, isLinked, expected) => {
+  const book = roster([entry('1'), entry('2')], {
+    reportOf: () => report,
+    isLinked: () => isLinked,
+  })
+  if (version !== null) book.onHello('2', { version, isJoining: false })
+  expect(book.needsUpdate('2')).toBe(expected)
 })

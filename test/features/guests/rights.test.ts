@@ -1,4 +1,5 @@
 /** What a real host refuses on its real listener [V14]. */
+
 import { once } from 'node:events'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { request as plainRequest } from 'node:http'
@@ -8,7 +9,9 @@ import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { appVersion } from '../../../src-main/app/version.ts'
 import { socketPath } from '../../../src-main/features/guests/link-protocol.ts'
+import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
 import { decodeFrame, encodeFrame } from '../../../src-main/network/transport/frame.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
@@ -105,7 +108,15 @@ async function connected({ pairing }: Paired, origin?: string) {
   const client = await opened(origin)
   client.say({ kind: 'connect', id: pairing.id, token: pairing.token })
   await until('it is welcome', () => client.texts.includes('welcome'))
-  value(await client.ask('guest/hello', { follows: host.id }))
+  const copies = [{ id: host.id, hostId: host.id, index: 0 }]
+  const hello = {
+    follows: host.id,
+    version: appVersion,
+    reads: commandVersion,
+    copies,
+    hasPending: false,
+  }
+  value(await client.ask('guest/hello', hello))
   return client
 }
 

@@ -53,14 +53,3 @@ test.each([
   const other = { name: 'Other', addresses: [], member: { ...claim, ...claimed } }
   expect(relationTo(member(facts), other).kind).toBe(kind)
 })
-
-test.each([
-  ['2', ['1'], 'member'],
-  ['2', ['3'], 'needs-update'],
-  ['9', ['1'], 'needs-update'],
-  ['9', ['2'], 'stranger'],
-  ['3', ['1'], 'former'],
-])('[E35] device %s of an earlier release, which knows %j, is judged: %s', (id, others, kind) => {
-  const other = { name: 'Other', addresses: [], present: { clusterId, id, others } }
-  expect(relationTo(member(), other).kind).toBe(kind)
-})

@@ -36,7 +36,6 @@ function side(local: End, other: End, pin: string): PairingLink {
       local.ears = ears
       for (const bytes of local.waiting.splice(0)) ears.message(bytes)
     },
-    isPeerOutdated: () => false,
     proven: () => undefined,
     close: () => {
       for (const end of [local, other]) {

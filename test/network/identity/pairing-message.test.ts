@@ -31,7 +31,7 @@ const examples: readonly PairingMessage[] = [
   {
     kind: 'invitation',
     invitation: {
-      parent: { clusterId: 'd'.repeat(32), index: 7 },
+      ancestors: [{ clusterId: 'd'.repeat(32), index: 7 }],
       clusterId: '0'.repeat(32),
       id: '7',
       members: [member],

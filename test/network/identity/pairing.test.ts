@@ -37,7 +37,6 @@ const invitation: Invitation = {
   clusterId: 'c'.repeat(32),
   id: joiner.id,
   bring: false,
-  parent: null,
   members: [
     {
       id: '1',
@@ -474,8 +473,8 @@ test('a long code allows one attempt per `longTryMs`', async () => {
   }
 })
 
-/** A joiner asks a member, whose user takes a while. `unaware`: that side drops `keepAlive`, as releases up to 0.7.0 do. */
-async function askingToJoin(unaware?: 'host' | 'joiner') {
+/** A joiner types a member's code. `unaware`: that side drops `keepAlive`, as releases up to 0.7.0 do. */
+function typingCode(unaware?: 'host' | 'joiner') {
   const clock = new ManualClock()
   const requests: PendingJoin[] = []
   const window = new PairingWindow({
@@ -504,7 +503,14 @@ async function askingToJoin(unaware?: 'host' | 'joiner') {
   window.accept(from('host', far))
   const code = window.state.kind === 'waiting' ? window.state.code : ''
   const dial = async () => ok(from('joiner', near))
-  const member = await paired(pairWith({ address: '', code, pin: typedPin, dial, check, clock }))
+  const typing = pairWith({ address: '', code, pin: typedPin, dial, check, clock })
+  return { typing, clock, window, requests, wire }
+}
+
+/** The joiner then asks the member, whose user takes a while. */
+async function askingToJoin(unaware?: 'joiner') {
+  const { typing, clock, window, requests, wire } = typingCode(unaware)
+  const member = await paired(typing)
   const answers: unknown[] = []
   void member
     .requestJoin({ joiner: { ...joiner, pin: typedPin }, bring: true })
@@ -516,7 +522,7 @@ async function askingToJoin(unaware?: 'host' | 'joiner') {
       await settle()
     }
   }
-  return { request: requests[0], answers, wire, wait }
+  return { request: requests[0], answers, window, wire, wait }
 }
 
 const timedOut = { ok: false, error: { kind: 'timed-out' } }
@@ -534,23 +540,36 @@ test.each([0, 2 * keepAliveMs])(
   },
 )
 
-test.each([undefined, 'host'] as const)(
-  'a joiner waits while the host’s user decides (of an earlier release: %s)',
-  async (unaware) => {
-    const { request, answers, wire, wait } = await askingToJoin(unaware)
-    await wait(windowMs)
-    expect(wire.kinds.includes('keep-alive')).toBe(unaware === undefined)
-    void request.complete(invitation)
-    await wait(2 * keepAliveMs)
-    expect(answers).toEqual([ok({ kind: 'invitation', invitation })])
-    expect(wire.kinds.at(-1)).toBe('invitation')
-  },
-)
-
-test('a joiner of an earlier release gets no keep-alive', async () => {
-  const { wire, wait } = await askingToJoin('joiner')
+test('a joiner waits while the host’s user decides', async () => {
+  const { request, answers, wire, wait } = await askingToJoin()
+  await wait(windowMs)
+  expect(wire.kinds).toContain('keep-alive')
+  void request.complete(invitation)
   await wait(2 * keepAliveMs)
-  expect(wire.kinds.at(-1)).toBe('join-request')
+  expect(answers).toEqual([ok({ kind: 'invitation', invitation })])
+  expect(wire.kinds.at(-1)).toBe('invitation')
+})
+
+const updateFirst = {
+  ok: false,
+  error: {
+    kind: 'not-allowed',
+    message: expect.stringContaining(`Update Quire on ${joiner.name}`),
+  },
+}
+
+test('[N19] a joiner of an old release is told to update, and the code stays valid', async () => {
+  const { request, answers, window } = await askingToJoin('joiner')
+  expect(answers).toMatchObject([updateFirst])
+  expect(request).toBeUndefined()
+  expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: 3, outdated: joiner.name })
+})
+
+test('[N19] the code of an old release is left unspent', async () => {
+  const { typing, window } = typingCode('host')
+  expect(await typing).toMatchObject(updateFirst)
+  await settle()
+  expect(window.state).toMatchObject({ kind: 'waiting', triesLeft: 3 })
 })
 
 test('a host cannot keep a joiner waiting without end', async () => {

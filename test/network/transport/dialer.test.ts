@@ -6,11 +6,15 @@ import {
   dialsInFlightMax,
   redialMsMax,
   redialMsMin,
+  redialTooOldMs,
 } from '../../../src-main/network/transport/limits.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { ManualClock } from './manual-clock.ts'
 
-function scene(requested: string[], response: (address: string) => boolean = () => false) {
+function scene(
+  requested: string[],
+  response: (address: string) => boolean | 'too-old' = () => false,
+) {
   const clock = new ManualClock()
   const dials: { at: number; address: string }[] = []
   const used = new Set<string>()
@@ -25,7 +29,8 @@ function scene(requested: string[], response: (address: string) => boolean = () 
       const address = formatAddress(to)
       dials.push({ at: clock.now(), address })
       if (isHolding) await new Promise<void>((settle) => open.push(settle))
-      return response(address)
+      const answer = response(address)
+      return answer === 'too-old' ? answer : answer ? 'connected' : 'failed'
     },
   })
   return {
@@ -162,4 +167,17 @@ test('closing the dialer leaves no timer', async () => {
   expect(clock.alarms).toBe(1)
   dialer.close()
   expect(clock.alarms).toBe(0)
+})
+
+test('[N19] a member that needs an update is dialed rarely, and at once when it is announced again', async () => {
+  const { dialer, dials, clock } = scene(['127.0.0.1:1'], () => 'too-old')
+  dialer.refresh()
+  await turns()
+  await pass(clock, redialTooOldMs - 25)
+  expect(dials).toHaveLength(1)
+  await pass(clock, 25)
+  expect(dials).toHaveLength(2)
+  dialer.hint('127.0.0.1:1')
+  await pass(clock, redialMsMin)
+  expect(dials).toHaveLength(3)
 })

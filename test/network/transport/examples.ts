@@ -34,7 +34,7 @@ export function hello(id: string, fields: Partial<Hello> = {}): Hello {
     cluster: clusterA,
     id,
     name: `device ${id}`,
-    version: '0.1.0',
+    version: '0.8.0',
     boot: 1,
     session: id.padStart(32, '0'),
     lastIndex: null,

@@ -6,7 +6,6 @@ import {
   judgeHello,
   judgeMessage,
   type KnownIncarnation,
-  namesCopies,
 } from '../../../src-main/network/transport/hello-verdict.ts'
 import { logIndexMax, termLeapMax } from '../../../src-main/network/transport/limits.ts'
 import { copyRemover } from '../../../src-shared/members/member.ts'
@@ -50,7 +49,7 @@ test('[24] another cluster is rejected without learning our identity', () => {
 
 test('[E12] a group that recovered after a copy tells only its original, under the id that this one knows', () => {
   const former = { ...member('7'), pin: member('1').pin }
-  const original = { cluster: clusterB, version: '0.7.0', members: [former, member('2')] }
+  const original = { cluster: clusterB, version: '0.8.0', members: [former, member('2')] }
   const retired = (removedBy: string) => ({
     members: [member('1'), { ...member('2'), removedAt: 9, removedBy }],
   })
@@ -59,19 +58,27 @@ test('[E12] a group that recovered after a copy tells only its original, under t
   const untold = [
     judge(hello('2', original), retired('1')),
     judge(hello('2', original), { ...retired(copyRemover), proof: key(pinned) }),
-    judge(hello('2', { ...original, version: '0.6.0' }), retired(copyRemover)),
+    judge(hello('2', { ...original, version: '0.7.0' }), retired(copyRemover)),
   ]
   for (const bye of untold) expect(bye).toMatchObject({ reason: 'foreign-cluster', from: null })
 })
 
-test.each([
-  ['0.1.0', false],
-  ['0.6.0', false],
-  ['0.7.0', true],
-  ['0.10.0', true],
-  ['1.0.0', true],
-])('release %s names a copy as the cause of a removal: %s', (version, expected) => {
-  expect(namesCopies({ version })).toBe(expected)
+test('[N19] an old release is refused with a bye that leaves its membership alone', () => {
+  const judging = { self, members: [member('1'), member('2')], incarnations: new Map() }
+  expect(judgeHello(hello('2', { version: '0.7.0' }), proven, judging)).toEqual({
+    kind: 'too-old',
+    bye: { reason: 'closing', from: '1', index: null, by: null },
+  })
+  for (const version of ['0.8.0', '0.10.0']) expect(judge(hello('2', { version }))).toBe('welcome')
+})
+
+test('[N19] an old release is still told that it is removed, or a copy, and a stranger nothing', () => {
+  const old = hello('2', { version: '0.7.0', boot: 1 })
+  const members = [member('1'), { ...member('2'), removedAt: 9, removedBy: '1' }]
+  expect(judge(old, { members })).toMatchObject({ reason: 'removed' })
+  const incarnations = new Map([['2', { boot: 2, session: old.session, acknowledged: 0 }]])
+  expect(judge(old, { incarnations })).toMatchObject({ reason: 'clone' })
+  expect(judge(old, { proof: key(pinned) })).toMatchObject({ reason: 'wrong-key', from: null })
 })
 
 test('a device unknown to the log is rejected without learning our identity', () => {

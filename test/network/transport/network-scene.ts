@@ -110,7 +110,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
       self: {
         clusterId: options.cluster ?? clusterA,
         nodeId: id,
-        version: '0.1.0',
+        version: '0.8.0',
         bootCounter: options.boot ?? 1,
         name: `device ${id}`,
         isJoining: false,

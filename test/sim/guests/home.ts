@@ -1,6 +1,7 @@
 /** A computer and its phone in the simulator, without random faults. */
 import { expect } from 'vitest'
 import { RequestChannel } from '../../../src-main/features/guests/request-channel.ts'
+import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
 import { Cable } from './cable.ts'
 import { quietMsMax, unsettled } from './checks.ts'
 import type { Phone } from './phone.ts'
@@ -90,7 +91,10 @@ export class Home extends GuestsWorld {
       const response = await this.done(channel.request(name, body, 5_000))
       return response.ok ? response.value : (response.error.error?.kind ?? response.error.kind)
     }
-    const greet = (follows = this.host.device.id) => ask('guest/hello', { follows })
+    const greet = (follows = this.host.device.id) => {
+      const copies = [{ id: follows, hostId: follows, index: 0 }]
+      return ask('guest/hello', { follows, reads: commandVersion, copies, hasPending: false })
+    }
     return { cable, ask, greet }
   }
 }

@@ -419,8 +419,8 @@ test('a phone that took the entries of a forked log under 0.5.0 is found by its 
 test('a phone of 0.5.0 gets nothing of a forked log, and merges once it is updated', async () => {
   const { home } = await forked()
   await growLog(home, snapshotEntries)
-  const { ask, greet } = home.wire()
-  await greet()
+  const { ask } = home.wire()
+  await ask('guest/hello', { follows: home.host.device.id })
   expect(await ask('log/read', { after: home.guest.current.machine.index })).toBe('not-now')
   await expectMerged(home)
 })

@@ -229,24 +229,6 @@ test('[G3] a snapshot of several chunks outlasts a silent peer, and comes from o
   await endWell(world)
 })
 
-test('an older release is asked once, and catches up from the leader as before', async () => {
-  const { world, taker, giver } = await apart()
-  giver.isOlderRelease = true
-  const { peers } = giver.process
-  const handle = peers.handle.bind(peers)
-  const asked: string[] = []
-  peers.handle = (from, name, body) => {
-    asked.push(name)
-    return handle(from, name, body)
-  }
-  const before = appliedAt(taker)
-  meet(world, [taker, giver])
-  await world.run(4_000)
-  expect(asked.filter((name) => name === logRequest)).toHaveLength(1)
-  expect(appliedAt(taker)).toBe(before)
-  await endWell(world)
-})
-
 test('[G8] a device that is known to be removed is given nothing', async () => {
   const removing = async (world: World, leader: Member, away: Member): Promise<void> => {
     await change(leader, [['RemoveNode', away.id]])

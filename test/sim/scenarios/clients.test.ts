@@ -67,7 +67,7 @@ test('42 (rabbitmq/ra#145, curvine#676): a device that lost power with commands 
     const leader = await leaderOf(world)
     const writer = oneOf(others(world, leader))
     // The writer hears of nothing new: not that its word is agreed on, and not after its start either.
-    writer.isOlderRelease = true
+    writer.skipsCatchUp = true
     world.network.censor = (message) =>
       message.to === BigInt(writer.id) && message.type === 'MsgApp' ? null : message
     const word = writeAt(world, writer, 10_000)

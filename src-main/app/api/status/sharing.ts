@@ -1,7 +1,7 @@
 /** The part of the status about edits that devices exchange directly, without a leader. */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { majority } from '../../../core/cluster/status-sentence.ts'
-import { carriedCount, takesParcels } from '../../../core/notes/carrying/carrier-rules.ts'
+import { carriedCount } from '../../../core/notes/carrying/carrier-rules.ts'
 import { currentMembers } from '../../../logic/replicated/members/table.ts'
 import type { StatusParts } from './status-parts.ts'
 
@@ -12,7 +12,7 @@ export function sharingIds({ self, selfId, roster }: StatusParts): readonly Devi
   const voters = members.filter(({ role }) => role === 'voter')
   const present = voters.filter(({ isSelf, online }) => isSelf || online === true)
   if (present.length >= majority(voters.length)) return []
-  const partners = members.filter(({ id, isSelf }) => !isSelf && takesParcels(roster.versionOf(id)))
+  const partners = members.filter(({ id, isSelf }) => !isSelf && roster.versionOf(id) !== null)
   return partners.length === 0 ? [] : [selfId, ...partners.map(({ id }) => id)]
 }
 

@@ -3,6 +3,7 @@ import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Arrivals } from '../../../core/cluster/arrivals.ts'
 import type { OutdatedGuest } from '../../../core/cluster/format-notice.ts'
+import type { GuestPeers } from '../../../core/cluster/guest-peers.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
 import type { MemberReports } from '../../../core/cluster/member-reports.ts'
 import type { OutdatedMembers } from '../../../core/cluster/outdated-members.ts'
@@ -52,6 +53,7 @@ export interface StatusParts {
   readonly view: Pick<NotesView, 'total' | 'uncreatedDataNotes'>
   readonly derived: Pick<DerivedCache, 'backlog'>
   readonly attachments: Attachments
+  readonly guests: Pick<GuestPeers, 'listTooOld'>
   outdatedGuests(): readonly OutdatedGuest[]
   notices(): readonly string[]
 }

@@ -223,6 +223,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     pending,
     carried: pending > 0 ? countCarried(member) : 0,
     waiting: waitingChangesOf(member).map(({ detail, detailI18n }) => detailI18n ?? detail),
+    phonesToUpdate: member.guests.listTooOld(),
     failure: failureText(member.self.failure),
     removed: isRemoved ? { by: byName, hasLeft: by === member.selfId, isRemovedForCopy } : null,
   }
@@ -280,6 +281,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       ...(joining.includes(id) ? { isJoining: true } : {}),
       ...(sharing.includes(id) ? { isSharing: true } : {}),
       ...(member.unmet.has(id) ? { isUnmet: true } : {}),
+      ...(removedAt === null && roster.needsUpdate(id) ? { needsUpdate: true } : {}),
       ...(isCopied ? { isCopied } : {}),
       ...(lacksRoom === null ? {} : { lacksRoom }),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),

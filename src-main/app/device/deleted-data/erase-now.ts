@@ -19,14 +19,13 @@ export async function erasingStatus(
   const others = member.roster.members().filter(({ isSelf }) => !isSelf)
   const offline = [
     ...others.filter(({ online }) => online !== true),
-    ...phones.filter(({ isConnected }) => !isConnected),
+    ...phones.filter(({ isConnected, needsUpdate }) => !isConnected || needsUpdate),
   ]
-  const outdated = others.filter(({ isOlder }) => isOlder)
   return {
     isDue: await member.eraser.isDue(),
     waitingDeletions: countWaiting(member),
     offlineDevices: offline.map(({ name }) => name).sort(),
-    outOfReach: outOfReach(offline, outdated).map((line) => textField('detail', line)),
+    outOfReach: outOfReach(offline).map((line) => textField('detail', line)),
   }
 }
 

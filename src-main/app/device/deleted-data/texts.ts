@@ -30,19 +30,13 @@ export function deletionsWait(count: number): Message {
   )
 }
 
-export function outOfReach(offline: Named, outdated: Named): readonly Message[] {
+export function outOfReach(offline: Named): readonly Message[] {
   const lines = [
     offline.length > 0 &&
       message(
         'deleted.offline',
         '{count, plural, one {{names} is offline, and erases after it has synced.} other {{names} are offline, and erase after they have synced.}}',
         { count: offline.length, names: nameList(offline) },
-      ),
-    outdated.length > 0 &&
-      message(
-        'deleted.outdated',
-        '{count, plural, one {{names} runs an older version of Quire, and erases only after an update.} other {{names} run an older version of Quire, and erase only after an update.}}',
-        { count: outdated.length, names: nameList(outdated) },
       ),
     message('deleted.outside', 'Backups, exports and removed devices keep what they have.'),
     message('deleted.file-names', 'The name of a deleted attachment stays on all devices.'),

@@ -8,7 +8,7 @@ import type { Journal, Log } from '../../../consensus/replica/ports.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import { judgeMessage } from '../../../network/transport/hello-verdict.ts'
-import { isUnknownRequest, type PeersPorts } from '../../../network/transport/peer-requests.ts'
+import type { PeersPorts } from '../../../network/transport/peer-requests.ts'
 import { AnsweringPeers } from '../answering-peers.ts'
 import { logRequest } from './log-server.ts'
 import { SnapshotFetcher } from './snapshot-fetcher.ts'
@@ -143,9 +143,7 @@ export class LogFetcher {
     const ms = this.#slow.has(from) ? slowRequestMs : logRequestMs
     const response = await this.#answering.request(from, logRequest, { after }, ms)
     if (!response.ok) {
-      const { error } = response
-      if (error.kind === 'timed-out') this.#slow.add(from)
-      if (isUnknownRequest(error)) this.#backOffUntil.set(from, Number.POSITIVE_INFINITY)
+      if (response.error.kind === 'timed-out') this.#slow.add(from)
       return false
     }
     this.#isLevel = response.value === null
@@ -171,7 +169,7 @@ export class LogFetcher {
 
   async #fetchSnapshot(from: DeviceId, offer: MessageOf<'MsgSnap'>): Promise<Taking | 'failed'> {
     if (offer.snapshot === null) return 'failed'
-    // An earlier release offers one from before this device was added.
+    // One from before this device was added is of no use to it.
     if (this.#ports.accepts?.(offer.snapshot.metadata.confState) === false) return 'failed'
     if ((await this.#ports.mayReplaceFrom?.(from)) === false) return 'ignored'
     const staged = await this.#snapshots.fetch(from, offer.snapshot.metadata)

@@ -25,7 +25,7 @@ import { UnreachedMembers } from './unreached-members.ts'
 /** What discovery needs of the current membership. */
 interface DiscoveringMember {
   readonly identity: Pick<Identity, 'clusterId'>
-  readonly roster: Pick<Roster, 'otherRecords'>
+  readonly roster: Pick<Roster, 'otherRecords' | 'needsUpdate'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'onNetworkChanged' | 'hint'>
 }
 
@@ -212,7 +212,8 @@ export class DiscoveryState {
     const { roster, network } = this.#ports.member()
     return roster
       .otherRecords()
-      .filter((record) => !network.isOnline(record.id) && this.#isDiscovered(record))
+      .filter(({ id }) => !network.isOnline(id) && !roster.needsUpdate(id))
+      .filter((record) => this.#isDiscovered(record))
       .map(({ id }) => id)
   }
 

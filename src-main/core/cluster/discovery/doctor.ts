@@ -9,7 +9,7 @@ import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import type { DoctorReport, Finding } from '../../../../src-shared/ipc/devices.ts'
 import { needsAdministrator } from '../../../../src-shared/ipc/firewall.ts'
 import type { MulticastFailure } from '../../../network/mdns/multicast.ts'
-import { isLiteralHost, parseAddress } from '../../../network/transport/address.ts'
+import { parseAddress } from '../../../network/transport/address.ts'
 import type { Probed } from '../../../network/transport/probe.ts'
 import type { LocalNetwork } from '../../../storage/host/local-hosts.ts'
 
@@ -29,6 +29,8 @@ export interface DoctorInput {
   readonly firewall: FirewallInfo | null
   readonly multicast: MulticastInfo
   readonly members: readonly MemberInfo[]
+  /** This device's phones that are refused until they are updated. */
+  readonly phonesToUpdate?: readonly { readonly name: string }[]
   /** Why this device accepts no writes; null if it does. */
   readonly failure: Text | null
   /** Repairs made at startup. */
@@ -52,8 +54,8 @@ interface MulticastInfo {
 
 export interface MemberInfo {
   readonly name: string
-  /** Its release can connect to a host name. */
-  readonly dialsNames: boolean
+  /** Its release is refused [N19]. */
+  readonly needsUpdate: boolean
   readonly isOnline: boolean
   /** Discovery currently sees this member. */
   readonly isDiscovered: boolean
@@ -69,11 +71,9 @@ export function doctorReport(info: DoctorInput): DoctorReport {
     finding(message('doctor.addresses', 'Addresses of this device'), addresses(info)),
     finding(message('doctor.port', 'Incoming connections'), port(info)),
     finding(message('doctor.discovery', 'Device discovery'), multicast(info)),
-    ...info.members.map((member) =>
-      finding(
-        message('doctor.connection', 'Connection to {name}', { name: member.name }),
-        connection(member, info),
-      ),
+    ...info.members.map((member) => finding(connectionTo(member.name), connection(member, info))),
+    ...(info.phonesToUpdate ?? []).map(({ name }) =>
+      finding(connectionTo(name), bad(updateAdvice(name))),
     ),
     ...permission(info),
     ...info.members.flatMap(({ name, clockAheadMs }) =>
@@ -185,10 +185,11 @@ function multicast({ multicast, networks }: DoctorInput): Result {
 }
 
 function connection(
-  { name, dialsNames, isOnline, isDiscovered, isUnmet, tried }: MemberInfo,
-  { networks, publicAddress, firewall }: DoctorInput,
+  { name, needsUpdate, isOnline, isDiscovered, isUnmet, tried }: MemberInfo,
+  { networks, firewall }: DoctorInput,
 ): Result {
-  if (isOnline) return connected(name, dialsNames, publicAddress)
+  if (isOnline) return good(message('doctor.connected', 'Connected.'))
+  if (needsUpdate) return bad(updateAdvice(name))
   if (isUnmet && tried.some(({ result }) => result === 'turns-away')) return bad(unmetAdvice(name))
   const [first, ...others] = tried.map(({ address, result }) =>
     sentences(
@@ -205,15 +206,16 @@ function connection(
   return { state: isNear ? 'warn' : 'bad', detail: sentences(first, ...others) }
 }
 
-function connected(name: string, dialsNames: boolean, address: string | null): Result {
-  const text = message('doctor.connected', 'Connected.')
-  if (dialsNames || address === null || isLiteralHost(address)) return good(text)
-  const advice = message(
-    'doctor.update-for-names',
-    '{name} runs an older version of Quire, which can’t connect to {address} from another network. Update Quire on {name}.',
-    { name, address },
+function connectionTo(name: string): Message {
+  return message('doctor.connection', 'Connection to {name}', { name })
+}
+
+function updateAdvice(name: string): Message {
+  return message(
+    'doctor.update',
+    'Update Quire on {name}. Its version is too old to sync with this one. Its edits stay saved there, and it needs no new code.',
+    { name },
   )
-  return warn(sentences(text, advice))
 }
 
 function unmetAdvice(name: string): Message {

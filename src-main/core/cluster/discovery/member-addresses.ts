@@ -46,7 +46,6 @@ export interface MemberAddressesPorts {
  */
 export class MemberAddresses {
   readonly #ports: MemberAddressesPorts
-  readonly #withoutNames = new Set<DeviceId>()
 
   constructor(ports: MemberAddressesPorts) {
     this.#ports = ports
@@ -62,21 +61,12 @@ export class MemberAddresses {
   /** A member says where it listens. */
   onHello(id: DeviceId, hello: Pick<Hello, 'addresses' | 'publicAddress'>): void {
     const { hints, network } = this.#ports
-    if (hello.publicAddress === undefined) this.#withoutNames.add(id)
-    else {
-      this.#withoutNames.delete(id)
-      this.#change(id, { named: hello.publicAddress }).catch(hints.warnUnsaved)
-    }
-    // The typed address is the newest one if it has just worked. That also keeps it where releases up to 0.7.0 look.
+    this.#change(id, { named: hello.publicAddress ?? null }).catch(hints.warnUnsaved)
+    // The typed address is the newest one if it has just worked.
     const [linkedAt] = network.addressesOf(id)
     const { typed } = hints.lasting.entryOf(id)
     const hasWorked = typed !== null && typed === linkedAt && !isMachineLocal(typed)
     this.#record(id, hasWorked ? withFirst(typed, hello.addresses) : hello.addresses)
-  }
-
-  /** False if the member's last hello came from a release up to 0.7.0, which has no public address and cannot dial a name. */
-  dialsNames(id: DeviceId): boolean {
-    return !this.#withoutNames.has(id)
   }
 
   /** Every address at which the member is dialed, the lasting ones first. */

@@ -6,6 +6,7 @@ import type { ClocksRead } from '../../../network/transport/network.ts'
 import type { PeerNetwork } from '../../../network/transport/peer-network.ts'
 import { localNetworks } from '../../../storage/host/local-hosts.ts'
 import { failureText } from '../failure.ts'
+import type { GuestPeers } from '../guest-peers.ts'
 import type { LocalMember } from '../local-member.ts'
 import type { Roster } from '../roster.ts'
 import type { UnmetMembers } from '../unmet-members.ts'
@@ -15,10 +16,11 @@ import type { MemberAddresses } from './member-addresses.ts'
 /** What the diagnosis needs of the membership. */
 export interface DiagnosedMember {
   readonly self: Pick<LocalMember, 'failure'>
-  readonly roster: Pick<Roster, 'otherRecords'>
-  readonly memberAddresses: Pick<MemberAddresses, 'of' | 'dialsNames'>
+  readonly roster: Pick<Roster, 'otherRecords' | 'needsUpdate'>
+  readonly memberAddresses: Pick<MemberAddresses, 'of'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'clocksRead' | 'probe'>
   readonly unmet: Pick<UnmetMembers, 'has'>
+  readonly guests: Pick<GuestPeers, 'listTooOld'>
 }
 
 /** Most addresses probed per member. The probes run in parallel; each takes up to a few seconds. */
@@ -35,7 +37,7 @@ export interface DiagnosisInput
 
 /** Probes the offline members and gathers the facts for the connection report. */
 export async function diagnose(
-  { self, roster, memberAddresses, network, unmet }: DiagnosedMember,
+  { self, roster, memberAddresses, network, unmet, guests }: DiagnosedMember,
   { clock, loss, isDiscovered, ...device }: DiagnosisInput,
 ): Promise<DoctorReport> {
   const probing = roster.otherRecords().map(async (record): Promise<MemberInfo> => {
@@ -48,10 +50,9 @@ export async function diagnose(
       result: await network.probe(address, pin),
     })
     const tried = isOnline ? [] : await Promise.all(known.map(probe))
-    const dialsNames = memberAddresses.dialsNames(id)
     return {
       name,
-      dialsNames,
+      needsUpdate: roster.needsUpdate(id),
       isOnline,
       tried,
       clockAheadMs,
@@ -66,6 +67,7 @@ export async function diagnose(
     platform: process.platform,
     networks: localNetworks(),
     members,
+    phonesToUpdate: guests.listTooOld(),
     failure: failureText(self.failure) ?? loss,
   })
 }

@@ -4,12 +4,11 @@ import { ok } from '../../../../src-shared/basics/outcome.ts'
 import type { Message } from '../../../consensus/raft/message.ts'
 import { countSchema } from '../../../network/identity/schemas.ts'
 import { passedOn } from '../../../network/transport/hello-verdict.ts'
-import { isUnknownRequest, type Peers } from '../../../network/transport/peer-requests.ts'
+import type { Peers } from '../../../network/transport/peer-requests.ts'
 import { contradictsLog, type LogTerms } from './forked-log.ts'
 import { contradictsMarks, type LocalLog, markLog, marksSchema } from './log-marks.ts'
 import { contradictsSamples, type LogSamples, samplesSchema } from './log-samples.ts'
 
-/** Earlier releases reject it. */
 const compareRequest = 'log/compare'
 /** A request can be lost when a link is replaced, so the first wait is short. */
 const requestMs = 2_000
@@ -168,8 +167,7 @@ export class LogComparison {
     const response = await peers.request(id, compareRequest, body, ms)
     if (!response.ok) {
       link.isSlow ||= response.error.kind === 'timed-out'
-      // An earlier release cannot compare, and syncs as it always has.
-      return isUnknownRequest(response.error) && this.#onMatched(id, link)
+      return false
     }
     const other = responseSchema.safeParse(response.value).data
     if (other === undefined) return false

@@ -21,11 +21,6 @@ export function parcelDelayOf(
   return carrierWaitMs * online.filter((id) => Number(id) < Number(selfId) && holds(id)).length
 }
 
-/** Whether a device with this version of Quire takes parcels; null: it is not connected. */
-export function takesParcels(version: string | null): boolean {
-  return version !== null && version.localeCompare('0.4', 'en', { numeric: true }) >= 0
-}
-
 /** How many of the note's pending edits one of these `others` is known to hold. An author holds its own. */
 export function carriedCount({ carried }: PendingNote, others: readonly DeviceId[]): number {
   if (carried === undefined) return 0

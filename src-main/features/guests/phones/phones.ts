@@ -184,6 +184,7 @@ export class Phones {
 
   #state(): PhonesState {
     const connected = new Set([...this.#sessions].map(({ phoneId }) => phoneId))
+    const tooOld = new Set(this.#ports.guests.listTooOld().map(({ id }) => id))
     const { asking } = this.#invitation.state
     return {
       listener: this.#listener?.state ?? null,
@@ -191,7 +192,8 @@ export class Phones {
       ...this.#invitation.state,
       asking: asking && { ...asking, collection: this.#ports.collectionName() ?? undefined },
       phones: this.#listAdmitted().map(({ id, name, lastContact }) => {
-        return { id, name, lastContact, isConnected: connected.has(id) }
+        const phone = { id, name, lastContact, isConnected: connected.has(id) }
+        return tooOld.has(id) ? { ...phone, needsUpdate: true } : phone
       }),
     }
   }

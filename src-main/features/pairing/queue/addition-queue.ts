@@ -11,7 +11,6 @@ import type { Invitation } from '../../../network/identity/pairing.ts'
 import type { QueueState } from '../../../network/identity/pairing-message.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { invitationFor } from '../invitation.ts'
-import { checkJoinerFormat } from '../joiner-format.ts'
 import type { PairingMember } from '../pairing-member.ts'
 import {
   hasRecoveredSince,
@@ -263,12 +262,8 @@ export class AdditionQueue {
         // The response moves the entry on. Until then, this step is due again in each round.
         this.#checks.send(entry)
         return fail('the joiner has not confirmed the new invitation')
-      case 'add': {
-        // The group may have switched its format meanwhile.
-        const outdated = checkJoinerFormat(current, { name: peer.name, reads })
-        if (outdated !== null) return fail(outdated)
+      case 'add':
         return current.group.add({ id, ...peer, addresses: [...peer.addresses] })
-      }
       case 'announce':
         return current.group.announceFor(id, reads)
       case 'remove':
@@ -311,15 +306,12 @@ export class AdditionQueue {
     const { memberships, redirectJoin } = this.#ports
     const { current, entering } = memberships
     if (this.#needsInvitation(entry)) {
-      // A release up to 0.7.0 names no group, and takes no second invitation.
-      if (clusterId === undefined)
-        await this.#move(entry, { stage: 'canceled', notice: 'host-left' })
-      else if (clusterId === current.identity.clusterId) {
+      if (clusterId === current.identity.clusterId) {
         await this.#move(entry, { stage: entry.stage, hostId: current.selfId })
         this.#stepping.delete(entry.id)
         this.check()
       }
-      return clusterId === undefined
+      return false
     }
     if (invitation?.id !== entry.id || entering?.member.selfId !== entry.id) return false
     if (invitation.clusterId === entering.member.identity.clusterId) return true

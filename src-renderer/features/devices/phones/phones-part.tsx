@@ -10,7 +10,7 @@ import { defer } from '../../../ui/deferred.tsx'
 import { useDialogs } from '../../../ui/dialogs.tsx'
 import { Dot } from '../../../ui/dot.tsx'
 import { exactTime, relativeTimePhrase, useNow } from '../../../ui/time.ts'
-import { Problem } from '../parts.tsx'
+import { Problem, UpdateAdvice } from '../parts.tsx'
 import { turnPhonesOn, usePhonePort, usePhones } from './use-phones.ts'
 
 /** The phones that this device serves. */
@@ -97,7 +97,7 @@ export function PhonesPart() {
 }
 
 function PhoneRow({ phone, onRevoke }: { readonly phone: Phone; readonly onRevoke: () => void }) {
-  const { name, lastContact, isConnected } = phone
+  const { name, lastContact, isConnected, needsUpdate } = phone
   const now = useNow()
   const contact =
     lastContact === null
@@ -105,14 +105,15 @@ function PhoneRow({ phone, onRevoke }: { readonly phone: Phone; readonly onRevok
       : t('Last contact {when}', { when: relativeTimePhrase(lastContact, now) })
   return (
     <li className="phone-row">
-      <Dot isCatchingUp={false} isSelf={false} online={isConnected} />
+      <Dot isCatchingUp={false} isSelf={false} online={isConnected && !needsUpdate} />
       <div className="member-card-body">
         <p className="member-card-name">
           <bdi>{name}</bdi>
         </p>
         <p className="member-card-state" title={lastContact ? exactTime(lastContact) : undefined}>
-          {isConnected ? t('Connected') : contact}
+          {needsUpdate ? t('Needs an update') : isConnected ? t('Connected') : contact}
         </p>
+        {needsUpdate ? <UpdateAdvice name={name} /> : null}
       </div>
       <Button variant="quiet" aria-label={t('Revoke {name}…', { name })} onClick={onRevoke}>
         {t('Revoke…')}

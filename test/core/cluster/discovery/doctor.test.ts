@@ -21,7 +21,7 @@ const well: DoctorInput = {
 }
 const nas: MemberInfo = {
   name: 'NAS',
-  dialsNames: true,
+  needsUpdate: false,
   isOnline: true,
   isDiscovered: false,
   isUnmet: false,
@@ -208,16 +208,19 @@ test('an unknown name, a closed port and another device are told apart', () => {
   expect(detailOf('somebody-else')).toMatch(/^home.example.net:4711: Another device/)
 })
 
-test('a device with a public name says which members cannot dial it', () => {
-  const stateOf = (dialsNames: boolean, publicAddress: string | null) =>
-    found({ publicAddress, members: [{ ...nas, dialsNames }] }, 'Connection to NAS')
-  expect(stateOf(false, 'home.example.net:4711')).toMatchObject({
-    state: 'warn',
-    detail: expect.stringMatching(/home.example.net:4711.*Update Quire on NAS/),
-  })
-  expect(stateOf(true, 'home.example.net:4711')?.state).toBe('good')
-  expect(stateOf(false, '203.0.113.7:4711')?.state).toBe('good')
-  expect(stateOf(false, null)?.state).toBe('good')
+test('[N19] a device or a phone that is refused needs an update, whatever its addresses answer', () => {
+  const tried = [{ address: '192.168.1.20:4711', result: 'answers' }]
+  const members = [{ ...nas, isOnline: false, needsUpdate: true, isUnmet: true, tried }]
+  for (const name of ['NAS', 'Pixel']) {
+    const input = { members, phonesToUpdate: [{ name: 'Pixel' }] }
+    expect(found(input, `Connection to ${name}`)).toMatchObject({
+      state: 'bad',
+      detail: expect.stringContaining(`Update Quire on ${name}.`),
+    })
+  }
+})
+
+test('a device with a public name says where it must lead', () => {
   expect(
     found({ publicAddress: 'home.example.net:4711' }, 'Incoming connections')?.detail,
   ).toContain('home.example.net:4711')

@@ -63,8 +63,7 @@ test('[N17] typed and named addresses outlast any number of reported ones, and a
   addresses.onHello('2', { addresses: [named, '192.168.1.20:4711'], publicAddress: named })
   value(await addresses.at('2', typed))
   hints.recordReported([member('2', { addresses: bridges(17) })])
-  // A release that cannot name an address says nothing about it.
-  addresses.onHello('2', { addresses: bridges(18) })
+  addresses.onHello('2', { addresses: bridges(18), publicAddress: named })
   expect(addresses.of('2')).toEqual([typed, named, ...bridges(18)])
   expect(hints.of('2').slice(0, 3)).toEqual([bridges(18)[0], typed, named])
   expect((await opened(disk)).addresses.of('2')).toEqual([typed, named])
@@ -122,7 +121,7 @@ test('any other typed address is passed on, and comes first in a member record o
   ])
 })
 
-test('a typed address that works stays where 0.7.0 looks for it', async () => {
+test('a typed address that works is the first of the stored ones', async () => {
   const { disk, hints, addresses, nas } = await opened()
   value(await addresses.keep('2', typed))
   nas.linkedAt = [typed]

@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest'
-import {
-  carriedCount,
-  takesParcels,
-} from '../../../../src-main/core/notes/carrying/carrier-rules.ts'
+import { carriedCount } from '../../../../src-main/core/notes/carrying/carrier-rules.ts'
 import { outboxLines } from '../../../../src-main/entry/cli/device-lines.ts'
 import type { PendingNote } from '../../../../src-main/logic/edits/pending.ts'
 import { durabilityLabel, durabilitySentence } from '../../../../src-renderer/notes/badge.tsx'
@@ -35,10 +32,6 @@ test('a parcel counts as held elsewhere while its author or a holder is a member
   expect(carriedCount(queue([]), ['2', '3'])).toBe(1)
   expect(carriedCount(queue(['3']), ['3'])).toBe(2)
   expect(carriedCount(queue(['2']), ['3'])).toBe(0)
-})
-
-test('only a connected device of this release or a later one is said to share edits', () => {
-  expect([null, '0.3.9', '0.4.0', '0.10.0'].map(takesParcels)).toEqual([false, false, true, true])
 })
 
 test('the command line names the carriers', () => {
