@@ -1,5 +1,7 @@
 /** Attachments, as windows and the local API see them. */
+
 import type { NoteId } from '../basics/ids.ts'
+import { isEditedInQuire } from '../files/media.ts'
 import type { LinkedNote } from './links.ts'
 
 /** A picture or an attachment, and which devices hold it. */
@@ -41,6 +43,11 @@ export interface ListedFile extends FileInfo {
   readonly canvases?: readonly string[]
   /** Only for a PDF outside the trash, or for such a picture if pictures are read. */
   readonly search?: Searchability
+}
+
+/** A file that may be tidied away: nothing uses it, it is not in Trash, and it is no canvas or view spec, which people open by itself. */
+export function isSpare(file: ListedFile): boolean {
+  return isUnused(file) && !file.isTrashed && file.note === undefined && !isEditedInQuire(file)
 }
 
 export function isUnused({ notes, canvases }: ListedFile): boolean {

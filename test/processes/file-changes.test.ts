@@ -47,12 +47,14 @@ test('0.6.0 leaves queued changes alone after a downgrade, and receives them fro
   const query = '?queue=true&wait=0'
   expect([
     await laptop.call('PATCH', `/v1/files/a.png${query}`, { to: 'd.png' }),
+    await laptop.call('PATCH', `/v1/files/b.png${query}`, { to: 'a.png' }),
     await laptop.call('DELETE', `/v1/files/b.png${query}`),
     await laptop.call('POST', `/v1/files/c.png/restore${query}`),
     await laptop.call('DELETE', '/v1/files/d.png'),
     await laptop.call('DELETE', `/v1/files/b.png${query}&purge=true`),
   ]).toMatchObject([
     { status: 202, body: { path: 'd.png', updated: [], state: 'saved' } },
+    { status: 409, body: { detail: expect.stringContaining('Choose another name') } },
     { status: 202, body: { trashed: true, state: 'saved' } },
     { status: 202, body: { trashed: false, state: 'saved' } },
     { status: 409 },

@@ -12,6 +12,7 @@ import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import {
   type AddedFile,
   type FileInfo,
+  isSpare,
   isUnused,
   type ListedFile,
   type Thumbnail,
@@ -65,6 +66,7 @@ export interface ListFiles extends DataNotesOption {
   /** Only files that this note links to. */
   readonly note: NoteId | null
   /** True: only files that no note or canvas links to. False: only linked files. Null: all. */
+  /** True: only the files that may be tidied away. False: only those that a note or a canvas uses. */
   readonly unused: boolean | null
 }
 
@@ -185,7 +187,7 @@ export class FileApi {
         const canvases = onCanvases.get(addressOf(record))
         return { ...member.attachments.info(record), notes, ...(canvases && { canvases }) }
       })
-      .filter((file) => unused === null || unused === isUnused(file))
+      .filter((file) => unused === null || (unused ? isSpare(file) : !isUnused(file)))
       .sort((a, b) => (a.path < b.path ? -1 : 1))
   }
 
@@ -193,7 +195,8 @@ export class FileApi {
   async inOlderVersions(): Promise<Readonly<Record<string, number>>> {
     const member = await this.#parts()
     const { attachments, machine, history } = member
-    const unused = new Map((await this.list({ note: null, unused: true })).map((f) => [f.path, 0]))
+    const files = await this.list({ note: null, unused: null })
+    const unused = new Map(files.filter(isUnused).map(({ path }) => [path, 0]))
     for (const { id, dataKind = null } of unused.size === 0 ? [] : member.view.all()) {
       const held = machine.state.notes.get(id)
       if (held === undefined || held.rev === 1) continue

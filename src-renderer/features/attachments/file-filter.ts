@@ -1,9 +1,9 @@
 /** Which files the Attachments page shows, and in which order. */
 import { foldCase } from '../../../src-shared/basics/fold.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { isEditedInQuire, isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
+import { isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale } from '../../../src-shared/i18n/translate.ts'
-import { isUnused, type ListedFile } from '../../../src-shared/ipc/files.ts'
+import { isSpare, type ListedFile } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import type { FileFilter } from '../../notes/attachment-filter.ts'
 
@@ -19,7 +19,7 @@ const choices = {
   pdfs: isPdf,
   others: (file) => mediaKindOf(file.type) !== 'picture' && !isPdf(file),
   unsearchable: isUnsearchable,
-  unused: (file) => isUnused(file) && !isEditedInQuire(file),
+  unused: isSpare,
   trash: () => true,
 } satisfies Record<FileFilter['choice'], (file: ListedFile) => boolean>
 

@@ -120,7 +120,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   }
   const rename: NoteFiles['rename'] = ({ path }) => {
     const renameTo = async (to: string): Promise<void> => {
-      const renamed = await bridge.call('files/rename', { path, to, queue: true, strict: true })
+      const renamed = await bridge.call('files/rename', { path, to, queue: true })
       if (!renamed.ok) return notifyError(renamed.error)
       const { path: title, state } = renamed.value
       const done =

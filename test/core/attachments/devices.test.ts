@@ -138,7 +138,8 @@ test('a file is trashed and restored by command, and its bytes are removed with 
   ])
 
   value(await device.files.mark('a.png', 'trashed'))
-  expect((await device.files.list({ note: null, unused: true }))[0]?.isTrashed).toBe(true)
+  expect((await device.files.list({ note: null, unused: null }))[0]?.isTrashed).toBe(true)
+  expect([await list(true), await list(false)]).toEqual([[], ['b.png']])
   value(await device.files.mark('A.png', 'active'))
   value(await device.files.mark('a.png', 'purged'))
   await earlierBytesFreed(device, dir)

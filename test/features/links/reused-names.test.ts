@@ -111,7 +111,7 @@ class Story {
   async #renamePicture(): Promise<void> {
     const [path] = await this.#pickPicture()
     const to = joined(this.#dice.pick(notebooks), this.#dice.pick(fileNames))
-    await this.#request('files/rename', { path, to, queue: true, strict: true })
+    await this.#request('files/rename', { path, to, queue: true })
   }
 
   /** As typed from the Attachments page. */

@@ -167,7 +167,6 @@ export class Player {
           path,
           to: action.to,
           queue: true,
-          strict: true,
         })
       case 'trash-file':
         return desk.call('DELETE /v1/files/{+path}', { path, queue: true })

@@ -95,7 +95,7 @@ async function renamePicture({ draw, computer, screen, ledger, say }: Step): Pro
   if (picture === undefined) return
   const to = joined(draw.notebook(), draw.pick(pictureNames))
   say(`renames ${ledger.describe(picture.hash, screen)} to ${to}`)
-  await computer.call('files/rename', { path: picture.path, to, queue: true, strict: true })
+  await computer.call('files/rename', { path: picture.path, to, queue: true })
 }
 
 async function trashOrRestorePicture({ draw, computer, screen, ledger, say }: Step): Promise<void> {

@@ -64,9 +64,7 @@ const namedFile = z.strictObject({ path: string.max(2 * filePathLengthMax + 1) }
 const newPath = namedFile.shape.path.min(1)
 /** True: the change needs no majority. It is saved and shown here, and committed later. */
 const queue = z.boolean().optional()
-/** True: a queued rename still needs a majority if another file has or had the new name. */
-const strict = z.boolean().optional()
-const newName = namedFile.extend({ to: newPath, queue, strict })
+const newName = namedFile.extend({ to: newPath, queue })
 const mark = namedFile.extend({ as: z.enum(['kept', 'trashed', 'purged']), queue })
 const filePage = namedFile.extend({
   page: int.min(1),
@@ -108,11 +106,10 @@ interface RenameRequest {
   readonly path: string
   readonly to: string
   readonly queue?: boolean | null | undefined
-  readonly strict?: boolean | null | undefined
 }
 
 async function renameFile(device: NotesDevice, request: RenameRequest, wait: Wait) {
-  const queueing = request.queue ? { ...wait, isStrict: request.strict === true } : undefined
+  const queueing = request.queue ? wait : undefined
   return (await device.member()).links.fileRenames.rename(request.path, request.to, queueing)
 }
 
@@ -241,7 +238,7 @@ export const fileOperations = [
     renameFile(device, request, wait),
   ),
   route('PATCH /v1/files/{+path}', 'Rename or move an attachment, and repair the links to it', {
-    params: { wait, path: filePath, queue: flag, strict: flag },
+    params: { wait, path: filePath, queue: flag },
     body: z.strictObject({ to: newPath }),
     output: object(() => ({ ...fileFields, updated: strings, state: saved })),
     run: async (request, device, { wait }) => {

@@ -47,12 +47,6 @@ export interface RenamedFile extends Renamed {
   readonly state?: 'saved'
 }
 
-/** The rename needs no majority, and waits this long for one. */
-interface Queueing extends Wait {
-  /** It does need one if another file has or had the new name. */
-  readonly isStrict?: boolean | undefined
-}
-
 export class AttachmentRenames {
   readonly #ports: AllRenamesPorts
   readonly #attachments: Attachments
@@ -83,8 +77,11 @@ export class AttachmentRenames {
     })
   }
 
-  /** A file stays in its source, whose folder `to` may leave out. */
-  async rename(address: string, to: string, queue?: Queueing): Result<RenamedFile> {
+  /**
+   * A file stays in its source, whose folder `to` may leave out. With `queue`, the rename waits only that long for a majority, and needs
+   * none unless another file has or had the new name.
+   */
+  async rename(address: string, to: string, queue?: Wait): Result<RenamedFile> {
     const file = this.#attachments.at(address)
     if (file === null) return fail(noSuchFile)
     const { source } = file
@@ -124,13 +121,9 @@ export class AttachmentRenames {
     }
   }
 
-  async #renameAttachment(
-    file: FileRecord,
-    path: string,
-    queue?: Queueing,
-  ): Result<Renamed & Changed> {
+  async #renameAttachment(file: FileRecord, path: string, queue?: Wait): Result<Renamed & Changed> {
     const { changes } = this.#attachments
-    const error = queue?.isStrict ? await changes.reusedNameError(file, path) : null
+    const error = queue === undefined ? null : await changes.reusedNameError(file, path)
     if (error !== null) return fail(error)
     const renamed = await (queue === undefined
       ? this.#renameInGroup(file, path)
@@ -144,7 +137,7 @@ export class AttachmentRenames {
   }
 
   /** Meanwhile the file may have become a note, or its rename may have been dropped because another file has `path`. */
-  async #renameBack(file: FileRecord, path: string, queue: Queueing): Result<Renamed> {
+  async #renameBack(file: FileRecord, path: string, queue: Wait): Result<Renamed> {
     const now = this.#attachments.at(addressOf(file))
     if (now?.path === file.path && now.hash === file.hash) return ok({ updated: [], undo: null })
     return this.rename(addressOf({ ...file, path }), addressOf(file), { ...queue, ms: 0 })

@@ -107,18 +107,17 @@ test('a name that is shown is taken, also by a deleted file', async () => {
 test('two files swap their names, and each embed keeps its picture', async () => {
   const world = await alone()
   await world.rename('a.png', 'other.png')
-  await world.rename('b.png', 'a.png')
-  await world.rename('other.png', 'b.png')
+  await world.takeName('b.png', 'a.png')
+  await world.takeName('other.png', 'b.png')
   const files = { 'a.png': 'Soup', 'b.png': 'Map' }
   expect([await world.files(), await world.embeds(note)]).toEqual([files, ['Map', 'Soup']])
   await world.reunite()
   await expectEverywhere(world, files, '![](b.png) and ![[a.png]]')
 })
 
-test('with `strict`, a name that another file has or had needs a majority, in any folder', async () => {
+test('a name that another file has or had needs a majority, in any folder', async () => {
   const world = await alone()
-  const rename = (path: string, to: string) =>
-    world.call('files/rename', { path, to, queue: true, strict: true })
+  const rename = (path: string, to: string) => world.call('files/rename', { path, to, queue: true })
   const { undo } = value(await rename('a.png', 'c.png'))
   for (const to of ['a.png', 'Pics/A.png', 'Pics/c.png'])
     expect(errorOf(await rename('b.png', to))).toMatchObject({
@@ -171,7 +170,7 @@ test('pictures that were just pasted as image.png are renamed, deleted and paste
 test('new content follows a renamed file, and restores a deleted one', async () => {
   const world = await alone()
   await world.rename('a.png', 'c.png')
-  await world.rename('b.png', 'a.png')
+  await world.takeName('b.png', 'a.png')
   await world.mark('a.png', 'trashed')
   for (const text of ['Map 2', 'Map 3']) await world.put('c.png', text)
   await world.put('a.png', 'Stew')
@@ -316,7 +315,7 @@ test('a notebook is renamed and its note deleted while a file in its folder is b
 test('Recover brings the changes along', async () => {
   const world = await alone()
   await world.rename('a.png', 'c.png')
-  await world.rename(await world.paste('image.png', 'Cat'), 'a.png')
+  await world.takeName(await world.paste('image.png', 'Cat'), 'a.png')
   await world.mark('b.png', 'trashed')
   await world.recover()
   await world.settle()

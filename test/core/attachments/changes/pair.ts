@@ -83,6 +83,12 @@ export class Pair extends Home {
     return value(await this.call('files/rename', { path, to, queue: true }, on))
   }
 
+  /** Saves a rename to another file's name without a majority, as 0.8.0 did, and as happens when the majority goes after the check. */
+  async takeName(path: string, to: string) {
+    const { changes } = (await this.computer()).attachments
+    return value(await this.done(changes.request(path, { kind: 'rename', to }, now)))
+  }
+
   async mark(path: string, as: string, on = this.host) {
     return value(await this.call('files/mark', { path, as, queue: true }, on))
   }
