@@ -205,7 +205,7 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
       store.set({ kind: 'running', step: 'undoing', done: 0, total: 0 })
       const response = await responseOf(
         run,
-        bridge.call('imports/undo', { id, dataNotes: true }),
+        bridge.call('imports/undo', { id }),
         t('Couldn’t undo the import'),
       )
       if (response === null) return

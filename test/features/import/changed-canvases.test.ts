@@ -40,11 +40,11 @@ async function opened(context: Parameters<typeof household>[0], form = 'attachme
       if (form === 'note') await noteAt(device, `Vault/${name}`)
       return report.warnings.map(({ reason }) => reason).join()
     },
-    async bringAndUndo(name: string, text: string, between = async () => {}, dataNotes = true) {
+    async bringAndUndo(name: string, text: string, between = async () => {}) {
       const report = await importVault(device, { 'Soup.md': 'Tomatoes', [name]: text })
       expect(report).toMatchObject({ imported: 0, changedDataNotes: 1 })
       await between()
-      return value(await (await device.transfer.importing()).undo(report.id, dataNotes))
+      return value(await (await device.transfer.importing()).undo(report.id))
     },
     async emptyTrash() {
       await settled()
@@ -193,7 +193,7 @@ test('a canvas that has moved in the vault is there once, and an undo brings its
     'Work/Board.canvas': board('a'),
   })
   expect(await filesOn(device)).toEqual(['Vault/Work/Board.canvas'])
-  value(await (await device.transfer.importing()).undo(id, true))
+  value(await (await device.transfer.importing()).undo(id))
   expect(await filesOn(device)).toEqual(['Vault/Board.canvas'])
 })
 
@@ -212,7 +212,7 @@ test('an undo trashes the new canvases and bases, except those that were changed
   value(await linksOn(device).rename(await noteAt(device, 'Vault/Renamed.canvas'), 'Plan'))
   await noteAt(device, 'Vault/Edited.canvas')
   await save('Edited.canvas', board('ce'))
-  const { trashed, kept } = value(await (await device.transfer.importing()).undo(id, true))
+  const { trashed, kept } = value(await (await device.transfer.importing()).undo(id))
   expect(trashed).toBe(2)
   expect(kept.map(({ path }) => path).sort()).toEqual(['Edited.canvas', 'Renamed.canvas'])
   expect(await filesOn(device)).toEqual(
@@ -247,7 +247,7 @@ test('with the other device off, an undo trashes the new canvases and bases too'
   })
   const edit = { path: 'Vault/Edited.canvas', text: board('ce'), baseHash: sha256(board('c')) }
   value(await replaceText(member, edit))
-  const { trashed, kept } = value(await (await device.transfer.importing()).undo(id, true))
+  const { trashed, kept } = value(await (await device.transfer.importing()).undo(id))
   expect(trashed).toBe(3)
   expect(kept.map(({ path }) => path)).toEqual(['Edited.canvas'])
   const left = ['Vault/Earlier.canvas', 'Vault/Edited.canvas']
@@ -295,20 +295,10 @@ test('after an undo, the same or a changed canvas is imported and undone again',
     const { id } = await importVault(device, { 'Soup.md': 'Tomatoes', 'Board.canvas': text })
     expect(await filesOn(device)).toEqual(['Vault/Board.canvas'])
     expect((await read('Board.canvas')).text).toBe(text)
-    expect(value(await importing.undo(id, true))).toEqual({ trashed: 2, reverted: 0, kept: [] })
+    expect(value(await importing.undo(id))).toEqual({ trashed: 2, reverted: 0, kept: [] })
     expect(await filesOn(device)).toEqual([])
     await noteAt(device, 'Vault/Board.canvas')
   }
-})
-
-test.for([
-  ['attachment', true],
-  ['note', false],
-] as const)('%s: an undo with dataNotes=%s leaves a canvas', async ([form, dataNotes], context) => {
-  const { device } = await opened(context, form)
-  const { id } = await importVault(device, { 'Soup.md': 'Tomatoes', 'Board.canvas': board('a') })
-  expect(value(await (await device.transfer.importing()).undo(id, dataNotes)).trashed).toBe(1)
-  expect(await filesOn(device)).toEqual(['Vault/Board.canvas'])
 })
 
 test.for([
@@ -327,7 +317,7 @@ test.for([
       })
       expect((await read(name)).text).toBe(first)
     }
-    expect((await bringAndUndo(name, second, undefined, false)).reverted).toBe(0)
+    await bring(name, second)
     expect(await bring(name, first)).toContain('keeps its newer version')
     expect((await read(name)).text).toBe(second)
   },

@@ -72,7 +72,7 @@ test('an undo gives a canvas its name back, and the import can be made again', a
   const vault = { Holiday: 'abc', Untitled: 'z' }
   const report = await bring(device, vault)
   expect(report).toMatchObject({ newDataNotes: 1, changedDataNotes: 1 })
-  const undone = value(await (await device.transfer.importing()).undo(report.id, true))
+  const undone = value(await (await device.transfer.importing()).undo(report.id))
   expect(undone).toEqual({ trashed: 1, reverted: 1, kept: [] })
   expect(await cardsOn(device)).toEqual({ Untitled: 'abq' })
   await bring(device, vault)
@@ -312,7 +312,7 @@ test.for(Object.keys(kinds))(
         for (const step of steps) await story.take(step)
         const { id } = await story.import(isReversed)
         if (isUndoneFirst) {
-          value(await (await device.transfer.importing()).undo(id, true))
+          value(await (await device.transfer.importing()).undo(id))
           await story.settle()
           await story.import(isReversed)
         }

@@ -200,7 +200,7 @@ test.for(['note', 'attachment'])(
     // Events are batched, so the mirror may count as up to date before it hears of the conversion.
     await until('the mirror knows the note', () => device.mirror.hasFoundFile(base))
     await settled()
-    expect(value(await (await device.transfer.importing()).undo(id, true)).trashed).toBe(0)
+    expect(value(await (await device.transfer.importing()).undo(id)).trashed).toBe(0)
     await settled()
     expect(names()).toEqual(['Books.base', 'Soup.md'])
   },

@@ -11,7 +11,7 @@ import { uploadBytesMax, uploadTooLarge } from '../../../features/import/limits.
 import { call, fallible, nothing, route } from '../operation.ts'
 import { fileName, flag, invalid, type Parameter, segment } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
-import { chunk, dataNotesField, runSchema as run, withBytes } from '../shared-schemas.ts'
+import { chunk, runSchema as run, withBytes } from '../shared-schemas.ts'
 
 const filesPerRequestMax = 50_000
 const archiveTypes = /^application\/(zip|x-zip-compressed|octet-stream|x-tar|gzip)\s*(;|$)/i
@@ -93,13 +93,10 @@ export const importOperations = [
       })
     },
   }),
-  fallible(
-    'imports/undo',
-    z.strictObject({ id: word, ...dataNotesField }),
-    async ({ id, dataNotes }, { transfer }) =>
-      (await transfer.importing()).undo(id, dataNotes === true),
-  ).route('POST /v1/imports/{id}/undo', 'Undo an import', {
-    params: { id: segment, dataNotes: flag },
+  fallible('imports/undo', z.strictObject({ id: word }), async ({ id }, { transfer }) =>
+    (await transfer.importing()).undo(id),
+  ).route('POST /v1/imports/{id}/undo', 'Undo an import, with its canvases and bases', {
+    params: { id: segment },
     output: importUndone,
   }),
 ] as const

@@ -90,10 +90,9 @@ export class ImportUndo {
     this.#ports = ports
   }
 
-  async run(includesDataNotes: boolean): Promise<ImportUndone> {
+  async run(): Promise<ImportUndone> {
     const changes = [...this.#changes]
-    const dataNotes = includesDataNotes ? await this.#ports.findDataNotes() : []
-    for (const { id, path, hash, metadata } of dataNotes) {
+    for (const { id, path, hash, metadata } of await this.#ports.findDataNotes()) {
       changes.push({ kind: 'created', id, path, hash })
       this.#metadata.set(id, serialize(metadata))
     }
@@ -114,7 +113,7 @@ export class ImportUndo {
     }
     for (let at = 0; at < changes.length; at += undoneAtOnceMax)
       await Promise.all(changes.slice(at, at + undoneAtOnceMax).map(undo))
-    if (includesDataNotes) undone.reverted += await this.#revertDataNotes(undone.kept)
+    undone.reverted += await this.#revertDataNotes(undone.kept)
     return undone
   }
 

@@ -119,7 +119,7 @@ export class Importing {
     }
   }
 
-  async undo(id: string, includesDataNotes = false): Result<ImportUndone> {
+  async undo(id: string): Result<ImportUndone> {
     const member = await this.#member()
     if (!member.ok) return member
     const undoable = this.#undoable.take(id)
@@ -132,7 +132,7 @@ export class Importing {
         ),
       )
     }
-    return ok(await undoable.undo.run(includesDataNotes))
+    return ok(await undoable.undo.run())
   }
 
   /** Imports Markdown files and attachments at once, without a preview. */
