@@ -184,11 +184,21 @@ test('a full disk shows in the status, and the mirror catches up when it has spa
   }
 })
 
-test('the flag and the route warn of a device of another group, and still start', async () => {
+test('the flag and the route refuse the folder of another group until it is confirmed, and then both warn', async () => {
   const shared = join(root, 'shared')
   await send('PUT', '/v1/mirror', { folder: shared })
   const office = new HeadlessDevice('Office', join(root, 'office'), ['--mirror', shared])
+  const choose = (more = {}) => office.call('PUT', '/v1/mirror', { folder: shared, ...more })
   try {
+    await office.start()
+    await soon(() => office.errors).toMatch(/“NAS” also mirrors this folder.* Pair the two devices/)
+    expect(await choose({ confirm: true })).toMatchObject({
+      status: 409,
+      body: { detail: expect.stringMatching(/“NAS” also mirrors.*"shareFolder": true/) },
+    })
+    expect((await office.call('GET', '/v1/notes')).body.notes).toEqual([])
+    expect((await choose({ shareFolder: true })).body.mirror.warning).toContain('“NAS”')
+    await office.end('SIGTERM')
     await office.start()
     await soon(() => office.errors).toContain('Warning: “NAS” also mirrors this folder')
     expect(await device.call('PUT', '/v1/mirror', { folder: shared })).toMatchObject({

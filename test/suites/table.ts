@@ -496,6 +496,7 @@ const sweep = [
   'core/link-keeping/rule.test.ts',
   'core/link-keeping/stored.test.ts',
   'core/notes/reading/first-text.test.ts',
+  'entry/cli/data-notes.test.ts',
   'entry/cli/device.test.ts',
   'entry/cli/encryption.test.ts',
   'features/activity/devices.test.ts',

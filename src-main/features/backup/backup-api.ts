@@ -33,11 +33,6 @@ export interface Opening {
   readonly partial?: boolean | undefined
 }
 
-interface Listing extends Opening {
-  /** Also lists canvases and view specs. */
-  readonly dataNotes?: boolean | undefined
-}
-
 export interface BackupApiPorts extends Omit<BackupsPorts, 'input'> {
   restored?(notes: readonly NoteId[]): void
 }
@@ -55,7 +50,7 @@ export class BackupApi {
     this.backups = new Backups({ ...ports, input })
   }
 
-  contents(path: string, opening: Listing = {}): Promise<Outcome<BackupContents, Refusal>> {
+  contents(path: string, opening: Opening = {}): Promise<Outcome<BackupContents, Refusal>> {
     return this.#open(path, opening, async (backup) => {
       const { refuseDamage } = await import('./read.ts')
       const { missingNotesIn, notesIn } = await import('./restore-notes.ts')
@@ -65,7 +60,7 @@ export class BackupApi {
       const older = isDamaged
         ? await backupBefore(path, backup.keys?.cipher ?? null, missing)
         : null
-      return { notes: await notesIn(backup, opening.dataNotes === true), isDamaged, missing, older }
+      return { notes: await notesIn(backup), isDamaged, missing, older }
     })
   }
 

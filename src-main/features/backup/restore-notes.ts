@@ -230,11 +230,8 @@ async function restoreNote(
   )
 }
 
-/** Newest first. */
-export async function notesIn(
-  backup: OpenedBackup,
-  withDataNotes: boolean,
-): Promise<readonly BackedUpNote[]> {
+/** Newest first. A canvas or a view spec has its file name as its title. */
+export async function notesIn(backup: OpenedBackup): Promise<readonly BackedUpNote[]> {
   const { state, pending } = backup
   const notes = new Map<NoteId, BackedUpNote>()
   for (const note of state.notes.values()) {
@@ -252,7 +249,7 @@ export async function notesIn(
     if (shown.purged) notes.delete(id)
     else notes.set(id, { id, title: headOf({ ...shown, body: text }).title, updatedAt, trashed })
   }
-  const data = withDataNotes ? (await BackupFiles.read(backup)).data.values() : []
+  const data = (await BackupFiles.read(backup)).data.values()
   for (const { id, file, updatedAt, trashed, fields } of data) {
     notes.set(id, { id, title: fileNameOf(file.path), updatedAt, trashed, ...dataKindIn(fields) })
   }

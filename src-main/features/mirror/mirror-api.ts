@@ -4,7 +4,7 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
-import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, sentences, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { mirrorDir } from '../../core/data-dir/layout.ts'
@@ -77,10 +77,8 @@ export class MirrorApi {
     await resuming.catch((cause: unknown) => {
       error = cause instanceof NewerFile ? messageOf(cause, '') : unreadableSettings
     })
-    if (requested !== undefined) {
-      const chosen = await this.choose(requested)
-      error = chosen.ok ? null : causeOf(chosen.error)
-    }
+    if (requested !== undefined)
+      error = await this.#chooseAtStart(requested).catch((cause) => messageOf(cause, requested))
     if (error !== null)
       this.#failed = {
         folder: requested ?? '',
@@ -88,6 +86,14 @@ export class MirrorApi {
         ...textField('error', error),
         skipped: [],
       }
+  }
+
+  /** Returns why the folder is not used. Nobody can be asked at a start, so a folder of another group is refused. */
+  async #chooseAtStart(folder: string): Promise<Text | null> {
+    const warning = await this.warningFor(folder)
+    if (warning !== null) return sentences(warning, notStarted)
+    const chosen = await this.choose(folder)
+    return chosen.ok ? null : causeOf(chosen.error)
   }
 
   /** Null turns the mirror off. The old folder keeps its files. `confirm`: take in the changes that the mirror has stopped at. */
@@ -105,9 +111,10 @@ export class MirrorApi {
     )
   }
 
-  /** What the status would warn of if the folder were chosen; null: nothing. Changes nothing. */
+  /** What the user must confirm before the folder is chosen; null: nothing, or it is the mirror's already. Changes nothing. */
   async warningFor(folder: string): Promise<Text | null> {
-    return isAbsolute(folder) ? this.#marks(folder).warning(await this.#ports.group()) : null
+    if (!isAbsolute(folder) || resolve(folder) === this.#mirror?.status.folder) return null
+    return this.#marks(folder).warning(await this.#ports.group())
   }
 
   /** [I9] Resolves when `mirror/` holds no deleted text. Records of a newer version stay. Rejects as the disk does. */
@@ -262,3 +269,8 @@ export class MirrorApi {
     return mirroredNotes(parts, this.#ports.clock, this.#ports.install)
   }
 }
+
+const notStarted = message(
+  'mirror.not-started',
+  'Pair the two devices and restart Quire. To share the folder without pairing, turn the mirror off and on in Settings.',
+)

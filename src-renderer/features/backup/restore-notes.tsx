@@ -35,7 +35,7 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
   useEffect(() => {
     if (access === null) return
     setMessage(t('Reading the backup…'))
-    bridge.call('backups/contents', { path, ...access, dataNotes: true }).then((read) => {
+    bridge.call('backups/contents', { path, ...access }).then((read) => {
       setMessage(read.ok ? '' : errorText(read.error))
       setLocked(!read.ok && ['passphrase-needed', 'wrong-passphrase'].includes(read.error.kind))
       if (!read.ok) return setDamage({ missing: null, older: read.error.older ?? null })

@@ -84,8 +84,8 @@ test.each(['notes', 'attachments'])(
     await saveLettered(device, 'Plan.canvas', 'cx')
     expect(await restoreTwice(device, path, id)).toMatchObject({ 'Plan.canvas': 'cx' })
 
-    expect(value(await device.backup.contents(path)).notes).toMatchObject([{ id }])
-    const { notes } = value(await device.backup.contents(path, { dataNotes: true }))
+    const { notes } = value(await device.backup.contents(path))
+    expect(notes.filter(({ dataKind }) => dataKind === undefined)).toMatchObject([{ id }])
     const loose = notes.find(({ title }) => title === 'Loose.canvas')
     expect(await restoreTwice(device, path, loose.id)).toMatchObject({ 'Loose.canvas': 'l' })
   },
@@ -102,7 +102,8 @@ test('a new backup restores a canvas as a note, and does not count it as one', a
   const { id } = applied(await device.notes.create({ body: '![[Plan.canvas]]' }, wait))
   const { path, notes, dataNotes } = value(await backupsOn(device).create(await house.newDir()))
   expect([notes, dataNotes]).toEqual([1, 1])
-  expect(value(await device.backup.contents(path)).notes).toMatchObject([{ id }])
+  const listed = value(await device.backup.contents(path)).notes
+  expect(listed.map((each) => each.id).sort()).toEqual([id, note].sort())
 
   const restored = await house.start('New', undefined, { restoreFrom: path })
   expect(await noteAt(restored, 'Plan.canvas')).toBe(note)

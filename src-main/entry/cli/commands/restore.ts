@@ -8,7 +8,6 @@ import type {
 import { candidates } from '../../../features/backup/candidates.ts'
 import { isUnused } from '../../collections/list.ts'
 import { matchNotes } from '../../operations/note-lookup.ts'
-import type { ApiClient } from '../../serve/api-client.ts'
 import { chooseBackup, prepareRestore } from '../backup-choice.ts'
 import { type PassphraseFlags, scriptedPassphrase, withPassphrase } from '../backup-passphrase.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
@@ -21,7 +20,6 @@ import { listBackups } from './backup.ts'
 interface RestoreFlags extends PassphraseFlags {
   readonly list?: boolean
   readonly all?: boolean
-  readonly dataNotes?: boolean
   readonly partial?: boolean
 }
 
@@ -34,14 +32,15 @@ export const restore: Command<RestoreFlags> = {
   options: {
     '--list': 'list the notes in the backup instead',
     '--all': 'restore every note that wasn’t in the Trash as a new version',
-    '--data-notes': 'count canvases and bases as notes',
+    '--data-notes': 'has no effect: canvases and bases are always included',
     '--partial': 'leave out what is damaged, and restore the rest',
     '--passphrase-file <file>': 'read the passphrase from this file instead of asking',
   },
   async run(context, [given = '', ...names], flags) {
     const { list = false, all = false } = flags
     if (given === '') throw usageError('Name the backup to restore from.')
-    if (all && names.length > 0) throw usageError('Use either --all or the names of notes.')
+    if ([list, all, names.length > 0].filter(Boolean).length > 1)
+      throw usageError('Use only one of --list, --all and the names of notes.')
     const from = resolve(context.cwd, given)
     if (!existsSync(from)) throw new CommandError(`There is no backup at ${from}.`)
     if (list || names.length > 0) return restoreNotes(context, from, names, flags)
@@ -71,7 +70,7 @@ async function restoreNotes(
   const path = (await chooseBackup(context, choices))?.path ?? from
   const run = async ({ api, wait }: Connection, passphrase: string | undefined) => {
     const opening = { path, passphrase, partial }
-    const contents = await contentsOf(api, { ...opening, dataNotes: flags.dataNotes })
+    const contents = await api.call('POST /v1/backups/notes', {}, opening)
     const chosen = all
       ? contents.notes.filter((note) => !note.trashed)
       : names.map((name) => pick(contents, name))
@@ -93,24 +92,6 @@ async function restoreNotes(
     title,
   ])
   out.table(notes, rows)
-}
-
-type Contents = Pick<BackupContents, 'notes' | 'missing'>
-
-/** A running Quire of an earlier release knows only the GET. */
-async function contentsOf(
-  api: ApiClient,
-  opening: {
-    readonly path: string
-    readonly passphrase?: string
-    readonly partial?: boolean
-    readonly dataNotes?: boolean
-  },
-): Promise<Contents> {
-  const { path, passphrase, partial, dataNotes } = opening
-  if (passphrase !== undefined || partial || dataNotes)
-    return api.call('POST /v1/backups/notes', {}, opening)
-  return { ...(await api.call('GET /v1/backups/notes', { path })), missing: [] }
 }
 
 async function restoreAll(context: Context, from: string, flags: RestoreFlags): Promise<void> {
@@ -137,7 +118,10 @@ async function reportMissing({ out }: Context, missing: readonly MissingPart[]):
   for (const part of missing) out.notice(printableField(missingLine(part)))
 }
 
-function pick({ notes, missing }: Contents, name: string): BackedUpNote {
+function pick(
+  { notes, missing }: Pick<BackupContents, 'notes' | 'missing'>,
+  name: string,
+): BackedUpNote {
   // A lost note counts, or its name would mean another note with a similar title.
   const lost = missing.flatMap(({ kind, id = '', name: title }) =>
     kind === 'note' ? [{ id, title, updatedAt: '', trashed: false }] : [],
@@ -149,7 +133,9 @@ function pick({ notes, missing }: Contents, name: string): BackedUpNote {
       `This backup has no note ${quoteTitle(name)}. Add --list to see its notes.`,
     )
   }
-  if (found.length > 1) throw ambiguous(name, found)
+  // The title of a canvas or a base has its ending already.
+  const titled = found.map(({ id, title, updatedAt }) => ({ id, title, updatedAt }))
+  if (found.length > 1) throw ambiguous(name, titled)
   if (!notes.includes(note))
     throw new CommandError(`${quoteTitle(note.title)} is damaged in this backup. Try an older one.`)
   return note

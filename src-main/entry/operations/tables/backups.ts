@@ -3,7 +3,7 @@
 import { isAbsolute } from 'node:path'
 import { z } from 'zod'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import { textField } from '../../../../src-shared/i18n/fields.ts'
+import { englishOf, textField } from '../../../../src-shared/i18n/fields.ts'
 import {
   passphraseLengthMax,
   validatePassphrase,
@@ -24,10 +24,12 @@ import type { Result } from '../../../core/requests/errors.ts'
 import { type Refusal, withAdvice } from '../../../features/backup/advice.ts'
 import { apiErrorOf } from '../../../features/backup/errors.ts'
 import { call, fallible, route } from '../operation.ts'
-import { fileName, flag, invalid, makeRequired, wait } from '../parameters.ts'
+import { fileName, invalid, makeRequired, wait } from '../parameters.ts'
+import { ProblemError, unwrap } from '../problem.ts'
 
 const folderPathLengthMax = 4096
 const restoredNotesMax = 100_000
+const howToShare = 'To use it anyway, repeat the request with "shareFolder": true.'
 
 const path = string.min(1).max(folderPathLengthMax)
 const newPassphrase = string.superRefine((text, context) => {
@@ -36,8 +38,8 @@ const newPassphrase = string.superRefine((text, context) => {
 })
 const passphrase = string.min(1).max(passphraseLengthMax).optional()
 const ids = z.array(noteIdSchema).min(1).max(restoredNotesMax)
-const dataNotes = boolean.optional()
 const confirm = boolean.optional()
+const shareFolder = boolean.optional().describe('Confirms a folder that another group mirrors.')
 const folderOrNone = z.strictObject({ folder: path.nullable() })
 const passphraseChange = z.strictObject({ passphrase: newPassphrase.nullable() })
 const oneBackup = z.strictObject({ path, passphrase })
@@ -101,20 +103,20 @@ export const backupOperations = [
   }),
 
   // Also of a damaged backup.
-  fallible('backups/contents', oneBackup.extend({ dataNotes }), ({ path, ...how }, { backup }) =>
+  fallible('backups/contents', oneBackup, ({ path, ...how }, { backup }) =>
     backup.contents(path, { ...how, partial: true }),
   ),
-  route('GET /v1/backups/notes', 'List the notes in a backup', {
-    params: { path: makeRequired(fileName(absolute)), dataNotes: flag },
+  route('GET /v1/backups/notes', 'List the notes in a backup, with its canvases and bases', {
+    params: { path: makeRequired(fileName(absolute)) },
     output: object(() => ({ notes: z.array(backedUpNote) })),
-    run: async ({ path, dataNotes }, { backup }) =>
-      addAdvice(await backup.contents(path, { dataNotes: dataNotes === true })),
+    run: async ({ path }, { backup }) => addAdvice(await backup.contents(path)),
   }),
   // A passphrase does not belong in an address.
   route('POST /v1/backups/notes', 'List the notes in an encrypted or damaged backup', {
-    body: opening.extend({ dataNotes }),
+    body: opening.extend({ dataNotes: boolean.optional().describe('Has no effect.') }),
     output: backupContents,
-    run: async ({ path, ...how }, { backup }) => addAdvice(await backup.contents(path, how)),
+    run: async ({ path, passphrase, partial }, { backup }) =>
+      addAdvice(await backup.contents(path, { passphrase, partial })),
   }),
 
   fallible('backups/restore', someNotes, async ({ path, ids, passphrase }, { backup }) => {
@@ -138,9 +140,15 @@ export const backupOperations = [
   ),
   fallible('mirror/choose', folderOrNone.extend({ confirm }), ({ folder, confirm }, { mirror }) =>
     mirror.choose(folder, confirm),
-  ).route('PUT /v1/mirror', 'Choose the mirror folder, or turn the mirror off', {
-    body: fullPathOrNone.extend({ confirm }),
+  ),
+  route('PUT /v1/mirror', 'Choose the mirror folder, or turn the mirror off', {
+    body: fullPathOrNone.extend({ confirm, shareFolder }),
     output: object(() => ({ mirror: mirrorStatus.nullable() })),
-    present: (mirror) => ({ mirror }),
+    run: async ({ folder, confirm, shareFolder }, { mirror }) => {
+      const warning = folder === null || shareFolder ? null : await mirror.warningFor(folder)
+      if (warning !== null)
+        throw new ProblemError('to-confirm', `${englishOf(warning)} ${howToShare}`)
+      return { mirror: unwrap(await mirror.choose(folder, confirm)) }
+    },
   }),
 ] as const
