@@ -1,18 +1,17 @@
 /** What the verbs of `quire device` do. */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { ApiClient, ApiError, ApiResult } from '../serve/api-client.ts'
+import { type ApiClient, ApiError } from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
 import { type ImportOptions, packImport, printReport, upload } from './commands/import.ts'
 import {
   codeLines,
   confirmationText,
   joiningLines,
-  mismatchAdvice,
   recoveredLines,
   statusLines,
 } from './device-lines.ts'
+import { withConfirmations } from './join-questions.ts'
 import { printableField, quoteTitle } from './printable.ts'
-import { agrees, canAsk } from './prompt.ts'
 
 export interface Options extends ImportOptions {
   readonly wait?: boolean
@@ -22,6 +21,8 @@ export interface Options extends ImportOptions {
   readonly bring?: boolean
   readonly recover?: boolean
   readonly queue?: boolean
+  readonly mergeCollections?: boolean
+  readonly leaveGroup?: boolean
   readonly by?: string
   readonly confirm?: string
   readonly compared?: boolean
@@ -79,17 +80,14 @@ export async function addDevice({ api, context, options }: Request): Promise<voi
     throw usageError('Give --code, and either --address or --ref.')
   }
   const request = { code, address, ref, recover, queue, ...(bring && { notes: 'bring' as const }) }
-  const add = (checkCollections: boolean): Promise<ApiResult<'POST /v1/devices'>> =>
-    api
-      .call('POST /v1/devices', {}, { ...request, checkCollections })
-      .catch(async (error: ApiError) => {
-        if (error.kind === 'newcomer-has-notes')
-          throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
-        if (error.kind !== 'to-confirm') throw error
-        await confirmMismatch(context, error.message)
-        return add(false)
-      })
-  const added = await reportingStalls({ api, context }, add(isGuided(context)))
+  const { mergeCollections, leaveGroup } = options
+  const adding = withConfirmations(context, { mergeCollections, leaveGroup }, (confirmed) =>
+    api.call('POST /v1/devices', {}, { ...request, ...confirmed }),
+  ).catch((error: unknown) => {
+    if (!(error instanceof ApiError && error.kind === 'newcomer-has-notes')) throw error
+    throw new CommandError(`${error.message}\nAdd --bring to include its notes.`)
+  })
+  const added = await reportingStalls({ api, context }, adding)
   if (added.collections !== undefined) context.out.notice(added.collections)
   if (added.reconnected)
     return context.out.result(added, [
@@ -124,17 +122,6 @@ async function reportingStalls<T>(
   return adding.finally(() => clearInterval(timer))
 }
 
-/** A script is never asked. */
-function isGuided(context: Context): boolean {
-  return canAsk(context) && !context.out.isJson
-}
-
-async function confirmMismatch(context: Context, warning: string): Promise<void> {
-  context.out.notice(`${warning}\n${mismatchAdvice}`)
-  if (!(await agrees(context, 'Join these different collections anyway?')))
-    throw new CommandError('Nothing was changed.')
-}
-
 export async function invite({ api, context, options: { queue } }: Request): Promise<void> {
   const pairing = await api.call('POST /v1/pairing/host', { queue })
   context.out.result(pairing, codeLines(pairing))
@@ -148,13 +135,15 @@ export async function cancelQueued({ api, args: [named = ''] }: Request): Promis
 
 /** Accepts or declines the device that waits to join. */
 export function decide(welcome: boolean) {
-  return async ({ api, context }: Request): Promise<unknown> => {
-    const { state, collections = '', collectionsDiffer } = await api.call('GET /v1/pairing')
+  return async ({ api, context, options: { mergeCollections } }: Request): Promise<unknown> => {
+    const { state, collections, collectionsDiffer } = await api.call('GET /v1/pairing')
     if (state !== 'asking') throw new CommandError('No device is waiting to join.')
-    if (welcome && collectionsDiffer && isGuided(context))
-      await confirmMismatch(context, collections)
-    else if (welcome && collections !== '') context.out.notice(collections)
-    return api.call('POST /v1/pairing/answer', {}, { welcome })
+    // An unconfirmed difference is shown with its question.
+    if (welcome && collections !== undefined && (!collectionsDiffer || mergeCollections))
+      context.out.notice(collections)
+    return withConfirmations(context, { mergeCollections }, (confirmed) =>
+      api.call('POST /v1/pairing/answer', {}, { welcome, ...confirmed }),
+    )
   }
 }
 

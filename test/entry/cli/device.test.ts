@@ -5,6 +5,7 @@ import { afterEach, expect, test } from 'vitest'
 import type { Device, DeviceOptions } from '../../../src-main/app/device/open-device.ts'
 import { exitCodes } from '../../../src-main/entry/cli/command.ts'
 import { joiningLines } from '../../../src-main/entry/cli/device-lines.ts'
+import { findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
 import { removeApiFile, writeApiFile } from '../../../src-main/entry/serve/api-file.ts'
 import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
 import { applied, Household, until, wait } from '../../app/support/devices.ts'
@@ -61,6 +62,10 @@ async function run(dir: string, ...args: string[]) {
   return { ...result, output: result.lines }
 }
 
+async function post({ dir }: Served, path: string, body: object) {
+  return (await findRunningDevice(dir)).call(`POST /v1/${path}`, {}, body)
+}
+
 test('two devices from the command line: code, add, status, rename, lead, outbox, leave, erase', async () => {
   const a = await served('A')
   const b = await served('B')
@@ -104,7 +109,7 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
   expect(await b.device.notes.all()).toEqual([])
 })
 
-test('a terminal is asked about collections with different names, and a script is not', async () => {
+test('a terminal is asked about collections with different names, and a script must confirm', async () => {
   const a = await served('A', 'Private')
   const typeCode = async (joiner: Served, typed?: string[]) => {
     const { address, code } = JSON.parse((await run(joiner.dir, 'code', '--json')).stdout)
@@ -118,11 +123,56 @@ test('a terminal is asked about collections with different names, and a script i
   expect((await a.device.status()).members).toHaveLength(1)
   expect((await typeCode(b, ['y\n'])).code).toBe(exitCodes.done)
   await house.settled([a.device, b.device])
-  expect(await typeCode(await served('C', 'Work'))).toMatchObject({
+  const c = await served('C', 'Work')
+  const { address, code } = JSON.parse((await run(c.dir, 'code', '--json')).stdout)
+  const add = ['add', '--address', address, '--code', code]
+  expect(await run(a.dir, ...add)).toMatchObject({
+    code: exitCodes.failed,
+    stderr: expect.stringMatching(/“Work” on C joins “Private” on A.*add --merge-collections/s),
+  })
+  for (const more of [{}, { checkCollections: true }, { checkCollections: false }]) {
+    await expect(post(a, 'devices', { address, code, ...more })).rejects.toMatchObject({
+      kind: 'to-confirm',
+      message: expect.stringContaining('"mergeCollections": true'),
+    })
+  }
+  expect((await a.device.status()).members).toHaveLength(2)
+  expect(await run(a.dir, ...add, '--merge-collections')).toMatchObject({
     code: exitCodes.done,
     lines: [expect.stringMatching(/^Added the device “C”/)],
     stderr: 'The collection “Work” on C has joined “Private” on A.\n',
   })
+})
+
+test('with a member’s code, a script must confirm leaving its group, and different names on both sides', async () => {
+  const home = await served('Home', 'Private')
+  const office = await served('Office', 'Work')
+  const colleague = await served('Colleague')
+  await house.pair(office.device, colleague.device)
+  await house.settled([office.device, colleague.device])
+  await colleague.stop()
+  await until('no leader', async () => (await office.device.status()).cluster.leaderId === null)
+  const { address, code } = JSON.parse((await run(home.dir, 'invite', '--json')).stdout)
+  const add = ['add', '--address', address, '--code', code, '--bring']
+  expect((await run(office.dir, ...add)).stderr).toContain('add --merge-collections')
+  expect(await run(office.dir, ...add, '--merge-collections')).toMatchObject({
+    code: exitCodes.failed,
+    stderr: expect.stringMatching(/Colleague.*add --leave-group/s),
+  })
+  const adding = run(office.dir, ...add, '--merge-collections', '--leave-group')
+  await until('the question', async () => (await home.device.pairing.state()).state === 'asking')
+  await expect(post(home, 'pairing/answer', { welcome: true })).rejects.toMatchObject({
+    kind: 'to-confirm',
+    message: expect.stringMatching(/“Work” on Office joins “Private”.*"mergeCollections": true/),
+  })
+  expect(await run(home.dir, 'welcome')).toMatchObject({
+    code: exitCodes.failed,
+    stderr: expect.stringContaining('add --merge-collections'),
+  })
+  expect((await home.device.status()).members).toHaveLength(1)
+  expect((await run(home.dir, 'welcome', '--merge-collections')).code).toBe(exitCodes.done)
+  expect((await adding).code).toBe(exitCodes.done)
+  await house.settled([home.device, office.device])
 })
 
 test('a code between two members says that they are connected, and not that one was added', async () => {

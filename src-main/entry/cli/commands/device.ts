@@ -33,6 +33,10 @@ import { importOptions } from './import.ts'
 
 const queueOption = { '--queue': 'if too few devices are online, let the addition wait for them' }
 
+const mergeOption = {
+  '--merge-collections': 'go ahead although the two collections have different names',
+}
+
 const confirmOption = {
   '--confirm <name>': 'go ahead; without it, only explains what would happen',
 }
@@ -128,6 +132,8 @@ export const device: Command = {
         '--recover':
           'first start a new group, if a copied data folder has left this one without a majority',
         ...queueOption,
+        ...mergeOption,
+        '--leave-group': 'go ahead although the code takes this device out of its own group',
       },
     }),
     verb(
@@ -139,7 +145,9 @@ export const device: Command = {
     verb('cancel <device>', 'cancel an addition that waits for a majority', change(cancelQueued), {
       example: 'Home',
     }),
-    verb('welcome', 'accept the device that entered the invitation code', change(decide(true))),
+    verb('welcome', 'accept the device that entered the invitation code', change(decide(true)), {
+      options: mergeOption,
+    }),
     verb('turn-away', 'decline the device that entered the invitation code', change(decide(false))),
     verb(
       'reach <device> <address>',

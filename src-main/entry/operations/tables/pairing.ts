@@ -10,8 +10,10 @@ import {
 } from '../../../../src-shared/ipc/devices.ts'
 import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { addressSchema, codeLengthMax } from '../../../../src-shared/ipc/schemas.ts'
+import { type JoinConfirmation, joinConfirmations } from '../join-confirmations.ts'
 import { call, fallible, nothing, route, write } from '../operation.ts'
 import { flag } from '../parameters.ts'
+import { ProblemError } from '../problem.ts'
 import { deviceParams, oneDevice } from './devices.ts'
 
 const code = string.trim().min(1).max(codeLengthMax)
@@ -25,6 +27,14 @@ const addition = z.strictObject({
   checkLeaving: boolean.optional(),
 })
 const hosting = z.strictObject({ queue: boolean }).nullable()
+const answer = z.strictObject({ welcome: boolean })
+const mergeCollections = boolean
+  .optional()
+  .describe('Confirms joining two collections with different names.')
+
+function unconfirmed(warning: string, field: JoinConfirmation): ProblemError {
+  return new ProblemError('to-confirm', `${warning} ${joinConfirmations[field]}`)
+}
 
 export const pairingOperations = [
   call('devices/nearby', nothing, (_, { pairing }) => pairing.nearby()).route(
@@ -57,10 +67,16 @@ export const pairingOperations = [
     isCreated: true,
     run: ({ queue }, { pairing }) => pairing.host(queue === true),
   }),
-  call('pairing/answer', z.strictObject({ welcome: boolean }), ({ welcome }, { pairing }) =>
-    pairing.respond(welcome),
-  ).route('POST /v1/pairing/answer', 'Accept or decline the device that asks to join', {
+  call('pairing/answer', answer, ({ welcome }, { pairing }) => pairing.respond(welcome)),
+  route('POST /v1/pairing/answer', 'Accept or decline the device that asks to join', {
+    body: answer.extend({ mergeCollections }),
     output: pairingState,
+    run: async ({ welcome, mergeCollections }, { pairing }) => {
+      const { collections = '', collectionsDiffer } = await pairing.state()
+      if (welcome && collectionsDiffer && !mergeCollections)
+        throw unconfirmed(collections, 'mergeCollections')
+      return pairing.respond(welcome)
+    },
   }),
   fallible('devices/add', addition, async (request, { pairing }) => {
     const added = await pairing.add({ ref: null, ...request })
@@ -78,7 +94,8 @@ export const pairingOperations = [
         notes: z.literal('bring').optional(),
         recover: boolean.optional(),
         queue: boolean.optional(),
-        checkCollections: boolean.optional(),
+        mergeCollections,
+        leaveGroup: boolean.optional().describe('Confirms that this device leaves its group.'),
       })
       .refine(({ ref, address }) => !ref !== !address, 'expected either ref or address'),
     output: object(() => ({
@@ -89,8 +106,20 @@ export const pairingOperations = [
     })),
     isCreated: true,
     isPending: ({ queued }) => queued === true,
-    run: ({ ref = null, address = null, notes, ...request }, { pairing }) =>
-      pairing.add({ ...request, ref, address, bring: notes === 'bring' }),
+    run: async (request, { pairing }) => {
+      const { ref = null, address = null, notes, mergeCollections, leaveGroup, ...rest } = request
+      const added = await pairing.add({
+        ...rest,
+        ref,
+        address,
+        bring: notes === 'bring',
+        checkCollections: !mergeCollections,
+        checkLeaving: !leaveGroup,
+      })
+      if (added.ok || added.error.kind !== 'to-confirm') return added
+      const field = 'leaving' in added.error ? 'leaveGroup' : 'mergeCollections'
+      throw unconfirmed(added.error.message, field)
+    },
   }),
   write('pairing/cancel-queued', oneDevice, async ({ id }, device) => {
     await device.member()
