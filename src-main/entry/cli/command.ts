@@ -54,6 +54,8 @@ export interface Command<Options = never> {
   readonly options?: Readonly<Record<string, string>>
   /** Options that may be repeated, and arrive as a list. */
   readonly repeatable?: readonly string[]
+  /** A later value of an option replaces an earlier one, as after a launcher's defaults. Otherwise two values are a usage error. */
+  readonly mayOverride?: boolean
   readonly subcommands?: readonly Command[]
   /** Default: `exitCodes.usage`. */
   readonly usageExitCode?: number

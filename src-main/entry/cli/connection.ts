@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
+import { appVersion } from '../../app/version.ts'
 import { hasNotes, isEncryptedFolder, missingFolder } from '../collections/list.ts'
 import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
 import { CommandError, type Context, exitCodes } from './command.ts'
@@ -35,8 +36,17 @@ export function dataDirOption({ dataDir, isDataDirGiven, collection }: Context):
   return isDataDirGiven ? ` --data-dir ${shellWord(dataDir)}` : ''
 }
 
-/** Null if nothing runs on the directory. */
-export async function connectIfRunning({ dataDir, out }: Context): Promise<ApiClient | null> {
+/** Null if nothing runs on the directory. An older Quire is refused, because it may do something else with the same request. */
+export async function connectIfRunning(context: Context): Promise<ApiClient | null> {
+  const api = await findRunning(context)
+  if (!api?.isOlder) return api
+  throw new CommandError(
+    `The running Quire is older than this command (${appVersion}). Update it if you haven’t, and restart it. Nothing was changed.`,
+  )
+}
+
+/** Of any version, for a command that sends it no request. */
+export async function findRunning({ dataDir, out }: Context): Promise<ApiClient | null> {
   const timeout = new AbortController()
   const timers = [
     setTimeout(() => out.notice('Waiting for Quire to respond…'), noticeAfterMs),

@@ -93,22 +93,46 @@ function addCommand(parent: Parser, command: Command): Parser {
       [`${summary[0]?.toUpperCase()}${summary.slice(1)}.`, details ?? []].flat().join(' '),
     )
     .addHelpText('after', examplesText(command.examples))
-  const isNested = parent.parent !== null
-  const path = isNested ? `${parent.name()} ${parser.name()}` : parser.name()
   const hint = usage.includes('...') ? ' Put -- before text that starts with a dash.' : ''
-  parser.showHelpAfterError(`Run 'quire ${path} --help' for usage.${hint}`)
-  // `npm run device` has always ignored extra arguments, and taken any verb's options at any place.
-  if (isNested && parent.name() === 'device') parser.allowExcessArguments()
+  parser.showHelpAfterError(helpAdvice(parser) + hint)
+  // A verb's options may also stand before it. `refuseOtherVerbsOptions` checks that they are its own.
   const inherited = new Set(subcommands.flatMap((each) => Object.keys(each.options ?? {})))
-  for (const flags of inherited) parser.addOption(new Option(flags).hideHelp())
+  for (const flags of inherited) parser.addOption(refuseRepetition(new Option(flags).hideHelp()))
   for (const [flags, description] of Object.entries(options)) {
     const option = new Option(flags, description)
     if (repeatable.includes(option.name())) {
       option.argParser((value, earlier: string[] = []) => [...earlier, removeLiteralMarks(value)])
-    }
+    } else if (!command.mayOverride) refuseRepetition(option)
     parser.addOption(option)
   }
   return parser
+}
+
+/** The parser would keep the last value, and `--tag a --tag b` would quietly mean only `b`. */
+function refuseRepetition(option: Option): Option {
+  if (!option.required) return option
+  return option.argParser((value, earlier?: string) => {
+    if (earlier === undefined || earlier === value) return value
+    throw usageError(`${option.long} can be given only once.`)
+  })
+}
+
+function refuseOtherVerbsOptions(parser: Parser): void {
+  const group = parser.parent
+  if (!group?.parent) return
+  const isGiven = (option: Option) => group.getOptionValueSource(option.attributeName()) === 'cli'
+  const isOwn = ({ long }: Option) => parser.options.some((each) => each.long === long)
+  const other = group.options.find((option) => isGiven(option) && !isOwn(option))
+  if (other === undefined) return
+  throw usageError(`'quire ${pathOf(parser)}' has no option ${other.long}. ${helpAdvice(parser)}`)
+}
+
+function helpAdvice(parser: Parser): string {
+  return `Run 'quire ${pathOf(parser)} --help' for usage.`
+}
+
+function pathOf(parser: Parser): string {
+  return parser.parent?.parent ? `${parser.parent.name()} ${parser.name()}` : parser.name()
 }
 
 async function invoke(
@@ -117,6 +141,7 @@ async function invoke(
   host: Host,
   streams: Streams,
 ): Promise<number> {
+  refuseOtherVerbsOptions(parser)
   const options = parser.optsWithGlobals()
   for (const [name, value] of Object.entries(options)) {
     // In `--data-dir $UNSET --json`, the parser takes the next option as the value.
@@ -165,9 +190,6 @@ function examplesText(examples: readonly string[]): string {
 }
 
 function describeError(error: unknown): string {
-  if (error instanceof ApiError && error.kind === 'no-such-call') {
-    return 'The running Quire is too old for this command. Update it and start it again.'
-  }
   if (error instanceof CommandError || error instanceof ApiError) return error.message
   return `Something went wrong: ${error instanceof Error ? error.message : String(error)}`
 }

@@ -34,8 +34,6 @@ export class Calls {
   readonly #connectionId = randomUUID()
   readonly #lock = new Lock()
   #waiting = 0
-  /** A device has a new token after each start. */
-  #checkedToken: string | null = null
   #hasCheckedNotebooks = false
 
   constructor(ports: CallPorts) {
@@ -61,7 +59,6 @@ export class Calls {
     const { withDevice, notebooks } = this.#ports
     let answer: string | undefined
     const work = async (connection: DeviceConnection): Promise<string> => {
-      if (!connection.isOffline) await this.#checkRelease(connection.api)
       await this.#checkNotebooks(connection.api)
       signal.throwIfAborted()
       const api = connection.api.actingFor({ id: this.#connectionId, client })
@@ -81,13 +78,6 @@ export class Calls {
         return this.#attempt(call, input, attempt + 1)
       throw new Error(explain(error, notebooks))
     }
-  }
-
-  /** An earlier release would ignore the notebooks, and record nothing to undo. It lacks this route. */
-  async #checkRelease(api: ApiClient): Promise<void> {
-    if (api.address.token === this.#checkedToken) return
-    await api.call('GET /v1/notebooks')
-    this.#checkedToken = api.address.token
   }
 
   /** A notebook without notes may be mistyped. That is no error, since the assistant may be meant to fill it. */
@@ -119,8 +109,6 @@ function parseArguments({ tool: { name, input }, args }: Call): unknown {
 
 function explain({ kind, message }: ApiError, notebooks: NotebookLimit): string {
   switch (kind) {
-    case 'no-such-call':
-      return 'The running Quire is too old for assistants. Ask the user to update it and start it again.'
     case 'outside-notebooks':
       return `${message} Stay within ${JSON.stringify(notebooks)}, or ask the user to do this in Quire.`
     case 'name-taken':

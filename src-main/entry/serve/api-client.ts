@@ -8,6 +8,7 @@ import {
   clientHeader,
   connectionHeader,
 } from '../../../src-shared/ipc/assistants.ts'
+import { appVersion, isOlderVersion, versionHeader } from '../../app/version.ts'
 import { unlessAlone, waitHeader } from '../../core/requests/wait.ts'
 import type { Routes } from '../operations/operations.ts'
 import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'
@@ -57,10 +58,16 @@ const sentNameLengthMax = 256
 export class ApiClient {
   readonly address: ApiAddress
   readonly #headers: OutgoingHttpHeaders
+  #version: string | null = null
 
   constructor(address: ApiAddress, headers: OutgoingHttpHeaders = {}) {
     this.address = address
     this.#headers = headers
+  }
+
+  /** Whether the last response came from a release before this one. Those before 0.9.0 name no version. */
+  get isOlder(): boolean {
+    return this.#version === null || isOlderVersion(this.#version, appVersion)
   }
 
   /** A client whose changes the device records, so that they can be taken back. */
@@ -122,6 +129,7 @@ export class ApiClient {
       if (body === undefined || typeof body === 'string') sent.end(body)
       else body.on('error', (error) => sent.destroy(void reject(error))).pipe(sent)
     })
+    this.#version = response.headersDistinct[versionHeader]?.[0] ?? null
     if ((response.statusCode ?? 0) < 300) return response
     const problem = await readJson<{ type?: unknown; detail?: unknown } | null>(response)
     sent.destroy()

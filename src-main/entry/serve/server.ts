@@ -3,6 +3,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Hono } from 'hono'
 import type { Device } from '../../app/device/open-device.ts'
+import { appVersion, versionHeader } from '../../app/version.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { noSuchRoute, ProblemError, problemResponse } from '../operations/problem.ts'
 import { handlers } from '../operations/window-handlers.ts'
@@ -115,6 +116,7 @@ function routes(options: RouteOptions): Api {
     const verdict = checkBearer(token, c.req.header('authorization') ?? null)
     if (verdict !== 'pass') return gateErrorResponse(verdict)
     connections.proven(c.env.incoming.socket)
+    c.env.outgoing.setHeader(versionHeader, appVersion)
     await device.whenOpen()
     return next()
   })

@@ -72,7 +72,7 @@ export async function reachCollection(dataDir: string): Promise<Outcome<ApiClien
   return fail(t('The other collection isn’t responding. Open it, and try again.'))
 }
 
-/** A device of an earlier release has no such route. */
+/** If the request fails, so does the next one, which is reported. */
 async function isLocked(api: ApiClient): Promise<boolean> {
   return (await api.call('GET /v1/lock').catch(() => null))?.isLocked === true
 }

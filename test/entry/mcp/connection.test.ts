@@ -84,15 +84,6 @@ test('a write whose answer is lost is neither repeated nor called failed', async
   expect(await log()).toBe('Log\nonce')
 })
 
-test('an earlier release, which would ignore the limits, gets no call', async () => {
-  const { dir, refusal } = await connected()
-  const { device, quit } = await startApp(house, dir)
-  intercept('GET /v1/notebooks', () => Promise.reject(new ApiError('no-such-call', '')))
-  expect(await refusal('create_note', { text: 'Log' })).toContain('too old')
-  expect(await device.notes.all()).toEqual([])
-  await quit()
-})
-
 test('without a majority a write is saved on this device, and later calls build on it', async () => {
   const { dir, call } = await connected()
   const desktop = await house.start('Desktop')

@@ -35,6 +35,8 @@ export const backup: Command<BackupFlags> = {
     if (given === '') throw usageError('Name the folder to back up to.')
     if ([list, encrypt, stopEncrypting].filter(Boolean).length > 1)
       throw usageError('Use only one of --list, --encrypt and --stop-encrypting.')
+    if ((list || stopEncrypting) && flags.passphraseFile !== undefined)
+      throw usageError('Use --list and --stop-encrypting without --passphrase-file.')
     const folder = given === undefined ? null : resolve(context.cwd, given)
     if (list) return printBackups(context, folder)
     const scripted = stopEncrypting ? undefined : scriptedPassphrase(context, flags)

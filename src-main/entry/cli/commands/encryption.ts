@@ -5,7 +5,7 @@ import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { isEncryptedFolder } from '../../collections/list.ts'
 import { newPassphrase, type PassphraseFlags, scriptedPassphrase } from '../backup-passphrase.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
-import { connectIfRunning, connectToRunning } from '../connection.ts'
+import { connectIfRunning, connectToRunning, findRunning } from '../connection.ts'
 import type { Encryption, KeyOptions } from '../engine/entry.ts'
 import { keyOptions, secretInputs } from '../folder-key.ts'
 import { formatCount } from '../printable.ts'
@@ -161,7 +161,7 @@ function notEncrypted(): CommandError {
 }
 
 async function refuseIfRunning(context: Context): Promise<void> {
-  if ((await connectIfRunning(context)) === null) return
+  if ((await findRunning(context)) === null) return
   throw new CommandError('Quire is running. Stop it first, or use Settings → Encryption.')
 }
 

@@ -20,6 +20,7 @@ export const exportNotes: Command<{ force?: boolean }> = {
     const { out } = context
     const path = resolve(context.cwd, given)
     const isZip = /\.zip$/i.test(path)
+    if (force && !isZip) throw usageError('--force replaces only a zip file, and never a folder.')
     await checkTarget(path, isZip, force)
     // An export that fails must not look like a whole one, or damage the file that it replaces.
     const partial = isZip ? `${path}.${process.pid}.partial` : join(path, '.export.partial')

@@ -85,9 +85,8 @@ export async function upload(
   })
 }
 
-/** A device of an earlier release gives no count. */
 async function countNotes(api: ApiClient): Promise<number> {
-  return (await api.call('GET /v1/status')).notes?.total ?? 0
+  return (await api.call('GET /v1/status')).notes.total
 }
 
 function showCount(api: ApiClient, progress: Progress, before: number, total: number | null): void {

@@ -83,6 +83,7 @@ export const search: Command<SearchOptions> = {
   async run(context, words, options) {
     const query = words.join(' ')
     if (query.trim() === '') throw usageError('Enter something to search for.')
+    if (options.all && options.limit !== undefined) throw usageError('Use either --all or --limit.')
     const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
     const { forms, sort: order = forms ? 'best' : 'relevance' } = options
     const sort = searchSorts.find((each) => each === order)

@@ -25,6 +25,7 @@ const install: Command<DeviceFlags & { print?: boolean; force?: boolean }> = {
   },
   async run(context, _args, flags) {
     const { env, out, dist } = context
+    if (flags.print && flags.force) throw usageError('Use either --print or --force.')
     const command = [process.execPath, join(dist, 'quire.cjs'), 'serve']
     if (context.keyFile === undefined && isEncryptedFolder(context.dataDir))
       throw usageError('These notes are encrypted, so their service needs --key-file.')

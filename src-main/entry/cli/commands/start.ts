@@ -6,7 +6,7 @@ import { isUnused } from '../../collections/list.ts'
 import { type ServeFlags, type ServeOptions, serveOptionsOf } from '../../serve/options.ts'
 import { prepareRestore } from '../backup-choice.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
-import { connectIfRunning } from '../connection.ts'
+import { findRunning } from '../connection.ts'
 import { findDesktopApp } from '../desktop-app.ts'
 import { secretInputs } from '../folder-key.ts'
 import { openBrowser } from '../open-browser.ts'
@@ -47,6 +47,7 @@ export const serve: Command<DeviceFlags> = {
   details: 'Prints one line of JSON with its address when it is ready.',
   examples: ['serve --name NAS --api-port 4810'],
   options: deviceOptions,
+  mayOverride: true,
   run: (context, _args, flags) => runDevice(context, flags),
 }
 
@@ -62,6 +63,7 @@ export const open: Command<DeviceFlags & Record<'browser' | 'quickNote' | 'backg
       '--background': 'start the desktop app without a window',
       ...deviceOptions,
     },
+    mayOverride: true,
     async run(context, links, flags) {
       const { out, env } = context
       const unknown = links.find((link) => !link.startsWith('quire-note:'))
@@ -77,7 +79,11 @@ export const open: Command<DeviceFlags & Record<'browser' | 'quickNote' | 'backg
         ...(flags.background ? ['--background'] : []),
         ...links,
       ]
-      const running = await connectIfRunning(context)
+      const running = await findRunning(context)
+      if (running !== null && flags.restore !== undefined)
+        throw new CommandError(
+          `Quire is running on ${context.dataDir}. Restore into an empty folder.`,
+        )
       const headless = running !== null && 'api' in running.address ? running.address : null
       const desktop =
         flags.browser || headless !== null ? null : findDesktopApp(context.platform, env)
@@ -93,6 +99,7 @@ export const open: Command<DeviceFlags & Record<'browser' | 'quickNote' | 'backg
       if (headless !== null) {
         const url = `${headless.api}/#token=${headless.token}`
         announce(url)
+        reportUnapplied(context, flags)
         return openBrowser(url, env)
       }
       return runDevice(context, flags, (url) => {
@@ -118,6 +125,15 @@ function serveFlagsOf({ dataDir, keyFile }: Context, flags: DeviceFlags): ServeF
     'no-discovery': !flags.discovery,
     'quiet-token': flags.quietToken,
   }
+}
+
+/** A launcher repeats its options at each start, so they are no error beside a running device. */
+function reportUnapplied(context: Context, flags: DeviceFlags): void {
+  const unapplied = Object.entries(serveFlagsOf(context, flags))
+    .filter(([name, value]) => value && !['data-dir', 'key-file', 'quiet-token'].includes(name))
+    .map(([name]) => `--${name}`)
+  if (unapplied.length > 0)
+    context.out.notice(`Not applied, because Quire was running already: ${unapplied.join(', ')}`)
 }
 
 export function parseFlags(context: Context, flags: DeviceFlags): ServeOptions {

@@ -32,6 +32,8 @@ export const view: Command<{ language?: string; view?: string; this?: string; cs
     if (options.csv && out.isJson) throw usageError('Choose either --csv or --json.')
     const language = viewLanguages.find((each) => each === (options.language ?? 'base'))
     if (language === undefined) throw usageError('--language is base, dataview or tasks.')
+    if (language !== 'base' && options.view !== undefined)
+      throw usageError('--view names a view of a base. A query has none.')
     const { findViewSpec, findQuery, readLocal } = await import('../view-source.ts')
     const local = await readLocal(context, file)
     const result = await withDevice(context, async ({ api }) => {
@@ -41,9 +43,7 @@ export const view: Command<{ language?: string; view?: string; this?: string; cs
       const self =
         options.this === undefined ? {} : { this: (await findNote(api, options.this)).id }
       const named = options.view === undefined ? {} : { view: options.view }
-      // A device of an earlier release refuses the field.
-      const other = language === 'base' ? {} : { language }
-      return api.call('POST /v1/views/query', {}, { ...spec, ...self, ...named, ...other })
+      return api.call('POST /v1/views/query', {}, { ...spec, ...self, ...named, language })
     })
     const { columns, titles, rows, problems } = result
     const isRead = out.isTerminal && !options.csv

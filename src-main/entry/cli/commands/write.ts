@@ -1,7 +1,7 @@
 import { isDate } from '../../../../src-shared/time/local-time.ts'
 import { hasNotes, isEncryptedFolder } from '../../collections/list.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
-import { type Connection, connectIfRunning, withDevice } from '../connection.ts'
+import { type Connection, findRunning, withDevice } from '../connection.ts'
 import { findEditor } from '../editor.ts'
 import { displayId, findWritableNote, readNote, syncNotice, type Written } from '../notes.ts'
 import { formatTime, quoteTitle } from '../printable.ts'
@@ -61,6 +61,7 @@ export const today: Command<{ date?: string; edit?: boolean; raw?: boolean }> = 
   async run(context, words, { date, edit = false, raw = false }) {
     if (date !== undefined && !isDate(date)) throw usageError('--date needs a date as YYYY-MM-DD.')
     if (edit && words.length > 0) throw usageError('Use either text or --edit.')
+    if (raw && (edit || words.length > 0)) throw usageError('Use --raw without text or --edit.')
     const openDay = ({ api, wait }: Connection): Promise<Written> =>
       api.call('POST /v1/daily', { wait }, { ...localTime(), ...(date && { date }) })
     if (words.length > 0) {
@@ -88,7 +89,7 @@ export const today: Command<{ date?: string; edit?: boolean; raw?: boolean }> = 
 
 async function needsSecret(context: Context): Promise<boolean> {
   if (!isEncryptedFolder(context.dataDir) || context.keyFile !== undefined) return false
-  return (await connectIfRunning(context)) === null
+  return (await findRunning(context)) === null
 }
 
 /** Anyone may add a note, as while Quire is locked. */
