@@ -3,12 +3,13 @@ import { stat } from 'node:fs/promises'
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
 import { connect } from 'node:net'
 import { Readable } from 'node:stream'
+import { isOlderVersion } from '../../../src-shared/basics/versions.ts'
 import {
   type AssistantConnection,
   clientHeader,
   connectionHeader,
 } from '../../../src-shared/ipc/assistants.ts'
-import { appVersion, isOlderVersion, versionHeader } from '../../app/version.ts'
+import { appVersion, versionHeader } from '../../app/version.ts'
 import { unlessAlone, waitHeader } from '../../core/requests/wait.ts'
 import type { Routes } from '../operations/operations.ts'
 import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'

@@ -50,7 +50,8 @@ export async function serveMain(main: ServeMain): Promise<void> {
     }
     return exitWith(kind === 'locked' ? keyLockedText(dataDir) : message)
   }
-  const warning = opened.value.mirror.status?.warning
+  const { warning, error = null } = opened.value.mirror.status ?? {}
+  if (error !== null) process.stderr.write(`The mirror is paused. ${error}\n`)
   if (warning !== undefined) process.stderr.write(`Warning: ${warning}\n`)
   await importInbox(opened.value)
   await serve(opened.value)

@@ -1,4 +1,5 @@
 /** Which releases this one syncs with [N19]. */
+import { isOlderVersion } from '../../../src-shared/basics/versions.ts'
 
 /** A device or a phone of an earlier release is refused until it is updated. */
 export const oldestRelease = '0.8.0'
@@ -6,15 +7,8 @@ export const oldestRelease = '0.8.0'
 /** The newest command format that 0.8.0 reads. No earlier release reads it. */
 const formatOfOldestRelease = 6
 
-/** Compares numbers, so 0.10.0 is later than 0.8.0. A part that is missing or is no number counts as 0. */
 export function isTooOld(version: string): boolean {
-  const theirs = numbersOf(version)
-  const differences = numbersOf(oldestRelease).map((number, at) => (theirs[at] ?? 0) - number)
-  return (differences.find((difference) => difference !== 0) ?? 0) < 0
-}
-
-function numbersOf(version: string): readonly number[] {
-  return version.split('.').map((part) => Number.parseInt(part, 10) || 0)
+  return isOlderVersion(version, oldestRelease)
 }
 
 /** What a device says in a pairing, or a phone in its greeting. Neither names its version before 0.9.0. */

@@ -16,6 +16,11 @@ afterEach(() => house.close())
 const soon = (read: () => unknown) => expect.poll(read, { timeout: wait.ms })
 const rename = async (device, path: string, to: string) =>
   value(await run(device, 'files/rename', { path, to, queue: true }))
+/** Saves a rename to another file's name without a majority, as 0.8.0 did. */
+async function takeName(device, path: string, to: string) {
+  const { changes } = (await device.member()).attachments
+  value(await changes.request(path, { kind: 'rename', to }, { ms: 0 }))
+}
 const trash = async (device, path: string) =>
   value(await run(device, 'files/mark', { path, as: 'trashed', queue: true }))
 
@@ -57,7 +62,7 @@ test('the mirror and an export have the files as they are shown, and links that 
   value(await laptop.mirror.choose(folder))
   await soon(mirrored).toHaveProperty(['c.png'])
   await rename(laptop, 'a.png', 'Maps/rome.png')
-  await rename(laptop, 'b.png', 'a.png')
+  await takeName(laptop, 'b.png', 'a.png')
   await trash(laptop, 'c.png')
   const body = '![](Maps/rome.png) ![](a.png)'
   const expected = { 'Maps/rome.png': 'Map', 'a.png': 'Soup', 'Trip.md': body }
@@ -87,7 +92,7 @@ test('a backup has the new names, and its links find the files by any of their n
   const { laptop, id } = await alone()
   await rename(laptop, 'a.png', 'd.png')
   await rename(laptop, 'd.png', 'Maps/rome.png')
-  await rename(laptop, 'b.png', 'a.png')
+  await takeName(laptop, 'b.png', 'a.png')
   const { name } = value(await laptop.files.add(id, 'image.png', [Buffer.from('Dog')]))
   await rename(laptop, name, 'dog.png')
   const { path } = value(await backupsOn(laptop).create(await house.newDir()))
