@@ -211,7 +211,7 @@ export const deviceStatus = namedObject('Status', () => ({
 /** The status for a window. */
 export interface Status
   extends Omit<Public<typeof deviceStatus>, 'members' | 'notice' | 'keptNotes' | 'replacements'>,
-    Translatable<'trouble' | 'caution' | 'loss' | 'upgrade' | 'sentence' | 'awaitedUpdate'> {
+    Translatable<'trouble' | 'caution' | 'loss' | 'upgrade' | 'sentence'> {
   readonly members: readonly MemberStatus[]
   /** Absent: none. */
   readonly replacements?: readonly WaitingContent[]
@@ -219,8 +219,6 @@ export interface Status
   readonly dataNotes?: number
   /** The phones that this device serves or has served. Absent: none. */
   readonly phoneNames?: readonly { readonly id: DeviceId; readonly name: string }[]
-  /** The devices that must be updated before the canvases and view specs become notes. Absent: nothing waits. */
-  readonly awaitedUpdate?: string
   /** A warning about this machine, shown until the user dismisses it. */
   readonly caution: string | null
   /** Notes that stayed although this device deleted them permanently, until the user dismisses them. Absent: none. */

@@ -497,7 +497,7 @@ test('an attachment is saved whole, and its open or stored tab becomes the noteâ
   page,
   device,
 }) => {
-  await device.setOlderPhone(true)
+  await device.holdConversion()
   await editor.open('Plans\n\nSee [[Ideas.canvas]]', ideas)
   await editor.content.getByText('Ideas.canvas').click()
   await page.getByRole('button', { name: 'Show the list' }).click()
@@ -508,7 +508,7 @@ test('an attachment is saved whole, and its open or stored tab becomes the noteâ
   const tabs = await page.evaluate(() => sessionStorage['quire.tabs'])
 
   await page.keyboard.type(' the')
-  await device.setOlderPhone(false)
+  await device.releaseConversion()
   await page.keyboard.type(' Swiss', { delay: 50 })
   await expect(page.getByRole('option', { name: /^Canvas Ideas/ })).toBeVisible()
   // A pause with everything saved does not end the edit.

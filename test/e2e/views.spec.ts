@@ -122,7 +122,7 @@ test('changes to a base that is an attachment are saved after a pause, keep its 
   page,
   device,
 }) => {
-  await device.setOlderPhone(true)
+  await device.holdConversion()
   await editor.open('Shelf\n\n![[Books.base#Read]]\n\n![all](Books.base)\n', {
     'Books.base': booksBase,
   })
@@ -265,7 +265,7 @@ test('a cell that is being edited outlasts another device’s save of the file, 
   page,
   device,
 }) => {
-  await device.setOlderPhone(true)
+  await device.holdConversion()
   await editor.open('Shelf\n\n![[Books.base]]\n', { 'Books.base': booksBase })
   const view = page.locator('.base')
   await view.getByText('Frank Herbert').click()
@@ -283,7 +283,7 @@ test('a cell that is being edited outlasts another device’s save of the file, 
   delete responses['files/text']
   await device.attach('other.txt', 'Its event stands for the arrival of the bytes.')
   await expect(view.getByRole('columnheader')).toHaveCount(2)
-  await device.setOlderPhone(false)
+  await device.releaseConversion()
   await device.changeElsewhere(await noteAt(device.api, file.path), 0, text.length, booksBase)
   await expect(view.getByRole('columnheader')).toHaveCount(3)
   await expect(field).toBeFocused()

@@ -2,8 +2,6 @@
 
 import type { Device } from '../../src-main/app/device/open-device.ts'
 import { readText } from '../../src-main/core/attachments/text-files.ts'
-import { firstGuestFormat } from '../../src-main/features/guests/protocol.ts'
-import { dataNotesFormat, usesDataNotes } from '../../src-main/logic/replicated/format.ts'
 import { addressOf, type FileRecord } from '../../src-shared/files/file.ts'
 import { until, value, wait } from '../app/support/devices.ts'
 import { canvasText, card, nodeValues } from './canvases.ts'
@@ -31,31 +29,6 @@ export async function fileText(device: Device, path: string): Promise<string | n
   return file.kind === 'text' ? file.text : null
 }
 
-const oldPhoneId = '4004'
-
-/**
- * Keeps the device's group before format 5, by a phone of an earlier release that is away. Call it before the first canvas or base,
- * and after pairing real phones. It lasts over restarts and joins.
- */
-export async function holdDataNotes(device: Device): Promise<void> {
-  await device.member()
-  await until('the phone is admitted', () => device.guests.admit(oldPhoneId, 'Old phone'))
-  await announce(device, firstGuestFormat)
-}
-
-/** That phone is updated. */
-export function allowDataNotes(device: Device): Promise<void> {
-  return announce(device, dataNotesFormat)
-}
-
-async function announce(device: Device, reads: number): Promise<void> {
-  await device.guests.recordFormat(oldPhoneId, reads)
-  await until(`the device has announced format ${reads}`, async () => {
-    const { machine, selfId } = await device.member()
-    return machine.state.members.get(selfId)?.reads === reads
-  })
-}
-
 /** A canvas with a card for each letter. */
 export function lettered(letters: string): string {
   return canvasText([...letters].map((id) => card(id, { y: 100 * id.charCodeAt(0) })))
@@ -77,10 +50,10 @@ export async function saveLettered(
 /** The cards of each canvas outside Trash by its address, once nothing is left to commit or to convert. */
 export async function settledCanvases(device: Device): Promise<Record<string, string>> {
   const { attachments, machine, proposer } = await device.member()
-  const { pending } = attachments
+  const { pending, conversion } = attachments
   const isLive = (file: FileRecord) => file.state === 'active' && file.path.endsWith('.canvas')
   await until('the canvases are settled', () => {
-    const waits = (file: FileRecord) => usesDataNotes(machine.state) || pending.trash.has(file)
+    const waits = (file: FileRecord) => conversion.isDue() || pending.trash.has(file)
     const isPending = pending.hasAny || proposer.sizes.commands > 0
     return !isPending && ![...machine.state.files.values()].filter(isLive).some(waits)
   })

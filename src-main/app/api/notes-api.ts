@@ -20,7 +20,6 @@ import {
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { needsDataNotes } from '../../core/attachments/errors.ts'
 import type { ListNotes, NoteDetail, NotePage } from '../../core/notes/reading/note-list.ts'
 import { tooLarge } from '../../core/notes/writes/based-edit.ts'
 import { withPropertyTags } from '../../core/notes/writes/tag-edits.ts'
@@ -41,7 +40,6 @@ import type { FileApi } from '../../features/files/file-api.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { movesAmong, withLinksRepaired } from '../../features/links/renaming/notebook-changes.ts'
 import { sortedTags } from '../../logic/replicated/apply.ts'
-import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { loadText, type NotesMember } from './notes-member.ts'
 
 /** How long a linearizable read waits for a majority, in ticks of 100 ms. */
@@ -157,8 +155,6 @@ export class NotesApi {
     wait: Wait,
   ): Writing {
     const { id, title = null, tags = [], createdAt, updatedAt } = note
-    if (dataKind && !usesDataNotes((await this.#ports.member()).machine.state))
-      return fail(needsDataNotes)
     const body = dataKind ? (note.body ?? '') : withPropertyTags(note.body ?? '', tags)
     if (!fitsInBytes(body, bodyBytesMax)) return fail(tooLarge)
     const writes = await this.#writes()

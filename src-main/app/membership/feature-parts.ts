@@ -5,7 +5,6 @@ import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { entriesAfter } from '../../consensus/replica/stored-log.ts'
 import { Attachments } from '../../core/attachments/attachments.ts'
 import type { AttachmentsPorts } from '../../core/attachments/attachments-ports.ts'
-import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { MajorityWatch } from '../../core/cluster/majority-watch.ts'
 import { ConfirmedMemory } from '../../core/cluster/replication/confirmed-memory.ts'
 import { notesDir } from '../../core/data-dir/recover.ts'
@@ -268,7 +267,6 @@ function createAttachments(
       const note = machine.state.notes.get(id)
       return note !== undefined && parts.replication.holds(member, touchedAt(note), machine.index)
     },
-    reads: () => announcedFormat(parts.outdatedGuests()),
     isLeader: () => self.leaderId === selfId,
     savedCommit: () => replica.savedCommit,
     logged: () => parts.files.storage.lastIndex(),

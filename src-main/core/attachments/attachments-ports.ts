@@ -32,8 +32,6 @@ export interface AttachmentsPorts
   /** Whether the member is known to hold all committed commands of the note. */
   holdsNote(member: DeviceId, id: NoteId): boolean
   isLeader(): boolean
-  /** The newest replicated format that this device announces it can read. The group may not have committed that yet. */
-  reads(): number
   /** Why replacing, trashing and purging are refused; null or absent: they are allowed. */
   proposalBlocker?(): ApiError | null
   /** The peers plus the guests (phones), which pass names and bytes on but never count as holders. Defaults to `peers`. */

@@ -7,10 +7,6 @@ import type { AddFileError } from '../../storage/contents/contents.ts'
 import { type ApiError, notNow } from '../requests/errors.ts'
 import { type FilesByKey, otherFileAt } from './changes/change.ts'
 
-export const needsDataNotes: ApiError = notNow(
-  message('attachment.needs-update', 'Update Quire on all your devices first.'),
-)
-
 export const noSuchFile: ApiError = userError(
   'no-such-file',
   message('attachment.not-found', 'This file doesn’t exist.'),
@@ -122,14 +118,6 @@ export function waitsForGroup(path: string): Message {
     'attachment.replacement-waits',
     'The new content of “{path}” is saved on this device. It syncs once enough devices are online.',
     { path },
-  )
-}
-
-export function waitsForUpdate(path: string, devices: readonly string[]): Message {
-  return message(
-    'attachment.replacement-needs-update',
-    'The new content of “{path}” is saved on this device. To sync it, update Quire on {devices}.',
-    { path, devices: listOf(devices) },
   )
 }
 

@@ -19,10 +19,9 @@ import {
   type NamedFile,
   validatePath,
 } from '../../../src-shared/files/file.ts'
-import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { notNow, type Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
-import { noSuchFile, notCommitted, takenError, unusablePath } from './errors.ts'
+import { noSuchFile, notCommitted, takenError, unusablePath, waitsForGroup } from './errors.ts'
 import { markCommand, proposeCommand } from './file-commands.ts'
 import type { FileLookup } from './pending/file-lookup.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
@@ -92,7 +91,7 @@ export class FileRenames implements Job {
     if (file === null) return fail(noSuchFile)
     if (file.path === path) return ok(null)
     if (file.note !== undefined) return fail(notCommitted)
-    if (!this.#files.isCommitted(address)) return fail(notNow(this.#replacements.reasonFor(file)))
+    if (!this.#files.isCommitted(address)) return fail(notNow(waitsForGroup(addressOf(file))))
     const renamed: NamedFile = { ...file, path }
     const marker = this.#files.paths.markerFor(file.path, renamed)
     const error =
@@ -121,12 +120,9 @@ export class FileRenames implements Job {
     return freePathBeside(path, name, isTaken)
   }
 
-  /** Leftovers stay while a member is older than format 5. It knows no former paths, so its links need them. */
   #obsoleteRecords(): readonly FileRecord[] {
     const { markers, leftovers } = this.#files.paths
-    return leftovers.length > 0 && usesDataNotes(this.#ports.state())
-      ? [...markers, ...leftovers]
-      : markers
+    return [...markers, ...leftovers]
   }
 
   /** Gives pending replacements the file's new path, if they were saved before this device learned of the rename. */

@@ -1,4 +1,4 @@
-/** Reads, replaces and creates canvases and view specs as text, whether they are stored as attachments or as data notes. */
+/** Creates canvases and view specs, and reads and replaces them as text, whether they are data notes or still attachments. */
 
 import {
   type DataKind,
@@ -15,8 +15,6 @@ import { isCanvas, isPdf, isViewSpec } from '../../../src-shared/files/media.ts'
 import type { FileText } from '../../../src-shared/ipc/files.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import { inOrder } from '../../../src-shared/notes/replicated/field-map.ts'
-import { usesDataNotes } from '../../logic/replicated/format.ts'
-import type { NotesState } from '../../logic/replicated/state.ts'
 import type { LocalMember } from '../cluster/local-member.ts'
 import type { Writes } from '../notes/writes/writes.ts'
 import { failWith, type Result } from '../requests/errors.ts'
@@ -30,7 +28,6 @@ interface Parts {
 }
 
 interface CreatingParts extends Parts {
-  readonly machine: { readonly state: NotesState }
   writes(): Writes
 }
 
@@ -115,23 +112,14 @@ export async function replaceText(
   return ok({ hash, isConflict: !isMerged && before.hash !== baseHash && before.hash !== hash })
 }
 
-/**
- * Adds a canvas or a view spec under this name or a similar one. It becomes a data note if the group's format allows that, and an attachment
- * otherwise. Resolves when it is durable on this device.
- */
+/** Creates a canvas or a view spec as a data note, under this name or a similar one. Resolves when it is durable on this device. */
 export async function addText(
-  { attachments, self, machine, writes }: CreatingParts,
+  { attachments, self, writes }: CreatingParts,
   { kind, name, text, notebook = null }: NewDataFile,
-): Result<{ readonly path: string; readonly note: NoteId | null }> {
+): Result<{ readonly path: string; readonly note: NoteId }> {
   const error = self.writeBlocker()
   if (error !== null) return fail(error)
   const path = portableFileName(`${name}.${kind}`)
-  if (!usesDataNotes(machine.state)) {
-    const added = await attachments.put({ source: '', path }, [toUtf8(text)], (name, hash) =>
-      attachments.names.isNameOfOther(name, hash),
-    )
-    return added.ok ? ok({ path: addressOf(added.value), note: null }) : added
-  }
   const free = numberUntilFree(path, (tried) => attachments.names.isNameOfOther(tried, ''))
   const title = titleOfName(splitDataEnding(free).stem)
   const fields = inOrder({ ...toStoredFields({ notebook }), [dataKindField]: kind })

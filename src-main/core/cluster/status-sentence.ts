@@ -46,8 +46,6 @@ export interface GroupView {
   readonly isWaiting?: boolean
   /** Some device that is not offline lacks the bytes of a picture or another file. */
   readonly isFileReplicating?: boolean
-  /** Why the new content of an attachment cannot sync until the user acts. */
-  readonly fileBlocker?: Text | null
   /** It is not known of some device which files it has. */
   readonly isFileInDoubt?: boolean
   /** A device that this one does not know keeps asking for a link. */
@@ -159,8 +157,7 @@ function isStoppedByFullDisks({ members }: GroupView): boolean {
 }
 
 /** Attachments that have no room are not syncing; `roomSentence` tells of those. */
-function filesSentence({ fileBlocker, members }: GroupView): Text | null {
-  if (fileBlocker) return fileBlocker
+function filesSentence({ members }: GroupView): Text | null {
   if (members.some(({ lacksRoom }) => (lacksRoom?.files ?? 0) > 0)) return null
   return message('status.files-syncing', 'Attachments are still syncing.')
 }

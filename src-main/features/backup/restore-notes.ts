@@ -182,7 +182,7 @@ async function restoreData(
     await restoreNote(member, member.writes(), placed.id, placed.note, hasDetails)
     now = attachments.dataFiles.of(placed.id) ?? file
   }
-  now ??= await intake.attach(file, text)
+  now ??= await intake.create(brought, text)
   arrived.set(addressOf(file), now)
   return attachments.at(addressOf(now))?.note ?? id
 }

@@ -20,7 +20,6 @@ import { receive, sealQueue } from '../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../logic/edits/parcels/parcel.ts'
 import { filterParcels } from '../../logic/edits/parcels/parcel-list.ts'
 import { writesText } from '../../logic/edits/queue.ts'
-import { usesDataNotes } from '../../logic/replicated/format.ts'
 import { loadedNote } from '../../logic/replicated/state.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import type { Brought } from './guest-table.ts'
@@ -160,10 +159,6 @@ async function bringDataNote(document: Document, file: DataFile, to: GuestSide):
     mayShareCreation: () => false,
     revives: false,
   })
-  if (!usesDataNotes(to.machine.state)) {
-    await intake.attach(file, text) // a guest cannot replace an attachment
-    return true
-  }
   const { origin = null, createdAt = '' } = shownNoteOf(document) ?? {}
   const first = { hash: origin?.imported.text ?? '', text: async () => null }
   // The host has brought the base along.

@@ -60,8 +60,6 @@ import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { continues, writingOf } from '../../logic/matching/writing.ts'
 import { PeriodicNotes, periodicNoteId } from '../../logic/periodic/periodic-notes.ts'
 import { recordsIn } from '../../logic/periodic/setting-records.ts'
-import { usesDataNotes } from '../../logic/replicated/format.ts'
-import type { NotesState } from '../../logic/replicated/state.ts'
 import { type NoteHistory, textsBefore } from '../../storage/history-files/note-history.ts'
 import { MirrorError, unwrap } from './errors.ts'
 import { Folding } from './folding.ts'
@@ -99,7 +97,6 @@ export interface SaveBase {
 export interface MirrorParts {
   readonly noteAccess: NoteAccess
   readonly attachments: Attachments
-  readonly machine: { readonly state: Pick<NotesState, 'members' | 'format'> }
   readonly view: Pick<NotesView, 'metadata'>
   readonly documents: Pick<Documents, 'isIdTaken'>
   readonly historyView: NoteVersions & {
@@ -149,9 +146,7 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     (writingOf(note.dataKind ?? null, text).parts.size > 0 && hadText(note.id, text))
   /** The copies that replacing leaves beside a file stay attachments. */
   const mayBecomeDataNote = (path: string): boolean =>
-    dataKindOfPath(path) !== null &&
-    originalPathOf(path) === null &&
-    usesDataNotes(member.machine.state)
+    dataKindOfPath(path) !== null && originalPathOf(path) === null
   /** A derived id follows from the path alone, so another device may have made it from another text, or from another file of that name. */
   const createData = async (
     kind: DataKind,

@@ -1,16 +1,14 @@
 /** The target's side of a move: makes new notes, whose links lead to each other and to their attachments. */
-import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { ok } from '../../../src-shared/basics/outcome.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { DataFiles } from '../../core/attachments/data-notes/data-files.ts'
-import { needsDataNotes } from '../../core/attachments/errors.ts'
 import type { Destination } from '../../core/link-keeping/meanings.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { Result } from '../../core/requests/errors.ts'
 import { sortedTags } from '../../logic/replicated/apply.ts'
-import { usesDataNotes } from '../../logic/replicated/format.ts'
 import type { Arrived, ArrivingNote } from './arriving-note.ts'
 import { linkEdits } from './links.ts'
 import { type NamedNote, Naming } from './naming.ts'
@@ -25,8 +23,6 @@ export async function receiveNotes(
   parts: MovingParts,
   notes: readonly ArrivingNote[],
 ): Result<Arrived> {
-  if (notes.some(({ dataKind }) => dataKind) && !usesDataNotes(parts.machine.state))
-    return fail(needsDataNotes)
   let planned: readonly PlannedNote[] | null = null
   for (let attempt = 0; planned === null; attempt++) planned = await plan(parts, notes, attempt)
   const writes = parts.writes()

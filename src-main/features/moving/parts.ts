@@ -5,7 +5,6 @@ import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import type { StateMachine } from '../../core/state/machine.ts'
 
 /** What either side of a move needs of its membership. */
 export interface MovingParts {
@@ -14,7 +13,6 @@ export interface MovingParts {
   readonly links: IndexedNotes
   readonly attachments: Pick<Attachments, 'names' | 'records' | 'at' | 'forExport' | 'dataFiles'>
   readonly documents: Pick<Documents, 'isIdTaken'>
-  readonly machine: Pick<StateMachine, 'state'>
   readonly view: Pick<NotesView, 'summary'>
   writes(): Writes
 }

@@ -54,19 +54,13 @@ export function usesFormat4(state: Group): boolean {
 
 export const dataNotesFormat = 5
 
-/** Whether canvases and view specs are notes. The leader switches the group when it meets the first one, for good. */
-export function usesDataNotes(state: Group): boolean {
-  if (state.format >= dataNotesFormat) return true
-  return state.members.size > 0 && membersBehind(state, dataNotesFormat).length === 0
-}
-
 /** Whether every member can apply a bundle. The first one switches the group, for good. */
 export function readsBundles(state: Group): boolean {
   if (state.format >= bundleFormat) return true
   return state.members.size > 0 && membersBehind(state, bundleFormat).length === 0
 }
 
-/** The members that have not announced that they read this format. Replacing an attachment waits for them, even after the switch. */
-export function membersBehind({ members }: Pick<NotesState, 'members'>, format: number) {
+/** The members that have not announced that they read this format. */
+function membersBehind({ members }: Pick<NotesState, 'members'>, format: number) {
   return currentMembers(members).filter(({ reads = 1 }) => reads < format)
 }

@@ -23,14 +23,12 @@ export function commands({
         name,
         text: writeCanvas(emptyCanvas),
         notebook: filter.kind === 'notebook' ? filter.notebook : null,
-        // A phone could not edit an attachment.
-        noteOnly: bridge.shell === 'phone',
       }),
     )
     if (!created.ok) return notices.report(created.error)
     if (filter.kind === 'trash' || filter.kind === 'archive') browse.show({ kind: 'all' })
     layout.showNotes('main')
-    router.openFile(created.value.path, { note: created.value.note ?? undefined, focus: true })
+    router.openFile(created.value.path, { note: created.value.note, focus: true })
     return true
   }
   return {

@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import { readField } from '../../../src-shared/i18n/fields.ts'
 import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
@@ -8,7 +7,7 @@ import { useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
 import { focusWhenShown } from '../../ui/keep-focus.ts'
 import type { PageProps } from '../../workspace/feature.tsx'
-import { Explained, ManualLink } from '../../workspace/manual-link.tsx'
+import { ManualLink } from '../../workspace/manual-link.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
 import { Checkup } from './checkup.tsx'
@@ -76,11 +75,6 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                         : (remedyOf(status.troubleI18n) ?? 'notSyncing')
                     }
                   />
-                </p>
-              )}
-              {status?.awaitedUpdate === undefined ? null : (
-                <p className="devices-lead">
-                  <Explained text={readField(status, 'awaitedUpdate')} />
                 </p>
               )}
               <ul className="member-cards">

@@ -7,7 +7,8 @@ import { canvasLengthMax } from '../../../src-shared/canvas/canvas.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, run } from '../../app/support/operations.ts'
 import { canvasText, card, edge, fileCard, nodeValues } from '../../support/canvases.ts'
-import { addDataNote, holdDataNotes } from '../../support/data-notes.ts'
+import { addDataNote } from '../../support/data-notes.ts'
+import { holdConversion } from '../../support/held-conversion.ts'
 
 const household = new Household()
 afterEach(() => household.close())
@@ -21,7 +22,7 @@ const forms = ['attachment', 'note']
 async function start(form: string): Promise<Device> {
   const device = await household.start('Laptop')
   if (form === 'note') await addDataNote(device, path, '{ }')
-  else await holdDataNotes(device)
+  else holdConversion()
   return device
 }
 

@@ -142,8 +142,6 @@ test.each(['before', 'after'])(
 test('new content that was saved offline follows a rename', async () => {
   const world = await World.of(2)
   const [away] = world.devices
-  for (const { members } of [world.state, away.state])
-    for (const member of members.values()) member.reads = 4
   world.add(fileOf('a.png', 'Map'))
   away.catchUp()
   await away.attachments.replace('a.png', [Buffer.from('New map')])

@@ -4,7 +4,7 @@ import { addText, readText, replaceText } from '../../../src-main/core/attachmen
 import { Household, until, value, wait } from '../../app/support/devices.ts'
 import { membersOn } from '../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
-import { holdDataNotes } from '../../support/data-notes.ts'
+import { holdConversion } from '../../support/held-conversion.ts'
 import { unassignedPort } from '../../support/tcp-proxy.ts'
 
 const household = new Household()
@@ -27,7 +27,7 @@ async function groupWithBoard() {
   const group = [await startDesktop(), await startThinkPad(), await startLaptop()]
   for (const other of group.slice(1)) await household.pair(group[0], other)
   await household.settled(group)
-  await holdDataNotes(group[0])
+  holdConversion()
   value(await group[0].files.put(path, [Buffer.from(board('a'))], wait))
   return { group, startDesktop, startThinkPad, startLaptop }
 }
@@ -101,5 +101,5 @@ test('a removed device warns of its changed and new canvases, and brings them in
   const other = await household.start('Other')
   await household.pair(other, removed)
   await shown(other, 'ab')
-  expect((await listed(other)).filter((file) => file.path.startsWith('New-'))).toHaveLength(1)
+  expect((await listed(other)).filter((file) => file.path === 'New.canvas')).toHaveLength(1)
 })

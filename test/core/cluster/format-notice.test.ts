@@ -4,13 +4,11 @@ import { afterEach, expect, test } from 'vitest'
 import { FormatNotice, formatRetryMs } from '../../../src-main/core/cluster/format-notice.ts'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { commandVersion } from '../../../src-main/logic/replicated/command-codec.ts'
-import { usesDataNotes } from '../../../src-main/logic/replicated/format.ts'
 import { applyMemberChange } from '../../../src-main/logic/replicated/members/table.ts'
 import { newState } from '../../../src-main/logic/replicated/state.ts'
-import { Household, until, value, wait } from '../../app/support/devices.ts'
+import { Household, until } from '../../app/support/devices.ts'
 import { at } from '../../logic/replicated/commands.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
-import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -80,21 +78,6 @@ test('a joining device announces its format version', async () => {
       return (await formats(device))?.split(', ').sort().join() === all.join()
     })
   }
-})
-
-test('a host keeps canvases as attachments until its phone reads data notes, also after a restart', async () => {
-  const dir = await house.newDir()
-  let host = await house.start('Laptop', dir)
-  await holdDataNotes(host)
-  await house.stop(host)
-  host = await house.start('Laptop', dir)
-  expect((await host.status()).awaitedUpdate).toBeUndefined()
-  value(await host.files.put('Plan.canvas', [Buffer.from('{}')], wait))
-  expect((await host.status()).awaitedUpdate).toContain('updated on Old phone.')
-  expect(usesDataNotes((await host.member()).machine.state)).toBe(false)
-  await allowDataNotes(host)
-  await noteAt(host, 'Plan.canvas')
-  expect((await host.status()).awaitedUpdate).toBeUndefined()
 })
 
 test.each([1, 2])(

@@ -215,7 +215,7 @@ async function plantOthers(cast: Cast) {
   const [a, b] = cast.computers
   const card = { id: 'a', type: 'text', text: marker.canvas, x: 0, y: 0, width: 9, height: 9 }
   const text = JSON.stringify({ nodes: [card] })
-  await b.call('files/new-text', { kind: 'canvas', name: marker.canvasname, text, noteOnly: false })
+  await b.call('files/new-text', { kind: 'canvas', name: marker.canvasname, text })
   await importFolder(a, 'Vault', { [`${marker.importedpath}/Old.md`]: 'From the vault\n' })
   const linked = await create(b, marker.link)
   const named = await create(b, marker.linkedtitle)

@@ -25,7 +25,7 @@ async function planAndAgenda(on: Computer) {
 
 async function createCanvas(on: Computer, name: string, ...cards: object[]): Promise<string> {
   const text = canvasText(cards)
-  await on.call('files/new-text', { kind: 'canvas', name, notebook: null, text, noteOnly: true })
+  await on.call('files/new-text', { kind: 'canvas', name, notebook: null, text })
   await on.world.run(1_000)
   return idWith(on, `"${cards[0].id}"`)
 }

@@ -204,7 +204,7 @@ test('a card’s text is stored as a draft until a canvas that is an attachment 
   device,
 }) => {
   const card = { id: 'a', type: 'text', text: 'Tent', x: 0, y: 0, width: 200, height: 100 }
-  await device.setOlderPhone(true)
+  await device.holdConversion()
   await device.attach('Ideas.canvas', JSON.stringify({ nodes: [card], edges: [] }))
   await device.add({ body: 'Trip\n\n[[Ideas.canvas]]\n\nThe end.' })
   await page.goto(device.open)

@@ -8,7 +8,6 @@ import {
 import { handlers } from '../../../src-main/entry/operations/window-handlers.ts'
 import { ApiClient } from '../../../src-main/entry/serve/api-client.ts'
 import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
-import { dataNotesFormat, usesDataNotes } from '../../../src-main/logic/replicated/format.ts'
 import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
@@ -213,12 +212,15 @@ export class TestDevice {
     windows.close(id, 'elsewhere')
   }
 
-  /** With a phone of an earlier release, canvases and bases stay attachments. Call it before the first one is added. */
-  async setOlderPhone(isOlder: boolean): Promise<void> {
-    const { machine } = await this.api.member()
-    this.api.guests.listOutdated = () =>
-      isOlder ? [{ name: 'Phone', reads: dataNotesFormat - 1 }] : []
-    await until('the format is announced', () => usesDataNotes(machine.state) !== isOlder)
+  /** Keeps the canvases and bases that are added from now on attachments, as they are between a start on old data and their conversion. */
+  async holdConversion(): Promise<void> {
+    const { conversion } = (await this.api.member()).attachments
+    Object.assign(conversion, { isDue: () => false, willConvert: async () => false })
+  }
+
+  async releaseConversion(): Promise<void> {
+    const { conversion } = (await this.api.member()).attachments
+    for (const method of ['isDue', 'willConvert']) Reflect.deleteProperty(conversion, method)
   }
 
   /**
@@ -232,7 +234,7 @@ export class TestDevice {
     const becomesNote =
       kind !== null &&
       isReadableFile(path, decodeData(kind, Buffer.from(content))) &&
-      usesDataNotes((await this.api.member()).machine.state)
+      (await this.api.member()).attachments.conversion.isDue()
     if (becomesNote) this.wallTime = minutesAgo(24 * 60)
     const importing = await this.api.transfer.importing()
     value(await importing.files({ run: path, source: '' }, [{ path, bytes: Buffer.from(content) }]))

@@ -8,13 +8,8 @@ import { eventStream } from '../../../src-main/entry/serve/event-stream.ts'
 import { startServer } from '../../../src-main/entry/serve/server.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { canvasText, card, edge, fileCard } from '../../support/canvases.ts'
-import {
-  addDataNote,
-  allowDataNotes,
-  fileText,
-  holdDataNotes,
-  noteAt,
-} from '../../support/data-notes.ts'
+import { addDataNote, fileText, noteAt } from '../../support/data-notes.ts'
+import { holdConversionAcrossTests, releaseConversion } from '../../support/held-conversion.ts'
 import { checkResponse } from '../../support/openapi.ts'
 import { quire } from '../cli/support.ts'
 
@@ -138,21 +133,22 @@ beforeAll(async () => {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
+  holdConversionAcrossTests()
   await start()
-  await holdDataNotes(device)
   await stop()
   expect(await quire(['--data-dir', dir, 'import', folder])).toMatchObject({ code: 0 })
   await start()
   for (const { title, id } of await device.notes.all()) ids[title] = id
   asFiles = await releasedResults()
   expect(await counts('?dataNotes=true')).toEqual([3, 3, 3])
-  await allowDataNotes(device)
+  releaseConversion()
   for (const { path } of (await api('files')).files) {
     if (!path.endsWith('.png')) ids[path.split('/').at(-1)] = await noteAt(device, path)
   }
 }, 240_000)
 
 afterAll(async () => {
+  releaseConversion()
   await server.close()
   await house.close()
 })

@@ -8,7 +8,8 @@ import { errorOf, Household, textOf, until, value, wait } from '../../app/suppor
 import { linksOn, membersOn, run, versionsOf } from '../../app/support/operations.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { canvasText, fileCard } from '../../support/canvases.ts'
-import { fileText, holdDataNotes } from '../../support/data-notes.ts'
+import { fileText } from '../../support/data-notes.ts'
+import { holdConversion } from '../../support/held-conversion.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import fixture from './fixtures/version-1.json' with { type: 'json' }
 import { create, now, shown, undo } from './support.ts'
@@ -188,7 +189,7 @@ test.each([
   ['Linked.base', 'filters: file.hasLink("Trip")\n'],
 ])('a rename that would rewrite the attachment %s is refused [AS1]', async (path, text) => {
   const { disk, device, assistant } = await startOn()
-  await holdDataNotes(device)
+  holdConversion()
   const id = await create(device, 'Pack', { title: 'Trip' })
   value(await device.files.put(path, [Buffer.from(text)], wait, true))
   expect(errorOf(await linksOn(assistant).rename(id, 'Rome')).kind).toBe('not-now')

@@ -13,15 +13,16 @@ import { dataNotesFormat } from '../../../src-main/logic/replicated/format.ts'
 import { withDisk } from '../../../src-main/storage/host/node-disk.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
+import { nodeValues } from '../../support/canvases.ts'
 import {
   addDataNote,
   fileText,
-  holdDataNotes,
   lettered,
   noteAt,
   saveLettered,
   settledCanvases,
 } from '../../support/data-notes.ts'
+import { holdConversion } from '../../support/held-conversion.ts'
 import { unpack } from '../upgrade/fixture.ts'
 
 let house = new Household()
@@ -45,7 +46,7 @@ async function restoreTwice(device: Device, path: string, id: string) {
   // The switch follows the first data note in the background, and changes the digest too.
   await until(
     'the format is switched',
-    () => attachments.dataFiles.size === 0 || machine.state.format >= dataNotesFormat,
+    () => !attachments.conversion.isDue() || machine.state.format >= dataNotesFormat,
   )
   const digest = machine.state.digest.slice()
   value(await device.backup.restore(path, [id], { wait }))
@@ -71,7 +72,7 @@ test.each(['notes', 'attachments'])(
   async (form) => {
     const { path, id } = await releasedBackup()
     const device = await house.start('Laptop')
-    if (form === 'attachments') await holdDataNotes(device)
+    if (form === 'attachments') holdConversion()
     await saveLettered(device, 'Plan.canvas', 'abc', 'bcx')
     await settledCanvases(device)
     expect(await restoreTwice(device, path, id)).toEqual({
@@ -90,6 +91,22 @@ test.each(['notes', 'attachments'])(
     expect(await restoreTwice(device, path, loose.id)).toMatchObject({ 'Loose.canvas': 'l' })
   },
 )
+
+test('[P18] a canvas of 85a4073 stays beside an unreadable attachment with its name', async () => {
+  const { path, id } = await releasedBackup()
+  const device = await house.start('Laptop')
+  value(await device.files.put('Plan.canvas', [Buffer.from('{"nodes":[')], wait))
+  for (const _ of ['first', 'again']) {
+    value(await device.backup.restore(path, [id], { wait }))
+    await noteAt(device, 'Plan-2.canvas')
+    expect(nodeValues(await fileText(device, 'Plan-2.canvas'), 'text').toSorted()).toEqual([
+      ...'acy',
+    ])
+    expect(await fileText(device, 'Plan.canvas')).toBe('{"nodes":[')
+    expect(await textOf(device, id)).toBe('![[Plan-2.canvas]] ![[Books.base]] ![[Train.canvas]]\n')
+    expect((await device.member()).attachments.dataFiles.size).toBe(3)
+  }
+})
 
 test('a new backup restores a canvas as a note, and does not count it as one', async () => {
   const device = await house.start('Laptop')
@@ -119,11 +136,6 @@ test('a new backup restores a canvas as a note, and does not count it as one', a
   applied(await notesOn(device).trash(note, wait))
   value(await notesOn(device).purge(note, wait))
   expect(await restoreTwice(device, path, id)).toEqual({ 'Plan.canvas': 'ab' })
-
-  const older = await house.start('Desktop')
-  await holdDataNotes(older)
-  expect(await restoreTwice(older, path, id)).toEqual({ 'Plan.canvas': 'ab' })
-  expect((await older.member()).attachments.dataFiles.size).toBe(0)
 })
 
 test('[P18] a canvas from another group’s backup stays beside one that only has its name', async () => {

@@ -9,7 +9,8 @@ import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { until, value } from '../../app/support/devices.ts'
 import { linksOn } from '../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
-import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
+import { noteAt } from '../../support/data-notes.ts'
+import { holdConversion, releaseConversion } from '../../support/held-conversion.ts'
 import { cases, scaled } from '../../support/volume.ts'
 import { sha256, upload } from './exports.ts'
 import { filesOn, household, importVault } from './vault.ts'
@@ -19,7 +20,7 @@ const board = (ids: Iterable<string>) => canvasText([...ids].map((id) => card(id
 
 async function opened(context: Parameters<typeof household>[0], form = 'attachment') {
   const device = await household(context).start('Laptop')
-  if (form === 'attachment') await holdDataNotes(device)
+  if (form === 'attachment') holdConversion()
   const member = await device.member()
   const read = async (name: string) => {
     const file = await readText(member, `Vault/${name}`)
@@ -161,7 +162,7 @@ test('a canvas that was edited as an attachment and renamed as a note merges fro
   const name = 'Board.canvas'
   await bring(name, board('ab'))
   await save(name, board('abc'))
-  await allowDataNotes(device)
+  releaseConversion()
   value(await linksOn(device).rename(await noteAt(device, `Vault/${name}`), 'Plan'))
   expect(await bring(name, board('ab'))).toContain('keeps its newer version')
   expect(await bring(name, board('bd'))).toContain('were merged')

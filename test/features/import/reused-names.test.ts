@@ -8,12 +8,12 @@ import { linksOn, run } from '../../app/support/operations.ts'
 import { canvasText, card, fileCard, nodeValues } from '../../support/canvases.ts'
 import {
   fileText,
-  holdDataNotes,
   lettered,
   noteAt,
   saveLettered,
   settledCanvases,
 } from '../../support/data-notes.ts'
+import { holdConversion } from '../../support/held-conversion.ts'
 import { cases } from '../../support/volume.ts'
 import { type Files, hashesOn, sha256, zipOf } from './exports.ts'
 import { household, importVault, liveNotes, noteOn } from './vault.ts'
@@ -100,7 +100,7 @@ test('with the other device off, a canvas and the new one of its name stay two',
 
 test('a canvas that is still an attachment keeps its cards too', async (context) => {
   const device = await household(context).start('Laptop')
-  await holdDataNotes(device)
+  holdConversion()
   await bring(device, { Untitled: 'ab' })
   await cardsOn(device)
   const { attachments } = await device.member()
@@ -154,9 +154,6 @@ test('the preview counts the valid canvases and bases that will be notes', async
   await cardsOn(device)
   const counts = { notes: 1, attachments: 4 }
   expect(await preview(device)).toMatchObject({ ...counts, dataNotes: 2, notebooks: 1 })
-  const waiting = await house.start('Desktop')
-  await holdDataNotes(waiting)
-  expect(await preview(waiting)).toMatchObject({ ...counts, dataNotes: 0, notebooks: 0 })
 })
 
 /** How each kind of file holds its words, and how one is added to it in Quire. */

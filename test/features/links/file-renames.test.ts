@@ -5,13 +5,8 @@ import { afterEach, expect, test } from 'vitest'
 import { applied, errorOf, Household, textOf, value, wait } from '../../app/support/devices.ts'
 import { backupsOn, linksOn, run } from '../../app/support/operations.ts'
 import { canvasText, card, fileCard } from '../../support/canvases.ts'
-import {
-  addDataNote,
-  allowDataNotes,
-  fileText,
-  holdDataNotes,
-  noteAt,
-} from '../../support/data-notes.ts'
+import { addDataNote, fileText, noteAt } from '../../support/data-notes.ts'
+import { holdConversion, releaseConversion } from '../../support/held-conversion.ts'
 import { importVault } from '../import/vault.ts'
 
 const house = new Household()
@@ -46,10 +41,10 @@ const boardWith = (file: string) =>
   ])
 
 test.each([false, true])(
-  'links, cards and former paths follow each rename (older member: %s)',
+  'links, cards and former paths follow each rename (canvas not converted: %s)',
   async (isHeld) => {
     const device = await house.start('Laptop')
-    if (isHeld) await holdDataNotes(device)
+    if (isHeld) holdConversion()
     await put(device, 'a.png', 'Map')
     await (isHeld ? put : addDataNote)(device, 'Board.canvas', boardWith('a.png'))
     const id = await create(device, '![](a.png)')
@@ -65,7 +60,7 @@ test.each([false, true])(
         paths.map(() => ({ path: to })),
       )
       if (to === 'b.png')
-        await soon(() => inTable(device)).toEqual(isHeld ? ['Board.canvas', 'a.png', to] : [to])
+        await soon(() => inTable(device)).toEqual(isHeld ? ['Board.canvas', to] : [to])
     }
     expect((await put(device, 'b.png', 'New map')).path).toBe('Pics/d.png')
     for (const path of paths) expect(await fileText(device, path)).toBe('New map')
@@ -103,10 +98,10 @@ test('a taken or unusable name is refused, a former one is free, and a rename ca
 
 test('a canvas that was renamed as an attachment becomes one note', async () => {
   const device = await house.start('Laptop')
-  await holdDataNotes(device)
+  holdConversion()
   await put(device, 'Plan.canvas', canvasText([fileCard('a', 'Plan.canvas')]))
   value(await rename(device, 'Plan.canvas', 'Work/Board.canvas'))
-  await allowDataNotes(device)
+  releaseConversion()
   const note = await noteAt(device, 'Work/Board.canvas')
   expect(await listed(device)).toEqual(['Work/Board.canvas'])
   expect(await fileText(device, 'Plan.canvas')).toBe(

@@ -6,10 +6,13 @@ import { buffer } from 'node:stream/consumers'
 import { unzipSync } from 'fflate'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { nodeFileSystem } from '../../../src-main/features/mirror/file-system.ts'
+import { mirrorSource } from '../../../src-main/logic/matching/mirrored-files.ts'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { canvasText, card, fileCard, nodeValues } from '../../support/canvases.ts'
-import { allowDataNotes, fileText, holdDataNotes, noteAt } from '../../support/data-notes.ts'
+import { fileText, noteAt } from '../../support/data-notes.ts'
+import { holdConversion, releaseConversion } from '../../support/held-conversion.ts'
 import { filesOn, importVault } from '../import/vault.ts'
 
 let house: Household
@@ -66,11 +69,19 @@ async function mirrorNewFiles(device) {
   clock.hurry(speed)
 }
 
+/** Adds the folder's canvases and bases as attachments, which is how the mirror of an earlier release has left them. */
+async function mirrorAsAttachments(device) {
+  clock.hurry(1)
+  const { attachments } = await device.member()
+  for (const path of paths().filter(dataKindOfPath))
+    value(await attachments.put({ source: mirrorSource, path }, [fs.readFileSync(join(dir, path))]))
+  await mirrorNewFiles(device)
+}
+
 test('[I14] the conversion changes neither the folder nor the export, and each file still edits its note', async () => {
   const device = await alone()
-  await holdDataNotes(device)
-  write('Trip/Why?.canvas', `\ufeff${board('t')}\r\n`)
-  write('Broken.canvas', '{"nodes":[')
+  holdConversion()
+  for (const path of ['Trip/Why?.canvas', 'Broken.canvas']) write(path, '{"nodes":[')
   await put(device, 'Plan.canvas', board('a'))
   await put(device, 'Books.base', 'views: []\n')
   for (const notebook of ['Home', 'Work'])
@@ -81,6 +92,8 @@ test('[I14] the conversion changes neither the folder nor the export, and each f
       ),
     )
   await mirrorNewFiles(device)
+  write('Trip/Why?.canvas', `\ufeff${board('t')}\r\n`)
+  await soon(() => fileText(device, 'Mirror/Trip/Why?.canvas')).toContain(board('t'))
   fs.renameSync(join(dir, 'Trip'), join(dir, 'Japan'))
   await put(device, 'Plan.canvas', board('aq'))
   write('Seen.md', 'The move was scanned')
@@ -89,7 +102,7 @@ test('[I14] the conversion changes neither the folder nor the export, and each f
   expect(await dataFiles(device)).toEqual([])
   const before = [snapshot(), await exported(device)]
 
-  await allowDataNotes(device)
+  releaseConversion()
   for (const path of ['Plan.canvas', 'Books.base', 'Mirror/Trip/Why?.canvas'])
     await noteAt(device, path)
   await settled(device)
@@ -116,7 +129,7 @@ test('[I14] the conversion changes neither the folder nor the export, and each f
 
 test('[I14] files that changed while the mirror was off merge from the bases of their attachments', async () => {
   const device = await alone()
-  await holdDataNotes(device)
+  holdConversion()
   const names = ['Cut.canvas', 'Moved.canvas', 'Plan.canvas', 'Renamed.canvas']
   for (const [at, name] of names.entries()) await put(device, name, board(`${at}ab`))
   await mirror(device)
@@ -128,7 +141,7 @@ test('[I14] files that changed while the mirror was off merge from the bases of 
   fs.truncateSync(join(dir, 'Cut.canvas'), 250)
   write('Old/Moved.canvas', board('1bc'))
   fs.rmSync(join(dir, 'Moved.canvas'))
-  await allowDataNotes(device)
+  releaseConversion()
   const ids = await Promise.all(names.map((name) => noteAt(device, name)))
   const naming = { title: 'Route', isRenamed: true }
   value(await (await device.member()).links.renames.change([{ id: ids[3], naming }]))
@@ -190,20 +203,20 @@ test.each(['before', 'after'])(
 
 test('[I14] a folder that is renamed while its canvases are still attachments has each file once', async () => {
   const device = await alone()
-  await holdDataNotes(device)
+  holdConversion()
   const withEmpty = (folder: string) => ({
     [`${folder}/A/Untitled.canvas`]: '{}',
     [`${folder}/B/Untitled.canvas`]: '{}',
     ...vaultIn(folder),
   })
   for (const [path, text] of Object.entries(withEmpty('Trip'))) write(path, text)
-  await mirrorNewFiles(device)
+  await mirrorAsAttachments(device)
   value(await device.mirror.choose(null))
   fs.renameSync(join(dir, 'Trip'), join(dir, 'Italy'))
   const renamed = Object.entries(withEmpty('Italy'))
   for (const [path, text] of renamed) write(path, text)
   await mirror(device)
-  await allowDataNotes(device)
+  releaseConversion()
   await soon(() => dataFiles(device)).toHaveLength(4)
   await settled(device)
   expect(paths().map((path) => [path, read(path)])).toEqual(renamed)
@@ -212,9 +225,9 @@ test('[I14] a folder that is renamed while its canvases are still attachments ha
 
 test('[I14] canvases that become notes in the middle of a scan follow their renamed folder', async () => {
   const device = await alone()
-  await holdDataNotes(device)
+  holdConversion()
   for (const [path, text] of Object.entries(vaultIn('Trip'))) write(path, text)
-  await mirrorNewFiles(device)
+  await mirrorAsAttachments(device)
   value(await device.mirror.choose(null))
   fs.renameSync(join(dir, 'Trip'), join(dir, 'Italy'))
   const renamed = Object.entries(vaultIn('Italy'))
@@ -226,7 +239,7 @@ test('[I14] canvases that become notes in the middle of a scan follow their rena
   const listing = vi.spyOn(nodeFileSystem, 'list').mockImplementation(async (folder) => {
     // The second scan is the first that takes anything in.
     if (folder.endsWith('Italy') && ++scans === 2) {
-      await allowDataNotes(device)
+      releaseConversion()
       for (const file of converted)
         await until(
           'the bytes are gone',

@@ -11,7 +11,8 @@ import { Records } from '../../../src-main/features/mirror/records.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { membersOn, notesOn } from '../../app/support/operations.ts'
-import { allowDataNotes, holdDataNotes, noteAt } from '../../support/data-notes.ts'
+import { noteAt } from '../../support/data-notes.ts'
+import { holdConversion, releaseConversion } from '../../support/held-conversion.ts'
 import { bytesOf } from '../backup/support.ts'
 import { importVault } from '../import/vault.ts'
 
@@ -191,11 +192,11 @@ test.for(['note', 'attachment'])(
   async (form) => {
     const files = { 'Soup.md': 'Tomatoes', 'Books.base': 'views: []' }
     for (const [name, text] of Object.entries(files)) write(name, text)
-    if (form === 'attachment') await holdDataNotes(device)
+    if (form === 'attachment') holdConversion()
     const { id } = await importVault(device, files)
     if (form === 'note') await noteAt(device, 'Vault/Books.base')
     await start()
-    if (form === 'attachment') await allowDataNotes(device)
+    if (form === 'attachment') releaseConversion()
     const base = await noteAt(device, 'Vault/Books.base')
     // Events are batched, so the mirror may count as up to date before it hears of the conversion.
     await until('the mirror knows the note', () => device.mirror.hasFoundFile(base))

@@ -8,14 +8,17 @@ import { addressOf } from '../../../src-shared/files/file.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { canvasText, fileCard, nodeValues } from '../../support/canvases.ts'
 import {
-  allowDataNotes,
   fileText,
-  holdDataNotes,
   lettered,
   noteAt,
   saveLettered,
   settledCanvases,
 } from '../../support/data-notes.ts'
+import {
+  allowConversion,
+  holdConversion,
+  releaseConversion,
+} from '../../support/held-conversion.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -25,10 +28,9 @@ afterEach(async () => {
 
 type Form = 'note' | 'attachment'
 
-async function held(name: string, dir?: string): Promise<Device> {
-  const device = await house.start(name, dir)
-  await holdDataNotes(device)
-  return device
+function held(name: string, dir?: string): Promise<Device> {
+  holdConversion()
+  return house.start(name, dir)
 }
 
 async function save(device: Device, saves: Record<string, string>): Promise<void> {
@@ -38,8 +40,14 @@ async function save(device: Device, saves: Record<string, string>): Promise<void
 }
 
 async function become(device: Device, form: Form): Promise<void> {
-  if (form === 'note') await allowDataNotes(device)
+  if (form === 'note') allowConversion(await device.member())
   await settledCanvases(device)
+}
+
+/** The joiner converts from then on if the group does. */
+async function pairInto(home: Device, away: Device, theirs: Form): Promise<void> {
+  if (theirs === 'note') releaseConversion()
+  await house.pair(home, away, true)
 }
 
 async function mark(device: Device, path: string, as: 'trashed' | 'purged'): Promise<void> {
@@ -58,12 +66,11 @@ async function addFrom(
   return addressOf(value(await attachments.put({ source, path }, [Buffer.from(lettered(letters))])))
 }
 
-/** Leaves the device without a majority, so that its group never converts, and updates its phone. */
+/** Leaves the device without a majority, so that its group never converts. */
 async function strand(device: Device): Promise<void> {
   const other = await held('Lost')
   await house.pair(device, other)
   await house.settled([device, other])
-  await allowDataNotes(device)
   await house.stop(other)
   await until('there is no leader', async () => (await device.status()).cluster.leaderId === null)
 }
@@ -104,7 +111,7 @@ test.each(combinations)(
     await save(home, { 'Later.canvas': 'bcx', [imported]: 'bcx' })
     for (const path of ['Later.canvas', mirrored]) await saveLettered(away, path, 'acy')
 
-    await house.pair(home, away, true)
+    await pairInto(home, away, theirs)
     const expected = {
       'Same.canvas': 'ab',
       'Later.canvas': 'cxy',
@@ -122,7 +129,8 @@ test.each(combinations)(
     expect(await settledCanvases(away)).toEqual(expected)
     const { attachments } = await away.member()
     expect(attachments.at('Deleted.canvas').state).toBe('trashed')
-    expect(attachments.dataFiles.size).toBe(theirs === 'note' ? 10 : 0)
+    // Whatever has no counterpart arrives as a note, except an attachment whose name an attachment has.
+    expect(attachments.dataFiles.size).toBe(theirs === 'note' ? 10 : ours === 'note' ? 3 : 2)
   },
 )
 
@@ -148,6 +156,7 @@ test.each<Form>(['note', 'attachment'])(
     await house.stop(pair[1])
     const away = await house.start('Away', dirs[1])
     value(await away.group.recover('Away'))
+    allowConversion(await away.member())
     await noteAt(away, 'Plan.canvas')
     expect(await settledCanvases(away)).toMatchObject({ 'Plan.canvas': 'ac' })
     await save(away, { 'Plan.canvas': 'acy' })
@@ -158,7 +167,7 @@ test.each<Form>(['note', 'attachment'])(
     await become(home, theirs)
     await mark(home, 'Trashed.canvas', 'trashed')
 
-    await house.pair(home, away, true)
+    await pairInto(home, away, theirs)
     expect(await settledCanvases(away)).toEqual({ 'Plan.canvas': 'cxy', 'Same.canvas': 'ab' })
   },
 )
@@ -190,6 +199,7 @@ test.each<Form>(['note', 'attachment'])(
       held('Home'),
       house.start('Away', undefined, { mirror: folder }),
     ])
+    allowConversion(await away.member())
     writeFileSync(file, lettered('abc'))
     const imported = await addFrom(home, 'Vault', 'Plan.canvas', 'abc')
     await become(home, theirs)
@@ -201,7 +211,7 @@ test.each<Form>(['note', 'attachment'])(
     await save(away, { [own]: 'acy' })
     await until('the mirror has the edit', () => mirrored() === 'acy')
 
-    await house.pair(home, away, true)
+    await pairInto(home, away, theirs)
     await until(
       'the mirror has the merge',
       () => mirrored() === 'cxy' && away.mirror.status.isUpToDate,

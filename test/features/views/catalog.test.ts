@@ -6,7 +6,7 @@ import { restorableMax } from '../../../src-main/features/views/view-spec-rename
 import { DeskWindow } from '../../app/support/desk-window.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn, run } from '../../app/support/operations.ts'
-import { allowDataNotes, holdDataNotes } from '../../support/data-notes.ts'
+import { holdConversion, releaseConversion } from '../../support/held-conversion.ts'
 
 const house = new Household()
 afterEach(() => house.close())
@@ -125,7 +125,7 @@ test('the pages of a view add up to its rows, and change with a note', async () 
 
 async function withBases(filters: string, isHeld = false) {
   const started = await start()
-  if (isHeld) await holdDataNotes(started.device)
+  if (isHeld) holdConversion()
   const { device, create } = started
   const member = await device.member()
   const yaml = (now: string) => `# Mine\nfilters: ${now} # why\nviews:\n  - name: Work\n`
@@ -172,7 +172,7 @@ test('renames before and during the conversion of a base are made, and taken bac
   const { device, member, expectFilters } = await withBases('file.hasTag("t0")', true)
   const steps = [0, 1].map((at) => ({ what: 'tag', from: `t${at}`, to: `t${at + 1}` }))
   value(await run(device, 'names/rename', steps[0]))
-  await allowDataNotes(device)
+  releaseConversion()
   value(await run(device, 'names/rename', steps[1]))
   expect(member.attachments.dataFiles.size).toBe(1)
   await expectFilters('file.hasTag("t2")')

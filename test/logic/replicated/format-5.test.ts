@@ -9,7 +9,6 @@ import {
   decodeEntry,
   encodeCommand,
 } from '../../../src-main/logic/replicated/command-codec.ts'
-import { usesDataNotes } from '../../../src-main/logic/replicated/format.ts'
 import {
   finishReading,
   readRecord,
@@ -41,17 +40,4 @@ test('the stored entry and snapshot are what this app writes, and give the same 
 
 test('an entry of format 5 with any other content is malformed', () => {
   expect(decodeEntry(Uint8Array.of(5, 0)).error.kind).toBe('malformed')
-})
-
-test.each([
-  [1, [], false],
-  [1, [5], true],
-  [4, [5, 4], false],
-  [4, [5, undefined], false],
-  [5, [5, 4], true],
-])('in format %i, members that read %j use data notes: %s', (format, formats, isUsed) => {
-  const members = new Map(
-    formats.map((reads, at) => [`${at}`, { id: `${at}`, reads, removedAt: null }]),
-  )
-  expect(usesDataNotes({ format, members })).toBe(isUsed)
 })

@@ -64,7 +64,7 @@ export class Player {
         return desk.call('POST /v1/notes/{id}/restore', { id: pick(this.notes, action.note) })
       case 'create-canvas': {
         const text = canvasText([this.#newCard(action.line)])
-        const canvas = { kind: 'canvas', name: action.title, text, noteOnly: true }
+        const canvas = { kind: 'canvas', name: action.title, text }
         return this.canvases.push((await desk.call('files/new-text', canvas)).note)
       }
       case 'add-card':

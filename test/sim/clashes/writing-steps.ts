@@ -40,7 +40,7 @@ async function createCanvas(step: Step): Promise<void> {
   const notebook = draw.notebook()
   const text = canvasText([card(label, { text: labelLine(label) })])
   say(`creates the canvas ${label} (${joined(notebook, name)})`)
-  await computer.call('files/new-text', { kind: 'canvas', name, notebook, text, noteOnly: true })
+  await computer.call('files/new-text', { kind: 'canvas', name, notebook, text })
   ledger.saved.add(label)
   await linkToNew(step, label)
 }

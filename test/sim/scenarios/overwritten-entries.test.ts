@@ -26,7 +26,7 @@ async function atWork(options = {}) {
   const { world, laptop, home, work, ask, meet, status } = story
   await meet(laptop, work)
   const { id } = await ask(laptop.device.notes.create({ body: 'Diary\n' }, committed))
-  const board = { kind: 'canvas', name: 'Board', text: canvasOf('Plan'), noteOnly: true }
+  const board = { kind: 'canvas', name: 'Board', text: canvasOf('Plan') }
   const canvas = await ask(run(laptop.device, 'files/new-text', board, committed))
   await meet(laptop, home)
   await meet()

@@ -2,7 +2,6 @@ import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Arrivals } from '../../../core/cluster/arrivals.ts'
-import type { OutdatedGuest } from '../../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../../core/cluster/guest-peers.ts'
 import type { LocalMember } from '../../../core/cluster/local-member.ts'
 import type { MemberReports } from '../../../core/cluster/member-reports.ts'
@@ -54,6 +53,5 @@ export interface StatusParts {
   readonly derived: Pick<DerivedCache, 'backlog'>
   readonly attachments: Attachments
   readonly guests: Pick<GuestPeers, 'listTooOld'>
-  outdatedGuests(): readonly OutdatedGuest[]
   notices(): readonly string[]
 }

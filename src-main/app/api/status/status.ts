@@ -25,7 +25,6 @@ import {
   voterLimitOf,
 } from '../../../logic/replicated/members/table.ts'
 import { cleanName } from '../../../network/identity/name.ts'
-import { awaitedUpdate } from './awaited-update.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
 import { countCarried, sharingIds } from './sharing.ts'
 import type { StatusParts } from './status-parts.ts'
@@ -98,7 +97,6 @@ function statusOf(input: StatusInput): Status {
   const diagnostics = diagnosticsOf(member)
   const unindexedNotes = member.derived.backlog.roughSize
   const missingFiles = member.attachments.holders.countMissing()
-  const update = awaitedUpdate(member)
   const waitingChanges = waitingChangesOf(member)
   const { hardState } = basic ?? { hardState: { term: 0, commit: member.machine.index } }
   return {
@@ -127,7 +125,6 @@ function statusOf(input: StatusInput): Status {
     ...(input.upgrade ? textField('upgrade', upgradeMessage(input.upgrade)) : {}),
     ...(replacements.length > 0 && { replacements }),
     ...(waitingChanges.length > 0 && { waitingChanges }),
-    ...(update === null ? {} : textField('awaitedUpdate', update)),
     ...(unindexedNotes > 0 && { unindexedNotes }),
     ...(missingFiles > 0 && { missingFiles }),
     keptNotes: member.keptNotes.all,
@@ -159,7 +156,7 @@ function replacementsOf({ attachments, proposer }: StatusParts): readonly Waitin
   }
   for (const file of replacements.latest) {
     const path = addressOf(file)
-    lines.set(path, { path, ...textField('reason', replacements.reasonFor(file)) })
+    lines.set(path, { path, ...textField('reason', waitsForGroup(path)) })
   }
   return [...lines.values()]
 }
@@ -217,7 +214,6 @@ function groupView(input: GroupInput, pending: number): GroupView {
     })),
     leaderId: member.self.leaderId,
     isFileReplicating: member.attachments.isReplicating(away),
-    fileBlocker: member.attachments.pending.replacements.blocker,
     isCalledByUnknown: unknownCaller !== null && input.isQueuedKey?.(unknownCaller) !== true,
     isFileInDoubt: member.attachments.holders.isAnyUnreported,
     pending,

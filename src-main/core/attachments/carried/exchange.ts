@@ -36,7 +36,6 @@ interface Parts {
   readonly fetcher: { scheduleScan(): void }
 }
 
-/** Earlier releases answer `unknown-ask`. */
 export const offerRequest = 'files/offer'
 const offerTimeoutMs = 10_000
 /** Pause between two rounds of offers to one peer. */

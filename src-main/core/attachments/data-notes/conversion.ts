@@ -23,7 +23,7 @@ import {
   type Replacement,
 } from '../../../../src-shared/files/replacing.ts'
 import { dataNotesEntry } from '../../../logic/replicated/command-codec.ts'
-import { dataNotesFormat, membersBehind, usesDataNotes } from '../../../logic/replicated/format.ts'
+import { dataNotesFormat } from '../../../logic/replicated/format.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import type { AttachmentsPorts } from '../attachments-ports.ts'
 import { namesPerCommand } from '../pending/ports.ts'
@@ -68,16 +68,10 @@ export class Conversion implements Job {
     this.#parts.pending.scheduler.schedule(this)
   }
 
-  /**
-   * Whether the leader will convert this file, or has done so since the caller got the record. That includes a group that has yet to learn
-   * that this last device is updated.
-   */
+  /** Whether the leader will convert this file, or has done so since the caller got the record. */
   async willConvert(record: FileRecord): Promise<boolean> {
-    const { state, selfId, reads } = this.#ports
-    const isLast =
-      reads() >= dataNotesFormat &&
-      membersBehind(state(), dataNotesFormat).every(({ id }) => id === selfId)
-    if (!(isLast || usesDataNotes(state())) || originalPathOf(record.path) !== null) return false
+    const { state } = this.#ports
+    if (originalPathOf(record.path) !== null) return false
     if ((await this.#readValidText(record)) !== null) return true
     // The bytes go when the conversion ends.
     return (
@@ -121,20 +115,34 @@ export class Conversion implements Job {
   }
 
   async runRound(): Promise<void> {
-    const { state, isLeader, catchUp } = this.#ports
+    const { isLeader, catchUp } = this.#ports
     await this.#mergeReplacements()
-    if (!isLeader() || !usesDataNotes(state())) return
-    if (this.#parts.dataFiles.size > 0) await this.#switchFormat()
+    if (this.#needsSwitch) await this.#switchFormat()
+    if (!isLeader()) return
     // Wait until the old records of renamed files are purged, or they would become duplicate notes.
     if (this.#parts.pending.overlay.unchanged.paths.leftovers.length > 0) return
-    this.#records ??= [...state().files.values()].filter(
-      (record) => record.state !== 'purged' && dataKindOfPath(record.path) !== null,
-    )
-    const due = await this.#selectDue(this.#records)
+    const due = await this.#selectDue(this.#committedRecords)
     if (due.length === 0 || !(await catchUp())) return
     for (let at = 0; at < due.length && isLeader(); at += namesPerCommand) {
       await Promise.all(due.slice(at, at + namesPerCommand).map((record) => this.#convert(record)))
     }
+  }
+
+  get #committedRecords(): readonly FileRecord[] {
+    this.#records ??= [...this.#ports.state().files.values()].filter(
+      (record) => record.state !== 'purged' && dataKindOfPath(record.path) !== null,
+    )
+    return this.#records
+  }
+
+  /**
+   * Any member proposes the switch, not only the leader: until then, a leader of 0.8.0 converts nothing while the member table lists a
+   * device that has yet to announce format 5.
+   */
+  get #needsSwitch(): boolean {
+    const { state, mayPropose } = this.#ports
+    if (state().format >= dataNotesFormat || !mayPropose()) return false
+    return this.#parts.dataFiles.size > 0 || this.#committedRecords.length > 0
   }
 
   /** Selects the files to convert, and the former contents whose note has been purged. */
@@ -160,11 +168,11 @@ export class Conversion implements Job {
     return ids.some((id) => (purged.get(id)?.index ?? 0) > changedAt)
   }
 
-  /** Commits the switch to the format with data notes. From that entry on, no device of an earlier release can join. */
+  /** Commits the switch to the format with data notes. */
   async #switchFormat(): Promise<boolean> {
     const { state, conditions, propose } = this.#ports
     const isSwitched = (): boolean => state().format >= dataNotesFormat
-    if (!isSwitched() && usesDataNotes(state())) propose(dataNotesEntry())
+    if (!isSwitched()) propose(dataNotesEntry())
     return conditions.until(isSwitched, proposeAgainMs)
   }
 

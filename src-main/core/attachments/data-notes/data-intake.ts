@@ -27,7 +27,6 @@ import { causeOf, TextError } from '../../../../src-shared/i18n/fields.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
 import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import type { Creation } from '../../../logic/edits/opening.ts'
-import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Documents } from '../../notes/documents/documents.ts'
 import type { ApiError } from '../../requests/errors.ts'
@@ -103,7 +102,7 @@ export class DataIntake {
    */
   async takeIn(incoming: IncomingFile, overwrites = false): Promise<NamedFile | null> {
     const { file, text } = incoming
-    const { machine, attachments } = this.#group
+    const { attachments } = this.#group
     const found = await this.#counterparts.find(incoming)
     const isUsable = text !== null && (isDataFile(file) || isReadableFile(file.path, text))
     if (found !== null) {
@@ -117,8 +116,7 @@ export class DataIntake {
       return attachments.dataFiles.of(found.file.note ?? '') ?? found.file
     }
     if (!isUsable) return null
-    if (!usesDataNotes(machine.state)) return isDataFile(file) ? this.attach(file, text) : null
-    return isDataFile(file) || this.#isAttachment(file) ? null : this.#create(incoming, text)
+    return isDataFile(file) || this.#isAttachment(file) ? null : this.create(incoming, text)
   }
 
   /** Gives an incoming note another id if the group has its own note under that one, and a numbered name if its path is taken. */
@@ -136,18 +134,14 @@ export class DataIntake {
     return { id: freeId, note: this.#renamed(note, file, path), file: { ...file, path } }
   }
 
+  /** The file's path if that is free. Otherwise one with a number, which no other incoming file has. */
   #freePathFor(file: FileRecord): string {
     const isTaken = (path: string): boolean => {
       const other = this.#group.attachments.at(addressOf({ ...file, path }))
       if (other?.state !== 'active' || this.#counterparts.isBrought(other.note ?? '')) return false
       return fileKey(other) === fileKey({ ...file, path }) // A former path is free.
     }
-    return file.state === 'active' ? this.#numberedPath(file, isTaken) : file.path
-  }
-
-  /** The file's path if that is free. Otherwise one with a number, which no other incoming file has. */
-  #numberedPath(file: NamedFile, isTaken: (path: string) => boolean): string {
-    if (!isTaken(file.path)) return file.path
+    if (file.state !== 'active' || !isTaken(file.path)) return file.path
     const isAvoided = (path: string): boolean =>
       isTaken(path) || this.#rules.hasName(fileKey({ ...file, path }))
     return freePathBeside(file.path, fileNameOf(file.path), isAvoided)
@@ -201,23 +195,8 @@ export class DataIntake {
     )
   }
 
-  /** Adds the text as an attachment, for a group with an older member. */
-  attach(note: FileRecord, text: string): Promise<NamedFile> {
-    const { naming, pending } = this.#group.attachments
-    return this.#withStored(note, text, async (file) => {
-      const isFree = naming.statusOf(file) === 'free'
-      if (isFree) await naming.assignAll([file])
-      const path = this.#numberedPath(file, (tried) =>
-        ['taken', 'trashed'].includes(naming.statusOf({ ...file, path: tried })),
-      )
-      const named = isFree ? file : await naming.name({ ...file, path })
-      if (note.state === 'trashed') await pending.trash.add([named])
-      return named
-    })
-  }
-
-  /** Creates the note directly. If it were added as an attachment, the leader could convert a trashed file before it is back in Trash. */
-  async #create(incoming: IncomingFile, text: string): Promise<NamedFile> {
+  /** Creates the note for an incoming attachment. If that were added as it is, the leader could convert a trashed file before it is back in Trash. */
+  async create(incoming: IncomingFile, text: string): Promise<NamedFile> {
     const { documents, attachments, clock, selfId } = this.#group
     const { file } = incoming
     const creation = creationOf(dataKindOfPath(file.path) as DataKind, file, text)

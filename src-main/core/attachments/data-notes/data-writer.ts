@@ -20,7 +20,6 @@ import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { shownNoteOf } from '../../../logic/edits/document.ts'
 import { encodeCommand, inFormat2 } from '../../../logic/replicated/command-codec.ts'
-import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { pushUnchecked } from '../../notes/writes/based-edit.ts'
 import type { Edit } from '../../notes/writes/planned-edit.ts'
 import type { Written } from '../../notes/writes/write-requests.ts'
@@ -124,9 +123,9 @@ export class DataWriter {
    * the file has to become an attachment first.
    */
   async createWithoutLeader(file: NamedFile, modifiedAt?: string): Promise<boolean> {
-    const { documents, mayPropose, state, writes } = this.#ports
+    const { documents, mayPropose, writes } = this.#ports
     const kind = dataKindOfPath(file.path)
-    if (kind === null || mayPropose() || !usesDataNotes(state())) return false
+    if (kind === null || mayPropose()) return false
     const text = originalPathOf(file.path) === null ? await this.readText(file) : null
     if (!isReadableFile(file.path, text)) return false
     const dates = modifiedAt === undefined ? {} : { createdAt: modifiedAt, updatedAt: modifiedAt }

@@ -9,6 +9,7 @@ import type { Text } from '../../../../src-shared/i18n/fields.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { type DataFiles, isDataFile } from '../data-notes/data-files.ts'
 import { isMarked } from '../data-notes/merge-marks.ts'
+import { waitsForGroup } from '../errors.ts'
 import { FormerPaths } from '../former-paths.ts'
 import type { Naming } from './naming.ts'
 import type { PendingTrash } from './pending-trash.ts'
@@ -128,7 +129,7 @@ export class FileLookup {
   pendingReplacement(address: string): { readonly hash: string; readonly reason: Text } | null {
     const { replacements } = this.#stores
     const record = replacements.latestAt(foldCase(address))
-    return record && { hash: record.hash, reason: replacements.reasonFor(record) }
+    return record && { hash: record.hash, reason: waitsForGroup(addressOf(record)) }
   }
 
   /** Whether the group has the file as this device shows it. */

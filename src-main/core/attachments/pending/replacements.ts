@@ -21,10 +21,7 @@ import {
   type Replacement,
   replaceCommand,
 } from '../../../../src-shared/files/replacing.ts'
-import type { Text } from '../../../../src-shared/i18n/fields.ts'
 import { encodeReplace } from '../../../logic/replicated/command-codec.ts'
-import { membersBehind } from '../../../logic/replicated/format.ts'
-import { waitsForGroup, waitsForUpdate } from '../errors.ts'
 import { pendingRecordOf } from '../file-commands.ts'
 import { type BasedFile, mayMerge, mergeAndStore } from '../merged-contents.ts'
 import { DurableQueue } from './durable-queue.ts'
@@ -52,8 +49,6 @@ export class Replacements implements Store {
   /** By `fileKey`, oldest first. No queue is empty. */
   readonly #byName = new Map<string, Pending[]>()
   #lastTimestampMs = 0
-  /** The outdated members at the last tick, to notice when `blocker` changes. */
-  #lastOutdated = ''
   #hasReplayed = false
 
   constructor(ports: StorePorts) {
@@ -68,10 +63,6 @@ export class Replacements implements Store {
   /** The number of files. */
   get size(): number {
     return this.#byName.size
-  }
-
-  get isStalled(): boolean {
-    return this.outdated.length > 0
   }
 
   /** A pending replacement may need its base for a merge. */
@@ -108,25 +99,6 @@ export class Replacements implements Store {
       assigned.add(fileKey(copy))
       return copy
     })
-  }
-
-  /** The names of the other members that must be updated before anything can be replaced. */
-  get outdated(): readonly string[] {
-    const behind = membersBehind(this.#ports.state(), 3)
-    return behind.filter(({ id }) => id !== this.#ports.selfId).map(({ name }) => name)
-  }
-
-  /** The message that asks the user to update other devices, if a replacement is waiting for that. */
-  get blocker(): Text | null {
-    const [first] = this.latest
-    return first === undefined || this.outdated.length === 0 ? null : this.reasonFor(first)
-  }
-
-  /** Why this file's new content is only on this device. */
-  reasonFor(file: NamedFile): Text {
-    const { outdated } = this
-    const path = addressOf(file)
-    return outdated.length > 0 ? waitsForUpdate(path, outdated) : waitsForGroup(path)
   }
 
   /** Resolves when the replacement is durable on this device. The bytes must be stored already. */
@@ -170,17 +142,13 @@ export class Replacements implements Store {
   }
 
   tick(keys: Iterable<string> = this.#byName.keys()): void {
-    const { applied, savedCommit, updated } = this.#ports
+    const { applied, savedCommit } = this.#ports
     this.#stored.sweep()
     // Wait for the replay at start, during which the table is outdated. This is checked only once: later, the saved commit is ahead
     // whenever several entries commit together, and an applied replacement must not be listed as pending meanwhile.
     this.#hasReplayed ||= applied() >= savedCommit()
     if (this.size === 0 || !this.#hasReplayed) return
     for (const key of keys) this.#advance(key, this.#byName.get(key) ?? [])
-    const outdated = this.outdated.join('\n')
-    if (outdated === this.#lastOutdated) return
-    this.#lastOutdated = outdated
-    updated({ kind: 'files', files: [] }) // `blocker` has changed.
   }
 
   /** Retires the applied replacements of one name, and then proposes or merges the next. */
@@ -201,7 +169,7 @@ export class Replacements implements Store {
     }
     const [head] = queue
     if (head === undefined || clock.now() - head.proposedAt < proposeAgainMs) return
-    if (!mayPropose() || membersBehind(state(), 3).length > 0 || isNamePending(key)) return
+    if (!mayPropose() || isNamePending(key)) return
     if (this.#ports.parts.dataFiles.at(key)) return // `Conversion` merges it into that note.
     if (this.#ports.formerlyAt(key)) return // `FileRenames` gives it the new path.
     head.proposedAt = clock.now()

@@ -15,7 +15,7 @@ import {
 } from '../../../../src-shared/ipc/schemas.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
-import { needsDataNotes, noSuchFile } from '../../../core/attachments/errors.ts'
+import { noSuchFile } from '../../../core/attachments/errors.ts'
 import {
   addText,
   listOpenable,
@@ -28,7 +28,6 @@ import type { ListFiles } from '../../../features/files/file-api.ts'
 import { homeIn, linkToPage, suggestFiles } from '../../../features/files/link-names.ts'
 import { findQuotes } from '../../../features/links/file-quotes.ts'
 import { stateFrom } from '../../../logic/replicated/files/codec.ts'
-import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { call, fallible, guest, nothing, route } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
@@ -82,7 +81,6 @@ const newDataFile = z.strictObject({
   name: string.max(filePathLengthMax),
   text: string.max(canvasLengthMax),
   notebook: someFields.notebook,
-  noteOnly: z.boolean(),
 })
 const linkingNote = parameter({ type: 'string' }, (id, name) =>
   id === null || isNoteId(id) ? id : invalid(name, 'the id of a note'),
@@ -179,13 +177,10 @@ export const fileOperations = [
   guest.fallible('files/replace-text', newText, async (text, device) =>
     replaceText(await device.member(), text),
   ),
-  // Adds a canvas or a view spec. `note` is null if it is an attachment, because a member is too old; `noteOnly` refuses that.
-  guest.fallible('files/new-text', newDataFile, async ({ noteOnly, ...file }, device) => {
-    const member = await device.member()
-    return noteOnly && !usesDataNotes(member.machine.state)
-      ? fail(needsDataNotes)
-      : addText(member, file)
-  }),
+  // Adds a canvas or a view spec.
+  guest.fallible('files/new-text', newDataFile, async (file, device) =>
+    addText(await device.member(), file),
+  ),
   // Resolves each link to a file, in order; null where there is none.
   guest.call('files/look', noteLinks, ({ note, links }, { files }) =>
     files.resolveLinks(note, links),

@@ -17,7 +17,6 @@ import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import { UndoTable } from '../../../core/undoing/undo-table.ts'
-import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { DiskScratch } from '../containers/scratch.ts'
 import type { ImportItem, InputFile } from '../importer.ts'
@@ -171,12 +170,11 @@ export class Importing {
       text: (id) => textOf(member, id),
     })
     this.#undoable.add(id, { member, undo })
-    const newDataNotes = usesDataNotes(member.machine.state) ? dataFiles.length : 0
     const changedDataNotes = new Set([...dataUpdates.map(({ id }) => id), ...dataNotes.moved]).size
     return ok({
       ...report,
       ...describe(opened),
-      ...(newDataNotes > 0 && { newDataNotes }),
+      ...(dataFiles.length > 0 && { newDataNotes: dataFiles.length }),
       ...(changedDataNotes > 0 && { changedDataNotes }),
       id,
       isCancelled: control.isCancelled,
@@ -200,7 +198,7 @@ export class Importing {
       warnings = [],
     } = (await importAll(member.value, opened, ports, control, false)).report
     const notes = [...files.created, ...files.changed, ...files.unchanged]
-    const dataNotes = usesDataNotes(member.value.machine.state) ? previewed.dataPaths : []
+    const dataNotes = previewed.dataPaths
     const folders = [...notes, ...dataNotes].map(folderOf)
     return ok({
       ...describe(opened),
@@ -259,7 +257,6 @@ export class Importing {
       text: (id) => textOf(member, id),
       document: (id) => historyView.document(id),
       frames: (id) => historyView.whole(id).then(() => member.history.frames(id)),
-      usesDataNotes: () => usesDataNotes(member.machine.state),
       revisionOf: (id, text) => historyView.revisionOf(id, text),
       version: async (id, rev) => {
         const version = await historyView.version(id, rev)

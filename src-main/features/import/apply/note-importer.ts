@@ -57,8 +57,6 @@ export interface ImporterPorts extends CopyPorts, DecodingPorts {
   readonly dataNotes?: Pick<DataNotePlaces, 'hasNotes' | 'place'>
   readonly control?: ImportControl
   readonly isUserTyping?: () => boolean
-  /** Whether canvases and view specs are notes in this group. */
-  usesDataNotes(): boolean
 }
 
 /** A file that has not passed the reader is Markdown, which is decoded here. */
@@ -306,7 +304,7 @@ export class NoteImporter {
     const named = exported ?? { source: source ?? this.#source, path }
     const stored = await files.store({ ...given, path }, named)
     if (!stored.ok) return report.reject(path, stored.error)
-    if (exported?.entry?.copy && this.#ports.usesDataNotes()) {
+    if (exported?.entry?.copy) {
       const { entry, source } = exported
       const note = await files.asDataNote(stored.value, exported)
       if (note !== null) {

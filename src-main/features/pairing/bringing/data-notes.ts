@@ -23,7 +23,6 @@ import {
   type VersionPorts,
 } from '../../../core/attachments/data-notes/file-versions.ts'
 import { isMarked } from '../../../core/attachments/data-notes/merge-marks.ts'
-import { usesDataNotes } from '../../../logic/replicated/format.ts'
 import { loadedNote } from '../../../logic/replicated/state.ts'
 import { historyOf } from '../../../storage/history-files/note-history.ts'
 import { addMissingMetadata } from './apply.ts'
@@ -150,8 +149,8 @@ export class DataNotes {
     const note = this.#notes.get(this.#files.at(fileKey(file))?.note ?? '')
     // The old group was converting the file, and its note already has this content.
     if (note !== undefined && isMarked(note.fields, file)) return true
-    const { machine, attachments } = this.#join.to
-    if (note?.trashed === false && file.state === 'active' && usesDataNotes(machine.state)) {
+    const { attachments } = this.#join.to
+    if (note?.trashed === false && file.state === 'active') {
       await attachments.naming.assignAll([named]) // the leader merges it into that note
       return true
     }

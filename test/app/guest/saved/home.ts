@@ -4,7 +4,6 @@ import { Readable } from 'node:stream'
 import { onTestFinished } from 'vitest'
 import type { Device } from '../../../../src-main/app/device/open-device.ts'
 import type { DialPorts } from '../../../../src-main/features/guests/host-socket.ts'
-import { usesDataNotes } from '../../../../src-main/logic/replicated/format.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
 import {
   confirmPhone,
@@ -85,11 +84,8 @@ export class Home {
     return () => this.house.start('Laptop', copy, servingPhones())
   }
 
-  async newDevice(options = {}): Promise<Device> {
-    const device = await this.house.start('New', undefined, options)
-    const { machine } = await device.member()
-    await until('its format is announced', () => usesDataNotes(machine.state))
-    return device
+  newDevice(options = {}): Promise<Device> {
+    return this.house.start('New', undefined, options)
   }
 }
 

@@ -83,10 +83,10 @@ test('after a failed fsync a device confirms nothing more', async () => {
   expect((await offer(b, additions(1))).ok).toBe(false)
 })
 
-test('beside an earlier release the author keeps its file, rarely retries the offer, and commits it itself', async () => {
+test('beside a peer that fails its offers, the author keeps its file, rarely retries the offer, and commits it itself', async () => {
   const world = await World.of(2)
   const [a, b] = world.devices
-  b.isOld = true
+  b.failsRequests = true
   const name = await a.attach('soup.png', 'soup')
   await world.meet([a, b], 10)
   expect(world.requests.filter((request) => request.name === offerRequest)).toHaveLength(2)

@@ -157,8 +157,7 @@ export class CarryingDevice {
   documents: readonly Document[] = []
   hasLeader = false
   catchUpBy: 'entries' | 'snapshot' = 'entries'
-  /** It runs an earlier release. */
-  isOld = false
+  failsRequests = false
 
   constructor(world: World, id: string, state: NotesState) {
     this.#world = world
@@ -178,7 +177,7 @@ export class CarryingDevice {
       const other = met().find(({ id }) => id === to)
       world.requests.push({ name, body })
       if (other === undefined) return fail({ kind: 'unreachable' })
-      const known = other.isOld ? `unknown ${name}` : name
+      const known = other.failsRequests ? `unknown ${name}` : name
       const reply = await other.peers.handleFromPeer(this.id, known, body)
       return reply.ok ? reply : fail({ kind: 'rejected', error: reply.error })
     }

@@ -13,23 +13,16 @@ import {
   mergeMarksMax,
 } from '../../../../src-main/core/attachments/data-notes/merge-marks.ts'
 import { addText, replaceText } from '../../../../src-main/core/attachments/text-files.ts'
-import {
-  commandVersion,
-  encodeReplace,
-} from '../../../../src-main/logic/replicated/command-codec.ts'
+import { encodeReplace } from '../../../../src-main/logic/replicated/command-codec.ts'
 import { replaceCommand } from '../../../../src-shared/files/replacing.ts'
 import { withField } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
 import { linksOn, notesOn } from '../../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../../support/canvases.ts'
-import {
-  addDataNote,
-  allowDataNotes,
-  fileText,
-  holdDataNotes,
-  noteAt,
-} from '../../../support/data-notes.ts'
+import { addDataNote, fileText, noteAt } from '../../../support/data-notes.ts'
+import { holdConversion, releaseConversion } from '../../../support/held-conversion.ts'
+import { fileOf, World } from '../carried/world.ts'
 
 const household = new Household()
 afterEach(() => household.close())
@@ -86,6 +79,17 @@ test('a file becomes a note with its name, folder and bytes, under an id that ne
   ])
 })
 
+test('a follower switches the format for the first canvas, whatever the members have announced', async () => {
+  const world = await World.of(2)
+  const [follower] = world.devices
+  world.add(fileOf('map.png', 'Map'))
+  await world.reachGroup([follower])
+  expect(world.state.format).toBe(1)
+  world.add(fileOf(path, board('a')))
+  await world.reachGroup([follower])
+  expect(world.state.format).toBe(5)
+})
+
 test('a file that is invalid, not UTF-8 or too large stays an attachment', async () => {
   const device = await household.start('Laptop')
   await put(device, '{"nodes":[', 'Cut.canvas')
@@ -99,9 +103,9 @@ test('a file that is invalid, not UTF-8 or too large stays an attachment', async
   expect(await filesOf(device)).toHaveLength(7)
 })
 
-test('files wait for the last member; then Trash and former contents stay, and go with a permanent deletion', async () => {
+test('Trash and former contents outlast the conversion, and go with a permanent deletion', async () => {
   const device = await household.start('Laptop')
-  await holdDataNotes(device)
+  holdConversion()
   for (const ids of ['a', 'ab']) await put(device, board(ids))
   await put(device, 'views: []', 'Old.base')
   value(await device.files.mark('Old.base', 'trashed'))
@@ -109,7 +113,7 @@ test('files wait for the last member; then Trash and former contents stay, and g
   const before = await filesOf(device)
   expect([before.length, machine.state.notes.size]).toEqual([3, 0])
 
-  await allowDataNotes(device)
+  releaseConversion()
   const id = await noteAt(device, path)
   await noteAt(device, 'Old.base')
   expect(await filesOf(device)).toEqual(before)
@@ -210,9 +214,6 @@ test('200 saves of 30 KB leave no deleted file and no content', async () => {
 test('a canvas that is made offline keeps its name', async () => {
   const [laptop, desktop] = await household.group('Laptop', 'Desktop')
   const member = await laptop.member()
-  await until('both have announced their format', () =>
-    [...member.machine.state.members.values()].every(({ reads }) => reads === commandVersion),
-  )
   await household.stop(desktop)
   await until('nobody leads', () => member.self.leaderId === null)
   const add = async () =>
@@ -250,7 +251,7 @@ test('pending replacements merge from their base, up to the last readable one', 
 
 test('a replacement that is committed during the conversion merges from the converted text', async () => {
   const device = await household.start('Laptop')
-  await holdDataNotes(device)
+  holdConversion()
   await put(device, board('ab'))
   const { attachments, machine, replica, selfId } = await device.member()
   const [record] = machine.state.files.values()
@@ -264,7 +265,7 @@ test('a replacement that is committed during the conversion merges from the conv
     baseHash: record.hash,
   }
   value(replica.propose(encodeReplace(replaceCommand(machine.state.files, late))))
-  await allowDataNotes(device)
+  releaseConversion()
   await noteAt(device, path)
   expect(await cardsOn(device)).toBe('bcd')
 })

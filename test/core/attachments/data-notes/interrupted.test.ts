@@ -10,11 +10,11 @@ import { value } from '../../../app/support/devices.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
 import { Home } from '../../../sim/guests/home.ts'
 import { canvasText, card, nodeValues } from '../../../support/canvases.ts'
+import { holdConversion, releaseConversion } from '../../../support/held-conversion.ts'
 import { firstSeed, runCount, seedRange } from '../../../support/volume.ts'
 
 const runs = runCount(4)
 const path = 'Plan.canvas'
-const oldPhone = '4004'
 const never = Number.POSITIVE_INFINITY
 
 class World extends Home {
@@ -22,12 +22,11 @@ class World extends Home {
   readonly cards = new Map<string, string>()
   #count = 0
 
-  /** A group whose canvas is an attachment, because a phone is not updated. */
+  /** A group whose canvas is still an attachment. */
   static async before(seed: number, devices: number): Promise<World> {
     const world = new World(seed)
     await world.waitFor(() => world.mayPropose())
-    await world.done(world.guests.admit(oldPhone, 'Old phone'))
-    await world.done(world.guests.recordFormat(oldPhone, 4))
+    holdConversion()
     await world.run(1_500)
     const { attachments } = await world.computer()
     value(await world.done(attachments.put({ source: '', path }, [Buffer.from(canvasText([]))])))
@@ -42,9 +41,9 @@ class World extends Home {
     super.crash(machine, restartMs)
   }
 
-  async update(): Promise<void> {
+  async convert(): Promise<void> {
     await this.waitFor(async () => (await this.computer()) !== null)
-    await this.done(this.guests.recordFormat(oldPhone, 5))
+    releaseConversion()
   }
 
   /** Adds a card, and changes a digit in one of this device's cards or deletes it. */
@@ -111,7 +110,7 @@ async function killAtSome(killAt: (point: number) => Promise<number>): Promise<v
 async function alone(world: World) {
   await world.edit(world.host)
   await world.run(500)
-  await world.update()
+  await world.convert()
   return world.host
 }
 
@@ -122,7 +121,7 @@ async function returning(world: World) {
   await world.run(2_000)
   world.wires.isolate(away.host)
   for (let count = 0; count < 3; count++) await world.edit(away)
-  await world.update()
+  await world.convert()
   await world.run(8_000)
   await world.edit(world.host)
   world.wires.heal()
@@ -155,9 +154,9 @@ test.each([...overtakingSeeds, twoLeadersSeed, ...seeds])(
   async (seed) => {
     const world = await World.before(seed, 3)
     const { dice, machines, wires } = world
-    const updateAt = 2 + dice.below(8)
+    const convertAt = 2 + dice.below(8)
     for (let step = 0; step < 20; step++) {
-      if (step === updateAt) await world.update()
+      if (step === convertAt) await world.convert()
       const accident = dice.below(10)
       if (accident === 0) wires.isolate(dice.pick(machines).host)
       if (accident === 1) wires.heal()

@@ -5,20 +5,16 @@ import { value } from '../../../app/support/devices.ts'
 import { changesOn, listOn, restoreOn } from '../../../features/history/past/support.ts'
 import { blank, Home, id, now } from '../../../sim/guests/home.ts'
 import { canvasText, card, fileCard } from '../../../support/canvases.ts'
+import { holdConversion, releaseConversion } from '../../../support/held-conversion.ts'
 // The device loads this on demand. That takes real time, in which any simulated deadline could pass.
 import '../../../../src-main/features/history/past/past.ts'
 
-const oldPhone = '4004'
-
 class World extends Home {
-  /** With `hasOldPhone`, canvases and bases stay attachments. */
-  static async of(devices: number, hasOldPhone = false): Promise<World> {
+  /** With `isHeld`, canvases and bases stay attachments. */
+  static async of(devices: number, isHeld = false): Promise<World> {
     const world = new World(1)
     await world.waitFor(() => world.mayPropose())
-    if (hasOldPhone) {
-      await world.done(world.guests.admit(oldPhone, 'Old phone'))
-      await world.done(world.guests.recordFormat(oldPhone, 4))
-    }
+    if (isHeld) holdConversion()
     await world.run(1_500)
     for (let count = 1; count < devices; count++)
       await world.join(world.host, await world.addComputer())
@@ -64,7 +60,7 @@ test.each(['note', 'attachment'])(
   },
 )
 
-test('[H16] going back to before the update leaves canvases and bases alone, and says so', async () => {
+test('[H16] going back to before the conversion leaves canvases and bases alone, and says so', async () => {
   const world = await World.of(1, true)
   const { host } = world
   const { machine, attachments, writes } = await world.computer()
@@ -73,7 +69,7 @@ test('[H16] going back to before the update leaves canvases and bases alone, and
   value(await world.done(writes().create({ ...blank, body: 'Before' }, now, id)))
   await world.run(2_000)
   const before = machine.index
-  await world.done(world.guests.recordFormat(oldPhone, 5))
+  releaseConversion()
   await world.run(3_000)
   const converted = [...attachments.dataFiles.records()].map(({ note }) => note)
   const justBefore = Math.min(...converted.map((note) => machine.state.notes.get(note).index)) - 1

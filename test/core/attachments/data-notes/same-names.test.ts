@@ -7,9 +7,12 @@ import { homeOf } from '../../../../src-shared/files/links.ts'
 import { value } from '../../../app/support/devices.ts'
 import { blank, Home, now } from '../../../sim/guests/home.ts'
 import { canvasText, card } from '../../../support/canvases.ts'
+import {
+  allowConversion,
+  holdConversion,
+  releaseConversion,
+} from '../../../support/held-conversion.ts'
 import { seedRange } from '../../../support/volume.ts'
-
-const oldPhone = '4004'
 
 /** Each mark is a card or a formula. Without any, it is the text of a new file, in the language of its name. */
 function textWith(path: string, marks: readonly string[]): string {
@@ -32,22 +35,19 @@ class World extends Home {
     return { world, home: world.host, away: await world.addComputer() }
   }
 
-  /** Its canvases and bases stay attachments while its phone reads format 4. */
-  async setPhoneFormat(machine, format: number): Promise<void> {
-    const { guests } = machine.device
-    if (format === 4) await this.done(guests.admit(oldPhone, 'Old phone'))
-    await this.done(guests.recordFormat(oldPhone, format))
+  /** Its group converts canvases and bases, while those of the others stay attachments. */
+  async allowConversion(machine): Promise<void> {
+    allowConversion(await this.memberOf(machine))
     await this.run(2_000)
   }
 
-  /** Its phone is updated only after it has lost its majority, so it brings attachments. */
+  /** Takes its majority away, so that it brings attachments. */
   async strand(machine): Promise<void> {
     const other = await this.addComputer()
     await this.join(machine, other)
     await this.run(3_000)
     this.wires.isolate(other.host)
     await this.run(30_000)
-    await this.setPhoneFormat(machine, 5)
   }
 
   /** Saves each list of marks in turn, as a script does. */
@@ -155,10 +155,12 @@ test('a name that the group has given up is free, and files in which nothing was
 
 test('former contents follow an attachment to its numbered name', async () => {
   const { world, home, away } = await World.apart(1)
-  await world.setPhoneFormat(away, 4)
+  holdConversion()
+  await world.allowConversion(home)
   await world.save(home, 'Ideas.canvas', ['markHome'])
   await world.save(away, 'Ideas.canvas', ['markFirst'], ['markAway'])
   await world.strand(away)
+  releaseConversion()
   await world.unite(home, away)
   expect(await world.files()).toEqual({
     'Ideas.canvas': ['markHome'],
@@ -169,7 +171,7 @@ test('former contents follow an attachment to its numbered name', async () => {
 
 test('an attachment that was empty when a group split is one canvas after both parts have converted it', async () => {
   const { world, home, away } = await World.apart(1)
-  await world.setPhoneFormat(home, 4)
+  holdConversion()
   await world.save(home, 'Ideas.canvas', [])
   await world.unite(home, away)
   world.wires.isolate(away.host)
@@ -181,9 +183,11 @@ test('an attachment that was empty when a group split is one canvas after both p
     const { group } = machine.device
     value(await world.done(group.recover((await world.done(group.recovering())).confirm)))
     await world.waitFor(() => world.mayPropose(machine))
+    if (machine === away) await world.allowConversion(away)
     await world.save(machine, 'Ideas.canvas', [mark])
   }
-  await world.setPhoneFormat(home, 5)
+  releaseConversion()
+  await world.run(2_000)
   world.wires.heal()
   await world.unite(home, away)
   expect(await world.files()).toEqual({ 'Ideas.canvas': ['markAway', 'markHome'] })
@@ -254,10 +258,7 @@ async function live(world: World, machine, ending: string): Promise<Thing[]> {
     if (start === 'in Quire' || attachments.at(path) !== null) {
       const file = { kind: ending.slice(1), name, text: textWith(path, []) }
       const added = value(await world.done(addText(await world.memberOf(machine), file)))
-      // Adding an attachment with the bytes and a present or former name of another gives that one.
-      const found = attachments.at(added.path).path
-      const isNew = [...things].every((each) => each.isTrashed || each.path !== found)
-      if (isNew) things.add({ path: added.path, versions: [[]], shared: null })
+      things.add({ path: added.path, versions: [[]], shared: null })
       return world.run(600)
     }
     const shared = start === 'shared' && !taken.has(name) ? `mark${name}` : null
@@ -298,13 +299,18 @@ test.each([numberedTwiceSeed, ...seedRange(5)])(
     const { dice } = world
     const ending = dice.pick(['.canvas', '.canvas', '.base'])
     const sides: Thing[][] = []
+    holdConversion()
+    let isGroupHeld = false
     for (const machine of [home, away]) {
       const isOld = dice.chance(35)
-      if (isOld) await world.setPhoneFormat(machine, 4)
+      if (!isOld) allowConversion(await world.memberOf(machine))
       sides.push(await live(world, machine, ending))
-      if (isOld && dice.chance(50)) await world.setPhoneFormat(machine, 5)
-      else if (isOld && machine === away) await world.strand(away)
+      if (!isOld) continue
+      if (dice.chance(50)) await world.allowConversion(machine)
+      else if (machine === away) await world.strand(away)
+      else isGroupHeld = true
     }
+    if (!isGroupHeld) releaseConversion()
     await world.unite(home, away)
     const things = sides.flat()
     const everywhere = [await world.files(), await world.files('trashed')].flatMap(Object.values)

@@ -1,8 +1,7 @@
 /** The versions that a device writes while the other one is off. */
 import { expect, onTestFinished, test } from 'vitest'
 import { startServer } from '../../../../src-main/entry/serve/server.ts'
-import { usesDataNotes } from '../../../../src-main/logic/replicated/format.ts'
-import { errorOf, until, value } from '../../../app/support/devices.ts'
+import { errorOf, value } from '../../../app/support/devices.ts'
 import { notesOn, run } from '../../../app/support/operations.ts'
 import { atRest, restoreOn } from '../past/support.ts'
 import { dayMs, findDeleted, Pair, saved, shownText, shownTexts, shownVersions } from './pair.ts'
@@ -126,8 +125,7 @@ test('a note that was created alone has versions, also in Trash', async () => {
 
 test('a card that was written and deleted alone comes back', async () => {
   const { pair } = await Pair.withNotes()
-  const { machine, writes } = await pair.laptop.member()
-  await until('the group has canvases', () => usesDataNotes(machine.state))
+  const { writes } = await pair.laptop.member()
   const canvas = (...texts: string[]) => {
     const box = { type: 'text', y: 0, width: 200, height: 60 }
     const nodes = texts.map((text, at) => ({ id: `card${at}`, ...box, x: at * 300, text }))

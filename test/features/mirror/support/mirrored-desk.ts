@@ -10,7 +10,6 @@ import {
   returnedPassages,
 } from '../../../../src-main/logic/edits/removal.ts'
 import { withPendingCommands } from '../../../../src-main/logic/edits/shown-note.ts'
-import { dataNotesFormat } from '../../../../src-main/logic/replicated/format.ts'
 import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { renamedField } from '../../../../src-shared/links/note-names.ts'
@@ -241,7 +240,6 @@ export class MirroredDesk {
     }
     return {
       documents,
-      machine: { state: { format: dataNotesFormat } },
       writes: () => writes,
       noteAccess: {
         ids: () => this.ids(),

@@ -1,7 +1,6 @@
 /** The time before a reunion: the notes are made, the devices part, and the two authors write. */
 import assert from 'node:assert/strict'
 import { versionPauseMs } from '../../../../src-main/logic/edits/queue.ts'
-import { usesDataNotes } from '../../../../src-main/logic/replicated/format.ts'
 import { unsettled } from '../../guests/checks.ts'
 import { Desk } from '../desk.ts'
 import type { SharedNote, Written } from './judge.ts'
@@ -53,8 +52,7 @@ export async function writeApart(
 
 async function createNotes(world: ReunionWorld, texts: readonly NoteTexts[]): Promise<string[]> {
   const { desk } = world
-  const { machine, writes } = await world.memberOf(world.host)
-  await desk.waitFor('a group with canvases', () => usesDataNotes(machine.state))
+  const { writes } = await world.memberOf(world.host)
   const ids: string[] = []
   for (const { kind, base } of texts) {
     const fields = kind === null ? {} : { dataKind: kind }
