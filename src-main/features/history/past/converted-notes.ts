@@ -11,9 +11,12 @@ import { hasMarks } from '../../../core/attachments/data-notes/merge-marks.ts'
 import type { NoteState } from '../../../core/notes/reading/note-state.ts'
 import type { Stamps } from './moments.ts'
 
-interface Course extends Pick<Stamps, 'id' | 'source' | 'indexes'> {
-  readonly latest: Pick<NoteState, 'fields' | 'origin'>
+interface Course extends Pick<Stamps, 'id' | 'source' | 'indexes' | 'times'> {
+  readonly latest: Pick<NoteState, 'fields' | 'origin' | 'createdAt'>
 }
+
+/** A group that converts canvases does so within this time of their addition, in ms. */
+export const conversionDelayMsMax = 60_000
 
 /** `position` is the moment's log index. */
 export function convertedNotes(
@@ -31,7 +34,7 @@ export function convertedNotes(
     0,
   )
   const then = [...members].filter(({ addedAt }) => addedAt <= position)
-  if (then.length > 0 && then.every(({ changedAt }) => changedAt <= lastChange)) return new Set()
+  const hasUpdated = then.length === 0 || then.some(({ changedAt }) => changedAt > lastChange)
   // A canvas is as new as the import that brought it.
   const newImports = new Set(
     notes.filter((note) => note.source && !isData(note)).map(({ source }) => source),
@@ -42,5 +45,8 @@ export function convertedNotes(
   const found = notes.filter(
     (note) => isData(note) && isConverted(note) && !newImports.has(note.source),
   )
-  return new Set(found.map(({ id }) => id))
+  // The conversion can also begin without an announcement, while an old member is away. A note has the date of its file.
+  const hasWaited = ({ latest, times }: Course): boolean =>
+    (times[0] ?? 0) - Date.parse(latest.createdAt) > conversionDelayMsMax
+  return new Set(hasUpdated || found.some(hasWaited) ? found.map(({ id }) => id) : [])
 }

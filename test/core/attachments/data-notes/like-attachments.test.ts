@@ -1,6 +1,7 @@
 /** What held for canvases as attachments still holds for them as notes. On simulated devices. */
 
 import { expect, test } from 'vitest'
+import { conversionDelayMsMax } from '../../../../src-main/features/history/past/converted-notes.ts'
 import { value } from '../../../app/support/devices.ts'
 import { changesOn, listOn, restoreOn } from '../../../features/history/past/support.ts'
 import { blank, Home, id, now } from '../../../sim/guests/home.ts'
@@ -67,7 +68,7 @@ test('[H16] going back to before the conversion leaves canvases and bases alone,
   await world.put(host, 'Plan.canvas', canvasText([card('a')]))
   await world.put(host, 'Books.base', 'filters: read\n')
   value(await world.done(writes().create({ ...blank, body: 'Before' }, now, id)))
-  await world.run(2_000)
+  await world.run(conversionDelayMsMax)
   const before = machine.index
   releaseConversion()
   await world.run(3_000)
