@@ -4,7 +4,7 @@ import { addText, readText, replaceText } from '../../../src-main/core/attachmen
 import { Household, until, value, wait } from '../../app/support/devices.ts'
 import { membersOn } from '../../app/support/operations.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
-import { holdConversion } from '../../support/held-conversion.ts'
+import { holdConversion, releaseConversion } from '../../support/held-conversion.ts'
 import { unassignedPort } from '../../support/tcp-proxy.ts'
 
 const household = new Household()
@@ -98,6 +98,7 @@ test('a removed device warns of its changed and new canvases, and brings them in
   expect((await removed.group.erasing()).lines).toContain('2 unsynced edits will be lost.')
   expect((await removed.status()).steady.sentence).toContain('2 edits were never synced')
 
+  releaseConversion()
   const other = await household.start('Other')
   await household.pair(other, removed)
   await shown(other, 'ab')
