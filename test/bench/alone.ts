@@ -1,4 +1,5 @@
-/** A device whose peer is off: at rest, typing, starting, meeting the others again, importing, and changing files. Beside 0.6.0, or `--against`. */
+/** A device whose peer is off: at rest, typing, starting, meeting the others again, importing, and changing files. Beside the previous release, or `--against`. */
+import { previousRelease } from '../support/releases.ts'
 import { measureBacklogs } from './alone/backlogs.ts'
 import { measureFileChanges } from './alone/file-changes.ts'
 import { measureImport } from './alone/import.ts'
@@ -17,9 +18,6 @@ const parts = {
 }
 
 export async function benchAlone(print: (line: object) => void): Promise<void> {
-  for (const measure of chosenParts(parts)) {
-    // 0.6.0 refuses to change an attachment while it is alone.
-    const release = measure === measureFileChanges ? '39c0134' : '8b723e2'
-    print(await measure(await buildsBeside(release)))
-  }
+  for (const measure of chosenParts(parts))
+    print(await measure(await buildsBeside(previousRelease)))
 }

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { create, get, send, settled } from '../features/upgrade/observe.ts'
 import { type HeadlessDevice, until } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 import { skipped } from '../support/skipping.ts'
 import { Machine } from './machine.ts'
 import { filtersSkipReason, type Lan, makeLan } from './namespaces.ts'
@@ -31,7 +31,6 @@ const byName = `${hostName}:14711`
 const byIp = `${homeIp}:14711`
 const inside = '192.168.1.20:4711'
 const named = ['--public-address', byName]
-const lastRelease = '39c0134'
 
 let folder = ''
 let lan: Lan
@@ -193,48 +192,21 @@ function sceneTests(): void {
     await expectNoteTravels(nas, second)
   })
 
-  test.for(['NAS', 'Home'])('Work joins by name while %s runs 0.7.0', async (old, context) => {
-    const program = await releaseOrSkip(context, lastRelease)
-    const [home, nas, work] = await Promise.all([
-      start('Home', [], old === 'Home' ? program : undefined),
-      old === 'NAS' ? start('NAS', [], program) : start('NAS', named),
-      start('Work'),
-    ])
-    await pairLocally(home, nas)
-    // A NAS of 0.7.0 does not ask to lead for a joiner that only it can reach.
-    if (old === 'NAS') await send(nas, 'POST', '/v1/leader', { deviceId: nas.deviceId })
-    expect(await enter(work, nas, byName)).toMatchObject({ status: 201 })
-    await settled(home, nas, work)
-    await expectNoteTravels(work, home)
-    await expectNoteTravels(home, work)
-    expect(await findingOn(nas, work)).toBe('Connected.')
-    if (old === 'Home') expect(await findingOn(nas, home)).toContain('Update Quire on Home.')
-  })
-
-  test('Work on 0.7.0 cannot use the name, the NAS says what to do, and the update finishes the pairing', async (context) => {
-    const program = await releaseOrSkip(context, lastRelease)
-    const [nas, work] = await Promise.all([start('NAS', named), start('Work', [], program)])
-    const id = await create(work, { body: 'Plan' })
-    expect(await add(work, nas, byName)).toMatchObject({ status: 503 })
-    const stalled = add(work, nas, byIp).catch(() => null)
-    await until('the stall', async () => 'stall' in (await get(nas, '/v1/pairing')))
-    expect((await get(nas, '/v1/pairing')).stall).toMatch(/tried 192.168.1.10:4711.*update Quire/)
-    await work.end('SIGKILL')
-    await stalled
-    await work.use().start()
-    await settled(work, nas)
-    expect((await get(nas, `/v1/notes/${id}`)).body).toBe('Plan')
-  })
-
-  test('Work keeps a typed IP address when it goes back to 0.7.0, and when it is updated again', async (context) => {
-    const program = await releaseOrSkip(context, lastRelease)
-    const [nas, work] = await Promise.all([start('NAS'), start('Work')])
-    expect(await enter(work, nas, byIp)).toMatchObject({ status: 201 })
-    await settled(work, nas)
-    for (const build of [program, undefined]) {
-      await work.end('SIGTERM')
-      await work.use(build).start()
-      await expectNoteTravels(work, nas)
-    }
-  })
+  test.for(['NAS', 'Home'])(
+    'Work joins by name while %s runs the previous release',
+    async (old, context) => {
+      const program = await releaseOrSkip(context, previousRelease)
+      const [home, nas, work] = await Promise.all([
+        start('Home', [], old === 'Home' ? program : undefined),
+        start('NAS', named, old === 'NAS' ? program : undefined),
+        start('Work'),
+      ])
+      await pairLocally(home, nas)
+      expect(await enter(work, nas, byName)).toMatchObject({ status: 201 })
+      await settled(home, nas, work)
+      await expectNoteTravels(work, home)
+      await expectNoteTravels(home, work)
+      expect(await findingOn(nas, work)).toBe('Connected.')
+    },
+  )
 }

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { create, edit, get, send } from '../features/upgrade/observe.ts'
 import { onlyWithin, separable } from '../support/circles.ts'
 import { type HeadlessDevice, leaderOf, startGroup, until } from '../support/headless-device.ts'
-import { atOnce, isCarried, reunited, shows, textOn, votersOf } from '../support/meetings.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { atOnce, isCarried, reunited, shows, votersOf } from '../support/meetings.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 const plan = '# Trip\n\n- tent\n\nWe leave on Monday.\n'
 
@@ -44,11 +44,9 @@ test.concurrent('the trip: two laptops write in turn, and one is lost', async (c
   expect(await get(home[1], `/v1/notes/${postcard}`)).toMatchObject({ tags: ['trip'] })
 })
 
-test.concurrent('the office: a PC that meets only the laptop, beside two older releases', async (context) => {
-  const programs = {
-    Second: await releaseOrSkip(context, '64d3656'),
-    Third: await releaseOrSkip(context, '1b9a311'),
-  }
+test.concurrent('the office: a PC that meets only the laptop, beside the previous release', async (context) => {
+  const program = await releaseOrSkip(context, previousRelease)
+  const programs = { Second: program, Third: program }
   const group = await startGroup(
     ['Home', 'Second', 'Third', 'Laptop', 'Office'],
     separable,
@@ -59,7 +57,7 @@ test.concurrent('the office: a PC that meets only the laptop, beside two older r
   expect(await votersOf(group)).toEqual([desktop, second, third])
   const id = await create(second, { body: plan })
   await reunited(group)
-  // The older releases are the majority, so one of them leads and applies what is carried.
+  // The released devices are the majority, so one of them leads and applies what is carried.
   const atHome = () => onlyWithin(group, [second, third, laptop])
   const atWork = () => onlyWithin(group, [laptop, office], [second, third])
   let expected = plan
@@ -80,11 +78,11 @@ test.concurrent('the office: a PC that meets only the laptop, beside two older r
     return body === expected && draft === undefined
   })
 
-  // An older release takes no pending edits, and its own wait for the group as before.
+  // Without a majority, the two builds show each other’s pending edits.
   await onlyWithin(group, [laptop, third])
   await edit(third, id, (text) => text.replace('tent', 'big tent'), atOnce)
   await append(laptop, id, 'On the train.')
-  expect(await textOn(third, id)).toBe(expected.replace('tent', 'big tent'))
+  await Promise.all([shows(third, id, 'On the train.'), shows(laptop, id, 'big tent')])
   expect(await reunited(group)).toEqual({
     [id]: `${expected.replace('tent', 'big tent')}On the train.\n`,
   })

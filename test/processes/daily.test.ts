@@ -201,9 +201,9 @@ test('a task repeats, and one in progress is listed, only on request', async () 
   expect((await read(laptop, id)).body).toBe(`Health\n- [ ] ${pills}\n${others}`)
 })
 
-test('a device of 0.5.0 and one with its own format open the same notes', async (context) => {
+test('a device of the previous release and one with its own format open the same notes', async (context) => {
   const mixed = await startGroup(['Old', 'New'], undefined, {
-    Old: await releaseOrSkip(context, '85a4073'),
+    Old: await releaseOrSkip(context, previousRelease),
   })
   context.onTestFinished(mixed.close)
   const [old, current] = mixed.devices

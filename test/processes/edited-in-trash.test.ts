@@ -4,15 +4,15 @@ import { create, edit, get, send } from '../features/upgrade/observe.ts'
 import { onlyWithin, separable } from '../support/circles.ts'
 import { type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { atOnce, reunited } from '../support/meetings.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 async function reportedOn(device: HeadlessDevice): Promise<string[]> {
   const { notes } = await get(device, '/v1/notes?trashed=true')
   return notes.flatMap(({ title, editedInTrash }) => (editedInTrash ? [title] : [])).sort()
 }
 
-test('the API reports an edit in Trash in either order, after a kill, and beside a device of 7250330', async (context) => {
-  const programs = { Server: await releaseOrSkip(context, '7250330') }
+test('the API reports an edit in Trash in either order, after a kill, and beside the previous release', async (context) => {
+  const programs = { Server: await releaseOrSkip(context, previousRelease) }
   const group = await startGroup(['Desktop', 'Server', 'Laptop'], separable, programs)
   context.onTestFinished(group.close)
   const [desktop, server, laptop] = group.devices
@@ -35,7 +35,8 @@ test('the API reports an edit in Trash in either order, after a kill, and beside
   for (const id of ids) {
     expect(await get(server, `/v1/notes/${id}`)).toMatchObject({ body: '6 mg', trashed: true })
   }
-  expect(await reportedOn(desktop)).toEqual(titles.slice(0, 3))
+  for (const device of [desktop, server])
+    expect(await reportedOn(device)).toEqual(titles.slice(0, 3))
   await laptop.end('SIGKILL')
   await laptop.start()
   await reunited(group)

@@ -1,11 +1,11 @@
-/** Queued changes of attachments over HTTP, and in the hands of the last release that does not know them. */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+/** Queued changes of attachments over HTTP. */
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { get, join, send, settled } from '../features/upgrade/observe.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 let folder = ''
 let devices: HeadlessDevice[] = []
@@ -31,8 +31,8 @@ async function filesOf(device: HeadlessDevice): Promise<string[]> {
   return files.map(({ path, trashed }) => (trashed ? `${path} in Trash` : path))
 }
 
-test('0.6.0 leaves queued changes alone after a downgrade, and receives them from this build', async (context) => {
-  const released = await releaseOrSkip(context, '8b723e2')
+test('queued changes outlast a kill, and reach a device of the previous release', async (context) => {
+  const released = await releaseOrSkip(context, previousRelease)
   const [laptop, desktop] = await Promise.all([start('Laptop'), start('Desktop', released)])
   await join(laptop, desktop)
   await settled(laptop, desktop)
@@ -64,15 +64,9 @@ test('0.6.0 leaves queued changes alone after a downgrade, and receives them fro
   expect(await filesOf(laptop)).toEqual(changed)
 
   await laptop.end('SIGKILL')
-  await laptop.use(released).start()
+  await laptop.start()
+  expect(await filesOf(laptop)).toEqual(changed)
   await desktop.start()
-  await settled(laptop, desktop)
-  expect(await filesOf(laptop)).toEqual(['a.png', 'b.png', 'c.png in Trash'])
-  await laptop.end('SIGTERM')
-  const stored = readdirSync(joinPath(folder, 'Laptop', 'names'))
-  expect(stored.filter((name) => name.startsWith('change-'))).toHaveLength(3)
-
-  await laptop.use(undefined).start()
   await soon(() => filesOf(desktop)).toEqual(changed)
   await soon(async () => (await get(desktop, `/v1/notes/${id}`)).body).toBe('![](d.png)')
 })

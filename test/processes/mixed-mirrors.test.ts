@@ -1,10 +1,10 @@
-/** [I10] A mirror of 0.7.0, which derives the id of every file, beside today's. */
+/** [I10] A mirror of the previous release beside today's. */
 import * as fs from 'node:fs'
 import { join as joinPath } from 'node:path'
 import { expect, test } from 'vitest'
 import { get, join, send, settled } from '../features/upgrade/observe.ts'
 import type { HeadlessDevice } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 import { devicesPerTest, statusOf } from './upgrade-devices.ts'
 
 const { pathOf, start } = devicesPerTest()
@@ -27,7 +27,7 @@ test.for(['Old', 'New'])(
   'a template gives two notes and a synced file one, if %s writes first',
   { timeout: 600_000 },
   async (first, context) => {
-    const program = await releaseOrSkip(context, '39c0134')
+    const program = await releaseOrSkip(context, previousRelease)
     const devices = await Promise.all([start('Old', { program }), start('New')])
     await join(devices[0], devices[1])
     await settled(...devices)
@@ -47,7 +47,7 @@ test.for(['Old', 'New'])(
         [ownOf(device), synced],
         [ownOf(device), editOf(device)],
       ]) {
-        // 0.7.0 makes one version of saves in quick succession, but not across a start.
+        // A start between the saves makes each a version.
         await device.start()
         fs.writeFileSync(joinPath(folderOf(device), 'Untitled.md'), texts[0])
         fs.writeFileSync(joinPath(folderOf(device), 'Trip.md'), texts[1])
@@ -55,13 +55,8 @@ test.for(['Old', 'New'])(
         await device.end('SIGTERM')
       }
     }
-    // While a note's versions arrive, the mirror of 0.7.0 may take it for unedited and move it to Trash.
-    const [old, current] = devices
-    await old.start()
-    await send(old, 'PUT', '/v1/mirror', { folder: null })
-    await current.start()
+    await Promise.all(devices.map((device) => device.start()))
     await settled(...devices)
-    await send(old, 'PUT', '/v1/mirror', { folder: folderOf(old) })
     const all = [...devices.map(ownOf), 'Trip\n\nWe go in July.\n\nBo comes too.\n'].sort()
     for (const device of devices) {
       await soon(() => textsOn(device)).toEqual(all)

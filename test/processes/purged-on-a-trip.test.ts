@@ -11,8 +11,8 @@ import {
   startGroup,
   until,
 } from '../support/headless-device.ts'
-import { atOnce, reunited, shows, votersOf } from '../support/meetings.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { atOnce, expectOneDigest, reunited, shows, votersOf } from '../support/meetings.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 const names = ['A', 'B', 'C', 'D']
 
@@ -102,8 +102,10 @@ test('deleted notes stay deleted when a device returns by snapshot, and leave ev
   for (const device of group.devices) await leavesOutbox(device, 'Safe 471')
 }, 300_000)
 
-test('beside 0.4.0 they stay deleted when a device returns by log, and all have one digest', async (context) => {
-  const group = await startGroup(names, separable, { A: await releaseOrSkip(context, '7250330') })
+test('beside the previous release they stay deleted when a device returns by log, and all have one digest', async (context) => {
+  const group = await startGroup(names, separable, {
+    A: await releaseOrSkip(context, previousRelease),
+  })
   context.onTestFinished(group.close)
   const old = group.device(0)
   const brought = await create(old, { body: 'Safe 4711\n' })
@@ -115,10 +117,6 @@ test('beside 0.4.0 they stay deleted when a device returns by log, and all have 
   await send(x, 'DELETE', `/v1/notes/${brought}?purge=true`)
   expect(await reunited(group)).toEqual({})
   await expectNoTrashAndNoNotice(group)
-  await until('equal digests', async () => {
-    const statuses = await Promise.all(group.devices.map((device) => get(device, '/v1/status')))
-    const hashes = statuses.map(({ diagnostics }) => diagnostics.stateHash.hash)
-    return new Set(hashes).size === 1
-  })
-  for (const device of group.devices.slice(1)) await leavesOutbox(device, 'Safe 471')
+  await expectOneDigest(group.devices)
+  for (const device of group.devices) await leavesOutbox(device, 'Safe 471')
 }, 300_000)

@@ -1,4 +1,4 @@
-/** A desktop at work that runs the last release, a desktop at home, and a laptop that travels between them. */
+/** A desktop at work that runs the previous release, a desktop at home, and a laptop that travels between them. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest'
 import { create, edit, get, join, send, settled, versionsOf } from '../features/upgrade/observe.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
 import { hasFile } from '../support/meetings.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 let folder = ''
 let devices: HeadlessDevice[] = []
@@ -33,7 +33,7 @@ async function putFile(device: HeadlessDevice, name: string, body: Buffer): Prom
 test.for(['Laptop', 'Work'])(
   'the desktop at home is added while it is off, and finishes when it meets %s alone',
   async (met, context) => {
-    const program = await releaseOrSkip(context, '8b723e2')
+    const program = await releaseOrSkip(context, previousRelease)
     folder = mkdtempSync(joinPath(tmpdir(), 'quire-queued-'))
     devices = ['Work', 'Laptop', 'Home'].map(
       (name) => new HeadlessDevice(name, joinPath(folder, name)),

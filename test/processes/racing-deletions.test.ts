@@ -1,21 +1,10 @@
-/** Permanent deletions and renames that meet work done on an offline device, in both formats and beside a released app. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+/** Permanent deletions and renames that meet work done on an offline device, also beside the previous release. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import {
-  type Group,
-  HeadlessDevice,
-  here,
-  leaderOf,
-  pair,
-  startGroup,
-  until,
-} from '../support/headless-device.ts'
-import { releaseOrSkip, releaseProgram, unavailableReason } from '../support/releases.ts'
+import { type Group, here, leaderOf, startGroup, until } from '../support/headless-device.ts'
+import { expectOneDigest } from '../support/meetings.ts'
+import { previousRelease, releaseProgram, unavailableReason } from '../support/releases.ts'
 import { skipped } from '../support/skipping.ts'
 
-const release = '64d3656'
 const picture = Buffer.from('the bytes of a picture')
 
 async function write(device, method, path, body?, status = [200, 201]) {
@@ -67,7 +56,7 @@ async function putPicture(device, name, bytes) {
 const trashed = ['Chapter', 'Restored', 'Edited', 'Retitled', 'Retagged', 'Untouched']
 
 /** C works offline and is killed; A and B go on without it; C returns. */
-async function reconnect([a, b, c], isRenamerAway) {
+async function reconnect([a, b, c]) {
   const ids = {}
   const create = async (device, title, more = {}, send = write) => {
     ids[title] = (await send(device, 'POST', '/v1/notes', { body: `${title}\n`, ...more })).id
@@ -121,22 +110,22 @@ async function reconnect([a, b, c], isRenamerAway) {
   await create(b, 'Again on B', { notebook: 'Work', tags: ['proj'] })
   await settled([a, b])
 
-  if (isRenamerAway) await stop(a)
+  await stop(a)
   await c.start()
   const hasMoved = ({ Late, Beans, Untagged }) =>
     Late?.notebook === 'Job/Roof' &&
     Late.tags[0] === 'job/roof' &&
     Beans.notebook === 'Yard/Beds' &&
     Untagged.tags.length === 0
-  await settled(isRenamerAway ? [b, c] : [a, b, c], hasMoved)
-  if (isRenamerAway) await a.start()
+  await settled([b, c], hasMoved)
+  await a.start()
   await create(c, 'Again on C', { notebook: 'Work', tags: ['proj'] })
   return settled([a, b, c])
 }
 
 for (const isMixed of [false, true]) {
-  const reason = isMixed ? unavailableReason(release) : null
-  const title = isMixed ? `a group with a member of ${release}` : 'a group of current devices'
+  const reason = isMixed ? unavailableReason(previousRelease) : null
+  const title = isMixed ? 'a group with the previous release' : 'a group of current devices'
   if (reason !== null) {
     skipped(title, reason)
     continue
@@ -148,9 +137,9 @@ for (const isMixed of [false, true]) {
       group = await startGroup(
         ['A', 'B', 'C'],
         here,
-        isMixed ? { B: await releaseProgram(release) } : {},
+        isMixed ? { B: await releaseProgram(previousRelease) } : {},
       )
-      notes = await reconnect(group.devices, !isMixed)
+      notes = await reconnect(group.devices)
     }, 600_000)
     afterAll(() => group?.close())
 
@@ -226,12 +215,7 @@ for (const isMixed of [false, true]) {
       await settled(group.devices, (now) => now['From old']?.notebook === 'House/Bills')
       await write(old, 'POST', '/v1/notes', { body: 'Home again', notebook: 'Home' })
       const before = await settled(group.devices)
-      await until('equal hashes', async () => {
-        const hashes = await Promise.all(
-          group.devices.map(async (each) => (await status(each)).diagnostics.stateHash.hash),
-        )
-        return hashes[0] !== undefined && new Set(hashes).size === 1
-      })
+      await expectOneDigest(group.devices)
       await stop(old)
       await old.use().start()
       expect(await settled(group.devices)).toEqual(before)
@@ -246,18 +230,10 @@ for (const isMixed of [false, true]) {
   })
 }
 
-test(`${release} can join until the group has used format 2, and is then told to update in either role`, async (context) => {
-  const program = await releaseOrSkip(context, release)
-  const folder = mkdtempSync(join(tmpdir(), 'quire-test-'))
-  const [a, b, old, late] = ['A', 'B', 'Old', 'Late'].map(
-    (name) => new HeadlessDevice(name, join(folder, name)),
-  )
-  context.onTestFinished(async () => {
-    await Promise.all([a, b, old, late].map((device) => device.end('SIGKILL')))
-    rmSync(folder, { recursive: true, force: true })
-  })
-  await start(a, b, old.use(program), late.use(program))
-
+test('a rename to a name that cannot be is refused, also if only a nested tag gets too long', async (context) => {
+  const group = await startGroup(['A'])
+  context.onTestFinished(group.close)
+  const [a] = group.devices
   const id = 'ab'.repeat(16)
   const note = { id, body: 'Kept', notebook: 'Work', tags: [`t/${'x'.repeat(98)}`] }
   await write(a, 'POST', '/v1/notes', note, [201])
@@ -267,52 +243,8 @@ test(`${release} can join until the group has used format 2, and is then told to
   await write(a, 'POST', '/v1/tags/rename', { from: 't' }, [400])
   await write(a, 'POST', '/v1/tags/rename', { from: 't', to: 'u' }, [200])
   await write(a, 'POST', '/v1/notebooks/rename', { from: 'Work', to: 'Job' }, [200])
-  await write(
-    a,
-    'DELETE',
-    `/v1/notes/${(await write(a, 'POST', '/v1/notes', { body: 'Gone' })).id}?purge=true`,
-  )
-  await pair(a, b)
-  await write(b, 'POST', '/v1/notes', { body: 'Filed', notebook: 'Job' })
-  await pair(b, old)
-  expect((await settled([a, b, old])).Kept.notebook).toBe('Job')
-
-  await write(a, 'DELETE', `/v1/devices/${old.deviceId}`)
-  await write(a, 'POST', '/v1/notebooks/rename', { from: 'Job', to: 'Office' })
-  await write(late, 'POST', '/v1/notes', { body: 'Mine' })
-  const lateId = late.deviceId
-  const { code, address } = (await late.call('POST', '/v1/pairing')).body
-  const added = await a.call('POST', '/v1/devices', { code, address, notes: 'bring' })
-  expect(added).toMatchObject({
-    status: 409,
-    body: { detail: expect.stringContaining('Update Quire on Late') },
+  expect((await settled([a])).Kept).toMatchObject({
+    notebook: 'Job',
+    tags: [`u/${'x'.repeat(98)}`],
   })
-  const hosted = (await a.call('POST', '/v1/pairing/host')).body
-  const entered = await late.call('POST', '/v1/devices', {
-    code: hosted.code,
-    address: hosted.address,
-    notes: 'bring',
-  })
-  expect(entered).toMatchObject({
-    status: 409,
-    body: { detail: expect.stringContaining('Update Quire on Late') },
-  })
-  expect(late.deviceId).toBe(lateId)
-  await write(late, 'POST', '/v1/notes', { body: 'Still mine' })
-
-  await stop(late)
-  await late.use().start()
-  await leaderOf([late])
-  const again = (await late.call('POST', '/v1/pairing')).body
-  expect(
-    (
-      await a.call('POST', '/v1/devices', {
-        code: again.code,
-        address: again.address,
-        notes: 'bring',
-      })
-    ).status,
-  ).toBe(201)
-  const notes = await settled([a, b, late], (now) => 'Still mine' in now)
-  expect(Object.keys(notes).sort()).toEqual(['Filed', 'Kept', 'Mine', 'Still mine'])
 })

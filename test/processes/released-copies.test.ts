@@ -1,17 +1,17 @@
-/** A copied data folder in a group with release 0.6.0, which removes the id without saying why. */
+/** A copied data folder in a group with the previous release. */
 import { cpSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { create, edit, get, join, settled } from '../features/upgrade/observe.ts'
+import { create, edit, get, send, settled } from '../features/upgrade/observe.ts'
 import { HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
 import { atOnce } from '../support/meetings.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 const statusOf = (device: HeadlessDevice) => get(device, '/v1/status')
 
 test.for([[['Desk']], [['Desk', 'NAS']]])(
-  'with %j of 0.6.0, the id is removed as by a user, and both machines come back with their edits',
+  'with %j of the previous release, both machines are told why they are out, and come back with their edits',
   async ([names], context) => {
-    const program = await releaseOrSkip(context, '8b723e2')
+    const program = await releaseOrSkip(context, previousRelease)
     const programs = Object.fromEntries(names.map((name) => [name, program]))
     const group = await startGroup([...names, 'Laptop'], undefined, programs)
     const desk = group.device(0)
@@ -35,23 +35,23 @@ test.for([[['Desk']], [['Desk', 'NAS']]])(
     for (const other of others) await other.start()
     await old.start()
     await until('the old laptop to be refused', async () => (await statusOf(old)).copy === 'older')
-    await until('the desk to give up the id', async () => {
-      const { members, sentence } = await statusOf(desk)
-      return members.some(({ removed }) => removed) || sentence.includes('older copy')
-    })
-    await daily.start()
-    await until(
-      'the new one to be told',
-      async () => (await statusOf(daily)).device.role === 'removed',
+    await until('the desk to know', async () =>
+      (await statusOf(desk)).members.some(({ isCopied }) => isCopied),
     )
-    expect((await statusOf(daily)).copy).toBeUndefined()
-    expect((await daily.call('POST', '/v1/notes', { body: 'eggs' })).status).toBe(410)
+    await daily.start()
+    await until('the new one to be told', async () => (await statusOf(daily)).copy === 'current')
+    await edit(daily, id, (text) => `${text}eggs\n`, atOnce)
 
-    await join(desk, daily)
-    await join(desk, old)
+    for (const joiner of [daily, old]) {
+      const { code, address } = await send(joiner, 'POST', '/v1/pairing')
+      // A desk without a majority first has to recover.
+      const request = { code, address, notes: 'bring', recover: true }
+      const { deviceId } = await send(desk, 'POST', '/v1/devices', request)
+      await until('the new id', () => joiner.deviceId === deviceId)
+    }
     for (const device of [desk, daily, old]) {
       await until(`${device.name} to have all edits`, async () => {
-        return (await get(device, `/v1/notes/${id}`)).body === 'oat milk\n\nrye bread\n'
+        return (await get(device, `/v1/notes/${id}`)).body === 'oat milk\n\nrye bread\neggs\n'
       })
     }
     expect(old.deviceId).not.toBe(daily.deviceId)

@@ -1,11 +1,11 @@
-/** [ER2] The last release was away while the others erased, and gets a snapshot from a device that has no older log. */
+/** [ER2] The previous release was away while the others erased, and gets a snapshot from a device that has no older log. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { create, edit, get, observe, send, settled } from '../features/upgrade/observe.ts'
 import { type HeadlessDevice, leaderOf, startGroup, until } from '../support/headless-device.ts'
 import { atOnce } from '../support/meetings.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 function logOf({ dataDir }: HeadlessDevice): Buffer {
   const filesIn = (dir: string) =>
@@ -13,8 +13,8 @@ function logOf({ dataDir }: HeadlessDevice): Buffer {
   return Buffer.concat(['wal', 'snap'].flatMap(filesIn))
 }
 
-test('39c0134 catches up with all versions, and merges what it wrote meanwhile', async (context) => {
-  const program = await releaseOrSkip(context, '39c0134')
+test('the previous release catches up with all versions, and merges what it wrote meanwhile', async (context) => {
+  const program = await releaseOrSkip(context, previousRelease)
   const group = await startGroup(['Laptop', 'Desktop', 'Old'], undefined, { Old: program })
   context.onTestFinished(group.close)
   const [laptop, desktop, old] = group.devices

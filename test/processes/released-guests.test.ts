@@ -1,4 +1,4 @@
-/** A guest's edits in a group whose other members know nothing of guests. */
+/** A guest's edits in a group with the previous release. */
 import { expect, test } from 'vitest'
 import { Guest } from '../../src-main/app/guest/guest.ts'
 import { noOffload } from '../../src-main/logic/scheduling/offload.ts'
@@ -12,12 +12,12 @@ import { here, startGroup } from '../support/headless-device.ts'
 import { LyingDisk } from '../support/lying-disk.ts'
 import { hasFile, shows, textOn } from '../support/meetings.ts'
 import { pairPhone } from '../support/phones.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 const nothing = (): void => undefined
 
-test('a guest’s edits and attachments are committed by members of 7250330', async (context) => {
-  const program = await releaseOrSkip(context, '7250330')
+test('a guest’s edits and attachments are committed by members of the previous release', async (context) => {
+  const program = await releaseOrSkip(context, previousRelease)
   const group = await startGroup(['Desktop', 'Server'], here, { Desktop: program, Server: program })
   context.onTestFinished(group.close)
   const [desktop, server] = group.devices
@@ -84,9 +84,9 @@ test('a guest’s edits and attachments are committed by members of 7250330', as
   }
 })
 
-test('a phone syncs with a host of 85a4073', async (context) => {
+test('a phone syncs with a host of the previous release', async (context) => {
   const group = await startGroup(['Laptop'], here, {
-    Laptop: await releaseOrSkip(context, '85a4073'),
+    Laptop: await releaseOrSkip(context, previousRelease),
   })
   context.onTestFinished(group.close)
   const [host] = group.devices

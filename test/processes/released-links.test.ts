@@ -1,16 +1,13 @@
-/** [E39] Clashing names beside a release that repairs only some of them, and in its own way. */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+/** [E39] Clashing names beside the previous release. */
 import { expect, type TestContext, test } from 'vitest'
-import { meaningsFile } from '../../src-main/core/link-keeping/meanings-file.ts'
 import { create, get, send } from '../features/upgrade/observe.ts'
 import { onlyWithin, separable } from '../support/circles.ts'
-import { type Group, type HeadlessDevice, startGroup, until } from '../support/headless-device.ts'
-import { atOnce, reunited, shows } from '../support/meetings.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { type Group, type HeadlessDevice, startGroup } from '../support/headless-device.ts'
+import { atOnce, hasNoLeader, reunited, shows } from '../support/meetings.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 async function start(context: TestContext): Promise<Group> {
-  const program = await releaseOrSkip(context, '39c0134')
+  const program = await releaseOrSkip(context, previousRelease)
   const group = await startGroup(['New', 'Old'], separable, { Old: program })
   context.onTestFinished(group.close)
   return group
@@ -19,11 +16,7 @@ async function start(context: TestContext): Promise<Group> {
 async function part(group: Group): Promise<void> {
   await reunited(group)
   await onlyWithin(group)
-  for (const device of group.devices)
-    await until(
-      'no leader',
-      async () => (await get(device, '/v1/status')).cluster.leaderId === null,
-    )
+  await Promise.all(group.devices.map(hasNoLeader))
 }
 
 const make = (on: HeadlessDevice, title: string, body = '', notebook?: string) =>
@@ -72,31 +65,27 @@ async function expectLeftAlone(group: Group, ids: readonly string[]): Promise<vo
   expect(await revs()).toEqual(before)
 }
 
-test('this build repairs its own clash, and only reports one that 39c0134 makes', async (context) => {
+test('a clash is repaired, whichever build makes it', async (context) => {
   const group = await start(context)
   const [current, old] = group.devices
   const plan = await make(old, 'Plan', '', 'Work')
-  await make(current, 'Trip', '', 'Work')
+  const trip = await make(current, 'Trip', '', 'Work')
   await reunited(group)
   const agenda = await make(old, 'Agenda', 'See [[Plan]].')
   const diary = await make(current, 'Diary', 'See [[Trip]].')
   await takeTurns(group)
-  // While this build keeps a new link's target, it repairs that link too.
-  const meanings = join(current.dataDir, meaningsFile.path)
-  await until('the target to be forgotten', () => !readFileSync(meanings, 'utf8').includes(diary))
-  const { rev } = await get(current, `/v1/notes/${diary}`)
 
   await make(current, 'Plan')
   await make(old, 'Trip')
   await shows(old, agenda, 'See [[Work/Plan]].')
-  await until('the report', async () => (await reportsOn(current)).length > 0)
+  await shows(current, diary, 'See [[Work/Trip]].')
   await expectLeftAlone(group, [agenda, diary])
   expect(await openedBy(old, agenda)).toEqual([plan])
-  expect(await get(current, `/v1/notes/${diary}`)).toMatchObject({ rev, body: 'See [[Trip]].' })
-  expect(await reportsOn(current)).toEqual([[diary, 'Trip']])
+  expect(await openedBy(current, diary)).toEqual([trip])
+  for (const on of group.devices) expect(await reportsOn(on)).toEqual([])
 })
 
-test('after a time apart with namesakes, each link opens its own note or is reported', async (context) => {
+test('after a time apart with namesakes, each link opens its own note', async (context) => {
   const group = await start(context)
   const [current, old] = group.devices
   await part(group)
@@ -110,16 +99,11 @@ test('after a time apart with namesakes, each link opens its own note or is repo
 
   await expectLeftAlone(group, [week, oldWeek])
   for (const on of group.devices) expect(await openedBy(on, week)).toEqual([trip, ideas])
-  // This build can repair the other's link only if its own Trip comes later in the log.
-  const isReported = (await reportsOn(current)).some(
-    ([id, link]) => id === oldWeek && link === 'Trip',
-  )
-  const meant = [isReported ? expect.any(String) : oldTrip, oldIdeas]
-  for (const on of group.devices) expect(await openedBy(on, oldWeek)).toEqual(meant)
+  for (const on of group.devices) expect(await openedBy(on, oldWeek)).toEqual([oldTrip, oldIdeas])
 })
 
 test.for([
-  ['39c0134', 1],
+  ['the previous release', 1],
   ['this build', 0],
 ] as const)(
   'links are not rewritten back and forth when %s gives a name to another note while apart',
@@ -137,10 +121,8 @@ test.for([
     const diary = await make(linking, 'Diary', 'Loved [[Trip]].')
 
     await expectLeftAlone(group, [agenda, week, diary])
-    const reported = (await reportsOn(current)).map(([id]) => id)
     expect(await openedBy(current, agenda)).toEqual([trip])
     expect(await openedBy(current, week)).toEqual([namesake])
-    if (linking === current || !reported.includes(diary))
-      expect(await openedBy(current, diary)).toEqual([trip])
+    expect(await openedBy(current, diary)).toEqual([trip])
   },
 )

@@ -1,32 +1,11 @@
 /** A release mirrors a vault with canvases and bases. The folder changes while Quire is off, and today's device resumes. */
 import * as fs from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { expect, type TestContext, test } from 'vitest'
 import { Household, until } from '../app/support/devices.ts'
 import { base, canvas } from '../features/mirror/support/new-files.ts'
-import { get } from '../features/upgrade/observe.ts'
-import { canvasText, fileCard } from '../support/canvases.ts'
-import { HeadlessDevice } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
-
-type Vault = Record<string, string>
-
-const vaultIn = (folder: string): Vault => ({
-  [`${folder}/Books.base`]: `filters: file.inFolder("${folder}")\n${base()}`,
-  [`${folder}/Day 1/Untitled.canvas`]: canvas(),
-  [`${folder}/Day 2/Untitled.canvas`]: canvas(),
-  [`${folder}/Ideas.canvas`]: canvas('boat'),
-  [`${folder}/Plan.canvas`]: canvasText([fileCard('a', `${folder}/Rome.md`)]),
-  [`${folder}/Rome.md`]: 'See ![[Plan.canvas]]\n',
-})
-
-function write(dir: string, vault: Vault): void {
-  for (const [path, text] of Object.entries(vault)) {
-    const file = join(dir, path)
-    fs.mkdirSync(dirname(file), { recursive: true })
-    if (!fs.existsSync(file) || fs.readFileSync(file, 'utf8') !== text) fs.writeFileSync(file, text)
-  }
-}
+import { type Vault, vaultIn, writeVault } from '../features/upgrade/stories/canvas-texts.ts'
+import { readStory, unpackMirrored } from '../features/upgrade/stories/story.ts'
 
 function read(dir: string): Vault {
   const paths = fs.readdirSync(dir, { recursive: true, encoding: 'utf8' })
@@ -37,19 +16,11 @@ function read(dir: string): Vault {
   )
 }
 
-async function mirroredBy(context: TestContext, release: string, vault: Vault) {
-  const program = await releaseOrSkip(context, release)
+async function mirrored(context: TestContext, name: string) {
   const house = new Household()
-  const dir = await house.newDir()
-  const dataDir = join(await house.newDir(), 'data')
-  const old = new HeadlessDevice('Laptop', dataDir, ['--mirror', dir]).use(program)
-  context.onTestFinished(async () => {
-    await old.end('SIGKILL')
-    await house.close()
-  })
-  write(dir, vault)
-  await old.start()
-  await until('its mirror', async () => (await get(old, '/v1/status')).mirror?.isUpToDate)
+  context.onTestFinished(() => house.close())
+  const story = readStory(name)
+  const { dataDir, dir } = unpackMirrored(story, await house.newDir())
   const resume = async () => {
     const device = await house.start('Laptop', dataDir)
     const places = async () =>
@@ -59,18 +30,17 @@ async function mirroredBy(context: TestContext, release: string, vault: Vault) {
     const settled = () => until('the mirror', () => device.mirror.status?.isUpToDate)
     return { device, places, settled }
   }
-  return { old, dir, resume }
+  return { story, dir, resume }
 }
 
 const placesOf = (vault: Vault) => Object.keys(vault).map((path) => path.replace(/\.\w+$/, ''))
 
-test.concurrent.for(['85a4073', '8b723e2'])(
+test.concurrent.for(['0.5.0', '0.6.0'])(
   '[I14] a folder that is renamed after the last run of %s has each canvas and base once',
   async (release, context) => {
-    const { old, dir, resume } = await mirroredBy(context, release, vaultIn('Trip'))
-    await old.end('SIGTERM')
+    const { dir, resume } = await mirrored(context, `mirrored-vault-${release}`)
     fs.renameSync(join(dir, 'Trip'), join(dir, 'Italy'))
-    write(dir, vaultIn('Italy'))
+    writeVault(dir, vaultIn('Italy'))
     const { places, settled } = await resume()
     await until('the notes have moved', async () => (await places()).includes('Italy/Rome'))
     await settled()
@@ -78,22 +48,19 @@ test.concurrent.for(['85a4073', '8b723e2'])(
   },
 )
 
-test.concurrent('[I16] the records of 8b723e2 still tell each file’s note, and a new file from an old one', async (context) => {
-  const vault = { 'A/Plan.canvas': canvas('boat'), 'A/Untitled.base': base('book') }
-  const { old, dir, resume } = await mirroredBy(context, '8b723e2', vault)
-  const { notes } = await get(old, '/v1/notes?dataNotes=true')
-  await old.end('SIGTERM')
+test.concurrent('[I16] the records of 0.6.0 still tell each file’s note, and a new file from an old one', async (context) => {
+  const { story, dir, resume } = await mirrored(context, 'mirrored-templates-0.6.0')
   fs.renameSync(join(dir, 'A/Untitled.base'), join(dir, 'A/Books.base'))
   // Only its record can tell whose this canvas is.
   const changes = { 'A/Plan.canvas': canvas('train'), 'A/Untitled.base': base('film') }
-  write(dir, changes)
+  writeVault(dir, changes)
   const { device, places, settled } = await resume()
   await until('the new note', async () => (await places()).length > 2)
   await settled()
   const titles = new Map(
     (await device.notes.all({ dataNotes: true })).map(({ id, title }) => [id, title]),
   )
-  expect(notes.map(({ id, title }) => [title, titles.get(id)]).sort()).toEqual([
+  expect(story.notes.map(({ id, title }) => [title, titles.get(id)]).sort()).toEqual([
     ['Plan', 'Plan'],
     ['Untitled', 'Books'],
   ])

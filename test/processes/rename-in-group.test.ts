@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { exportVault, importVault, linksOf, listNotes } from '../shared/links/vault.ts'
 import { here, startGroup, until } from '../support/headless-device.ts'
-import { releaseOrSkip, releases } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 const bodyOf = (n: number) =>
   `# Day ${n}\n\nDug the [[Garden]] all day.\n\n- water the [beds](../Garden.md#Beds)\n- rest\n`
@@ -58,15 +58,14 @@ async function renameWhileWriting(notes: number, written: number, programs = {})
     await settled()
 
     for (const device of group.devices) {
-      // The late link keeps its text. Today's export writes it with the note's name, while that of 64d3656 knows no links.
-      const late = programs[device.name]?.includes('64d3656') ? 'Garden' : 'Back yard'
+      // The late link keeps its text. The export writes it with the note's name.
       const expected = {}
       for (let n = 0; n < notes; n++) {
         const repaired = bodyOf(n)
           .replace('[[Garden', '[[Back yard')
           .replace('Garden.md', 'Back%20yard.md')
         const merged = repaired.replace('the [[', 'the muddy [[').replace('#Beds)', '#Beds) twice')
-        expected[`Days/${n}.md`] = n < written ? `${merged}\nSee [[${late}]].\n` : repaired
+        expected[`Days/${n}.md`] = n < written ? `${merged}\nSee [[Back yard]].\n` : repaired
       }
       expect(await exportVault(device)).toMatchObject(expected)
     }
@@ -82,38 +81,7 @@ async function renameWhileWriting(notes: number, written: number, programs = {})
 
 test('every link is right and no word is lost', () => renameWhileWriting(250, 50))
 
-test.for(releases.slice(1))(
-  'the same holds in a smaller vault when the other devices run release %s',
-  async (release, context) => {
-    const old = await releaseOrSkip(context, release)
-    await renameWhileWriting(30, 10, { Online: old, Away: old })
-  },
-)
-
-test('release 64d3656 sees a renamed attachment as an addition, until it is deleted', async (context) => {
-  const group = await startGroup(['Desk', 'Old'], here, {
-    Old: await releaseOrSkip(context, '64d3656'),
-  })
-  try {
-    const [desk, old] = group.devices
-    const pathsOn = (device) =>
-      expect.poll(
-        async () =>
-          (await device.call('GET', '/v1/files')).body.files.map(({ path }) => path).sort(),
-        { timeout: 60_000 },
-      )
-    await importVault(desk, { 'Trip.md': '![](a.png)', 'a.png': 'Map' })
-    await pathsOn(old).toHaveLength(1)
-    const [{ path, notes }] = (await desk.call('GET', '/v1/files')).body.files
-    const to = path.replace('a.png', 'maps/b.png')
-    const renamed = await desk.call('PATCH', `/v1/files/${path}?wait=60000`, { to })
-    expect(renamed).toMatchObject({ status: 200, body: { path: to, updated: notes } })
-    await pathsOn(old).toEqual([path, to])
-    await pathsOn(desk).toEqual([to])
-    expect(String(await desk.bytes(`/v1/files/${path}`))).toBe('Map')
-    expect((await desk.call('DELETE', `/v1/files/${path}?purge=true`)).status).toBe(200)
-    await pathsOn(old).toEqual([])
-  } finally {
-    await group.close()
-  }
+test('the same holds in a smaller vault when the other devices run the previous release', async (context) => {
+  const old = await releaseOrSkip(context, previousRelease)
+  await renameWhileWriting(30, 10, { Online: old, Away: old })
 })

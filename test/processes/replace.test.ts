@@ -1,34 +1,18 @@
-/** Replacing an attachment under its name: offline, concurrently, in a backup, over a join, and beside a released app. */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join as joinPath } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+/** Replacing an attachment under its name: offline, concurrently, in a backup, over a join, and after an update. */
+import { mkdirSync } from 'node:fs'
+import { expect, test } from 'vitest'
 import { get, join, send, settled } from '../features/upgrade/observe.ts'
-import { HeadlessDevice, until } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { readStory } from '../features/upgrade/stories/story.ts'
+import { type HeadlessDevice, until } from '../support/headless-device.ts'
+import { hasNoLeader } from '../support/meetings.ts'
+import { devicesPerTest, statusOf } from './upgrade-devices.ts'
 
-let folder = ''
-let devices: HeadlessDevice[] = []
-beforeEach(() => {
-  folder = mkdtempSync(joinPath(tmpdir(), 'quire-replace-'))
-})
-afterEach(async () => {
-  await Promise.all(devices.map((device) => device.end('SIGKILL')))
-  devices = []
-  rmSync(folder, { recursive: true, force: true })
-})
-
-function start(name: string, program?: string, args: string[] = []) {
-  const device = new HeadlessDevice(name, joinPath(folder, name), args).use(program)
-  devices.push(device)
-  return device.start()
-}
+const { pathOf, start, resume } = devicesPerTest()
 
 const put = (device: HeadlessDevice, body: string, query: string) =>
   device.call('PUT', `/v1/files/plan.txt?${query}`, undefined, { body })
 const replace = async (device: HeadlessDevice, body: string, waitMs = 60_000) =>
   (await put(device, body, `replace=true&wait=${waitMs}`)).status
-const statusOf = (device: HeadlessDevice) => get(device, '/v1/status')
 
 /** "CONTENT: NAME" of every file, without dates and numbers. */
 async function filesOf(device: HeadlessDevice) {
@@ -58,9 +42,9 @@ test('a replaced file keeps its name, a repeat changes nothing, and a trashed on
   const files = [former('1'), former('2'), '3: plan.txt', '4: plan-2.txt']
   expect(await filesOf(device)).toEqual(files)
 
-  mkdirSync(joinPath(folder, 'disk'))
-  const { path } = await send(device, 'POST', '/v1/backups', { folder: joinPath(folder, 'disk') })
-  const restored = await start('Restored', undefined, ['--restore', path])
+  mkdirSync(pathOf('disk'))
+  const { path } = await send(device, 'POST', '/v1/backups', { folder: pathOf('disk') })
+  const restored = await start('Restored', { args: ['--restore', path] })
   expect(await filesOf(restored)).toEqual(files)
   expect(await replace(restored, '6')).toBe(201)
 })
@@ -91,66 +75,59 @@ test('two devices that replace a file while apart keep both contents', async () 
   await soon(() => filesOf(two)).toEqual(files)
 })
 
-test('beside 1b9a311 new contents wait, also over a restart, a backup and Recover; afterwards that release is told to update', async (context) => {
-  const program = await releaseOrSkip(context, '1b9a311')
-  const [old, one, late] = await Promise.all([
-    start('Old', program),
-    start('One'),
-    start('Late', program),
-  ])
-  await join(one, old)
-  await settled(one, old)
+test('without a majority new contents wait, also over a restart, a backup and Recover', async () => {
+  const [one, two] = await Promise.all([start('One'), start('Two')])
+  await join(one, two)
+  await settled(one, two)
   await replace(one, '1')
+  await two.end('SIGTERM')
+  await hasNoLeader(one)
   expect([await replace(one, '2', 0), await replace(one, '3', 0)]).toEqual([202, 202])
   await one.end('SIGKILL')
-  await settled(await one.start(), old)
+  await one.start()
   expect(await filesOf(one)).toEqual(['3: plan.txt'])
-  await soon(() => filesOf(old)).toEqual(['1: plan.txt'])
-  const { replacements, sentence } = await statusOf(one)
-  expect(replacements).toMatchObject([{ reason: expect.stringContaining('update Quire on Old') }])
-  expect(sentence).toContain(replacements[0].reason)
   expect((await one.call('DELETE', '/v1/files/plan.txt')).status).toBe(409)
 
-  mkdirSync(joinPath(folder, 'disk'))
-  const { path } = await send(one, 'POST', '/v1/backups', { folder: joinPath(folder, 'disk') })
-  const restored = await start('Restored', undefined, ['--restore', path])
+  mkdirSync(pathOf('disk'))
+  const { path } = await send(one, 'POST', '/v1/backups', { folder: pathOf('disk') })
+  const restored = await start('Restored', { args: ['--restore', path] })
   const saved = ['2: plan (saved).txt', '3: plan (saved).txt']
   expect(await filesOf(restored)).toEqual(['1: plan.txt', ...saved])
 
-  await old.end('SIGTERM')
-  await until('no leader', async () => (await statusOf(one)).cluster.leaderId === null)
   await send(one, 'POST', '/v1/recover', { confirm: 'One' })
-  const files = [former('1'), former('2'), '3: plan.txt']
-  await soon(() => filesOf(one)).toEqual(files)
+  await soon(() => filesOf(one)).toEqual([former('1'), former('2'), '3: plan.txt'])
   await soon(async () => (await statusOf(one)).replacements).toBeUndefined()
-  const { code, address } = await send(late, 'POST', '/v1/pairing')
-  const { status, body } = await one.call('POST', '/v1/devices', { code, address })
-  expect([status, body.detail]).toEqual([
-    409,
-    expect.stringContaining('Update Quire on Late first'),
-  ])
 })
 
-test('waiting contents come along into another group, and sync once its last device is updated', async (context) => {
-  const program = await releaseOrSkip(context, '1b9a311')
-  const [old, one, host] = await Promise.all([
-    start('Old', program),
-    start('One'),
-    start('Host', program),
-  ])
-  await join(one, old)
-  await settled(one, old)
+test('waiting contents come along into another group', async () => {
+  const [one, two, three, host] = await Promise.all(
+    ['One', 'Two', 'Three', 'Host'].map((name) => start(name)),
+  )
+  for (const other of [two, three]) await join(one, other)
   await replace(one, '1')
+  await settled(one, two, three)
+  for (const other of [two, three]) await other.end('SIGTERM')
+  await hasNoLeader(one)
   expect(await replace(one, '2', 0)).toBe(202)
-  await send(old, 'DELETE', `/v1/devices/${one.deviceId}`)
-  await until('the removal', async () => (await statusOf(one)).device.role === 'removed')
+  const { deviceId } = one
+  await one.end('SIGTERM')
+  await Promise.all([two.start(), three.start()])
+  await until('the removal', async () => {
+    return (await two.call('DELETE', `/v1/devices/${deviceId}`)).status < 300
+  })
+  await one.start()
+  await until('it to be told', async () => (await statusOf(one)).device.role === 'removed')
   await join(host, one)
-  await settled(host, one)
-  await soon(() => filesOf(host)).toEqual(['1: plan.txt'])
-  expect(await filesOf(one)).toEqual(['2: plan.txt'])
-  await host.end('SIGTERM')
-  await host.use().start()
   await soon(() => filesOf(host)).toEqual([former('1'), '2: plan.txt'])
+})
+
+test('contents that waited for a device of the third release sync once both are updated', async () => {
+  const story = readStory('waiting-contents-0.8.0')
+  const [one] = await resume(story, 'One')
+  expect(await filesOf(one)).toEqual(['3: plan.txt'])
+  const [old] = await resume(story, 'Old')
+  for (const device of [one, old])
+    await soon(() => filesOf(device)).toEqual([former('1'), former('2'), '3: plan.txt'])
 })
 
 test('former contents stay in the Trash when their device joins a group', async () => {

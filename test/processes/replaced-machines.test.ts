@@ -1,4 +1,4 @@
-/** Real devices whose laptop is replaced, whose partner dies, or whose disk is too small; with the last release in each role. */
+/** Real devices whose laptop is replaced, whose partner dies, or whose disk is too small; with the previous release in each role. */
 import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,17 +6,16 @@ import { join as joinPath } from 'node:path'
 import { expect, onTestFinished, type TestContext, test } from 'vitest'
 import { create, get, join, send, settled } from '../features/upgrade/observe.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { atOnce, hasNoLeader } from '../support/meetings.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 import { cannotMount, mountPrivateDisk } from '../support/small-disks.ts'
 
-const lastRelease = '39c0134'
 const nobody = 'nobody'
 const statusOf = (device: HeadlessDevice) => get(device, '/v1/status')
-const atOnce = '?wait=0'
 
-/** `released` names the one that runs the last release. */
+/** `released` names the one that runs the previous release. */
 async function machines(context: TestContext, released: string) {
-  const program = released === nobody ? undefined : await releaseOrSkip(context, lastRelease)
+  const program = released === nobody ? undefined : await releaseOrSkip(context, previousRelease)
   const folder = mkdtempSync(joinPath(tmpdir(), 'quire-replaced-'))
   const all: HeadlessDevice[] = []
   onTestFinished(async () => {
@@ -47,12 +46,8 @@ function says(device: HeadlessDevice, words: string): Promise<void> {
   )
 }
 
-function hasNoLeader(device: HeadlessDevice): Promise<void> {
-  return until('no leader', async () => (await statusOf(device)).cluster.leaderId === null)
-}
-
 test.for([nobody, 'Work', 'Home', 'Laptop'])(
-  '[E35] the laptop is replaced while Home is off, and %s runs the last release',
+  '[E35] the laptop is replaced while Home is off, and %s runs the previous release',
   async (released, context) => {
     const { start } = await machines(context, released)
     const [work, old, home, laptop] = await Promise.all(
@@ -63,12 +58,9 @@ test.for([nobody, 'Work', 'Home', 'Laptop'])(
     await settled(work, old, home)
     await home.end('SIGKILL')
     await join(work, laptop)
-    // The last release removes the old laptop only after the new one has got Home's vote.
     await until(
       'the old laptop to be removed',
       async () => {
-        if (released === 'Work')
-          await work.call('POST', '/v1/voters', { deviceId: laptop.deviceId })
         return (await work.call('DELETE', `/v1/devices/${old.deviceId}`)).status < 300
       },
       30_000,
@@ -81,21 +73,9 @@ test.for([nobody, 'Work', 'Home', 'Laptop'])(
     const recipe = await create(home, { body: 'Cake\n' }, atOnce)
     await hasNoLeader(laptop)
     const ids = [home.deviceId, laptop.deviceId]
-    if (released !== 'Laptop') await says(laptop, 'Home hasn’t met this device yet')
-    if (released !== 'Home') await says(home, 'An unknown device is trying to connect')
+    await says(laptop, 'Home hasn’t met this device yet')
+    await says(home, 'An unknown device is trying to connect')
 
-    const outdated = [home, laptop].find(({ name }) => name === released)
-    if (outdated !== undefined) {
-      const current = outdated === home ? laptop : home
-      const refused = await enterCode(current, outdated, { notes: 'bring', queue: true })
-      expect(refused.status).toBe(409)
-      expect(refused.body.detail).toMatch(`Update Quire on ${released}`)
-      await send(outdated, 'DELETE', '/v1/pairing')
-      expect((await enterCode(outdated, current, { notes: 'bring' })).status).toBe(409)
-      await send(current, 'DELETE', '/v1/pairing')
-      await outdated.end('SIGTERM')
-      await outdated.use().start()
-    }
     const [typist, shower] = released === 'Work' ? [home, laptop] : [laptop, home]
     expect((await enterCode(typist, shower)).status).toBe(201)
     await home.end('SIGKILL')
@@ -110,7 +90,7 @@ test.for([nobody, 'Work', 'Home', 'Laptop'])(
 )
 
 test.for([nobody, 'Dead', 'Successor', 'Laptop'])(
-  '[E37] a successor’s code is typed before the recovery, and %s runs the last release',
+  '[E37] a successor’s code is typed before the recovery, and %s runs the previous release',
   async (released, context) => {
     const { start } = await machines(context, released)
     const [dead, laptop, successor] = await Promise.all(
@@ -128,17 +108,10 @@ test.for([nobody, 'Dead', 'Successor', 'Laptop'])(
     await send(laptop, 'POST', '/v1/recover', { confirm: 'Laptop' })
     await laptop.end('SIGKILL')
     await Promise.all([laptop.start(), successor.start()])
-    if (released === 'Successor' || released === 'Laptop') {
-      for (const device of [laptop, successor]) {
-        await until(`${device.name} to say that it has ended`, async () =>
-          (await statusOf(device)).queuedAdditions.every(({ state }) => state === 'ended'),
-        )
-      }
-      expect((await enterCode(laptop, successor, { notes: 'bring' })).status).toBe(201)
-    } else await until('the addition', () => successor.deviceId === queued.body.deviceId)
+    await until('the addition', () => successor.deviceId === queued.body.deviceId)
     await shows(successor, plan)
     await shows(laptop, own)
-    for (const device of [laptop, successor].filter(({ name }) => name !== released)) {
+    for (const device of [laptop, successor]) {
       await until(
         `no notice on ${device.name}`,
         async () => !(await statusOf(device)).queuedAdditions,
@@ -148,7 +121,7 @@ test.for([nobody, 'Dead', 'Successor', 'Laptop'])(
 )
 
 test.for([nobody, 'Desktop'])(
-  '[E36] the group’s texts do not fit on a new device, and %s runs the last release',
+  '[E36] the group’s texts do not fit on a new device, and %s runs the previous release',
   async (released, context) => {
     const { folder, start } = await machines(context, released)
     mkdirSync(joinPath(folder, 'small'))

@@ -10,16 +10,16 @@ import {
   startGroup,
   until,
 } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 import { unassignedPort } from '../support/tcp-proxy.ts'
 
 /** Longer than it takes to come to rest. */
 const restMs = 6_000
 
 test.for(['Laptop', 'Desktop'])(
-  '[E19] a resting device and 0.6.0 meet when only the %s knows the other’s address',
+  '[E19] a resting device and the previous release meet when only the %s knows the other’s address',
   async (dialer, context) => {
-    const program = await releaseOrSkip(context, '8b723e2')
+    const program = await releaseOrSkip(context, previousRelease)
     const group = await startGroup(['Laptop', 'Desktop'], here, { Desktop: program })
     const restarted = async ({ name, dataDir }: HeadlessDevice) => {
       const moved = name === dialer ? ['--peer-port', String(await unassignedPort())] : []

@@ -1,4 +1,4 @@
-/** [E17] Two of three voters are nearly always off. The one that stays away runs 0.6.0. */
+/** [E17] Two of three voters are nearly always off. The one that stays away runs the previous release. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -11,7 +11,7 @@ import {
   startGroup,
   until,
 } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 const pastHours = 72
 
@@ -34,11 +34,14 @@ async function votersOn(device: HeadlessDevice): Promise<string> {
     .join()
 }
 
-test.for(['this build', '0.6.0'])(
+test.for(['this build', 'the previous release'])(
   'a voter on %s that turns up and leads lets the two daily machines vote',
   async (visitorRuns, context) => {
-    const released = await releaseOrSkip(context, '8b723e2')
-    const programs = { Attic: released, ...(visitorRuns === '0.6.0' && { Visitor: released }) }
+    const released = await releaseOrSkip(context, previousRelease)
+    const programs = {
+      Attic: released,
+      ...(visitorRuns === 'the previous release' && { Visitor: released }),
+    }
     const group = await startGroup(['Work', 'Visitor', 'Attic', 'Home'], here, programs)
     onTestFinished(group.close)
     const [work, visitor, attic, home] = group.devices

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { editsReserveShareMax } from '../../src-main/storage/disk/room.ts'
 import { create, get, join, send, settled } from '../features/upgrade/observe.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 import { cannotMount, clearDisk, fillDisk, mountPrivateDisk } from '../support/small-disks.ts'
 
 const diskBytes = 32e6
@@ -77,9 +77,10 @@ test('a small disk takes what fits, every device says what it lacks, and the gro
   await soon(() => sentenceOn(desktop)).toBe('All notes are on both devices.')
 })
 
-test('0.6.0 works beside a device that reports too little room, and can remove it', async (context) => {
-  const { desktop, pi } = await startPair(context, await releaseOrSkip(context, '8b723e2'))
-  await soon(() => sentenceOn(pi)).toContain('Pi has no room for 2 attachments.')
+test('the previous release works beside a device that reports too little room, and can remove it', async (context) => {
+  const { desktop, pi } = await startPair(context, await releaseOrSkip(context, previousRelease))
+  for (const device of [desktop, pi])
+    await soon(() => sentenceOn(device)).toContain('Pi has no room for 2 attachments.')
   await create(pi, { body: 'Milk' }, '?wait=60000')
   await settled(desktop, pi)
   await send(desktop, 'DELETE', `/v1/devices/${pi.deviceId}`)

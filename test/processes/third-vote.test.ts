@@ -1,4 +1,4 @@
-/** A desktop at work, one at home and a laptop that travels. The desktops are never on together, and one of the three may run 0.7.0. */
+/** A desktop at work, one at home and a laptop that travels. The desktops are never on together, and one of the three may run the previous release. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
@@ -6,7 +6,7 @@ import { expect, onTestFinished, type TestContext, test } from 'vitest'
 import { create, edit, get, join, send, settled } from '../features/upgrade/observe.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
 import { atOnce, shows, textOn } from '../support/meetings.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 const roles = ['Work', 'Laptop', 'Home']
 const committed = '?wait=60000'
@@ -48,16 +48,17 @@ function lacks(device: HeadlessDevice, id: string): Promise<void> {
 }
 
 /** The desktop at home has just joined, and the laptop is still there. */
-async function household(context: TestContext, older = 'nobody') {
-  const folder = mkdtempSync(joinPath(tmpdir(), 'quire-third-vote-'))
-  const devices = [...roles, 'New'].map((name) => new HeadlessDevice(name, joinPath(folder, name)))
+async function household(context: TestContext, released = 'nobody') {
+  const freleased = mkdtempSync(joinPath(tmpdir(), 'quire-third-vote-'))
+  const devices = [...roles, 'New'].map(
+    (name) => new HeadlessDevice(name, joinPath(freleased, name)),
+  )
   const [work, laptop, home, next] = devices
   onTestFinished(async () => {
     await Promise.all(devices.map((device) => device.end('SIGKILL')))
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(freleased, { recursive: true, force: true })
   })
-  const outdated = devices.find(({ name }) => name === older)
-  outdated?.use(await releaseOrSkip(context, '39c0134'))
+  devices.find(({ name }) => name === released)?.use(await releaseOrSkip(context, previousRelease))
   const running = new Set<HeadlessDevice>()
   /** Only these are on. */
   const meet = async (...present: HeadlessDevice[]) => {
@@ -95,7 +96,7 @@ async function household(context: TestContext, older = 'nobody') {
   await meet(laptop, home)
   await add(home, work)
   await shows(home, secret, 'Secret')
-  return { folder, work, laptop, home, next, outdated, plan, secret, meet, add }
+  return { freleased, work, laptop, home, next, plan, secret, meet, add }
 }
 
 type Household = Awaited<ReturnType<typeof household>>
@@ -109,28 +110,11 @@ async function promoteHome({ work, laptop, home, secret, meet }: Household): Pro
 }
 
 test.for(['nobody', ...roles])(
-  '[E33] a deletion and a rename at home reach work, where %s runs 0.7.0 at first',
-  async (older, context) => {
-    const story = await household(context, older)
-    const { work, laptop, home, outdated, plan, secret, meet } = story
+  '[E33] a deletion and a rename at home reach work, where %s runs the previous release',
+  async (released, context) => {
+    const story = await household(context, released)
+    const { work, laptop, home, plan, secret, meet } = story
     await send(home, 'POST', `/v1/notebooks/rename${atOnce}`, { from: 'Jobs', to: 'Tasks' })
-    if (outdated !== undefined) {
-      const note = await create(home, { body: 'Cake\n' }, atOnce)
-      await until('the laptop to carry it', async () => {
-        return (await laptop.call('GET', `/v1/notes/${note}`)).status === 200
-      })
-      const advice = `Home gets a vote once Quire is updated on ${older}`
-      await says(outdated === laptop ? home : laptop, advice)
-      await meet(laptop, work)
-      await until('the note at work', async () => {
-        return (await work.call('GET', `/v1/notes/${note}`)).body.body === 'Cake\n'
-      })
-      await says(outdated === laptop ? work : laptop, advice)
-      await hasVoters(work, 'Laptop,Work')
-      await meet()
-      outdated.use()
-      await meet(laptop, home)
-    }
     await promoteHome(story)
     await meet(laptop, home)
     await lacks(laptop, secret)
@@ -203,31 +187,14 @@ test.for(['before', 'after'])(
   },
 )
 
-test('a leader on 0.7.0 lets the laptop lead, so that its removal can move Home’s vote', async (context) => {
-  const { work, laptop, home, next, meet } = await household(context, 'Work')
-  await meet(laptop, home, work)
-  await settled(laptop, home, work)
-  await meet(laptop, work, next)
-  await hasLeader(laptop, work)
-  await join(laptop, next)
-  await until('Work to lead', async () => {
-    return (await laptop.call('POST', '/v1/leader', { deviceId: work.deviceId })).status < 300
-  })
-  await until('the removal', async () => {
-    return (await next.call('DELETE', `/v1/devices/${laptop.deviceId}`)).status < 300
-  })
-  await hasVoters(work, 'New,Work')
-  await says(next, 'Home gets a vote once Quire is updated on Work')
-})
-
 test('[E34] after the laptop was put back from a backup, Work stops, and returns with its words', async (context) => {
   const story = await household(context)
-  const { folder, work, laptop, home, plan, secret, meet, add } = story
+  const { freleased, work, laptop, home, plan, secret, meet, add } = story
   await promoteHome(story)
   await meet(laptop, home)
   await lacks(laptop, secret)
   await meet()
-  const backup = joinPath(folder, 'backup')
+  const backup = joinPath(freleased, 'backup')
   cpSync(laptop.dataDir, backup, { recursive: true })
   await meet(laptop, work)
   await edit(laptop, plan, (text) => `Written at work.\n${text}`, committed)

@@ -5,10 +5,11 @@ import { join } from 'node:path'
 import { afterEach, beforeEach } from 'vitest'
 import { type StoredDevice, unpack } from '../features/upgrade/fixture.ts'
 import { get } from '../features/upgrade/observe.ts'
-import { HeadlessDevice } from '../support/headless-device.ts'
+import type { Story } from '../features/upgrade/stories/story.ts'
+import { HeadlessDevice, here } from '../support/headless-device.ts'
 
 /** Gives each test of the calling file a folder, and ends its devices. */
-export function devicesPerTest() {
+export function devicesPerTest(host = here) {
   let folder = ''
   const devices: HeadlessDevice[] = []
   beforeEach(() => {
@@ -27,12 +28,22 @@ export function devicesPerTest() {
   ) {
     const dir = from.dir ?? pathOf(name)
     if (from.stored) unpack(from.stored, dir)
-    const device = new HeadlessDevice(name, dir, from.args).use(from.program)
+    const device = new HeadlessDevice(name, dir, from.args, host).use(from.program)
     devices.push(device)
     return device.start()
   }
 
-  return { devices, pathOf, start }
+  /** Starts these devices of a story. Each learns the addresses of the others, in case a stored port was taken. */
+  async function resume({ devices: stored }: Story, ...names: string[]) {
+    const started = await Promise.all(names.map((name) => start(name, { stored: stored[name] })))
+    for (const { deviceId, ready } of started) {
+      for (const other of devices.filter((each) => each.pid !== 0 && each.deviceId !== deviceId))
+        await other.call('POST', `/v1/devices/${deviceId}/address`, { address: ready.peer })
+    }
+    return started
+  }
+
+  return { devices, pathOf, start, resume }
 }
 
 export const statusOf = (device: HeadlessDevice) => get(device, '/v1/status')

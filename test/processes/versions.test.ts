@@ -6,10 +6,10 @@ import { expect, onTestFinished, test } from 'vitest'
 import { appVersion } from '../../src-main/app/version.ts'
 import { get, join, settled } from '../features/upgrade/observe.ts'
 import { HeadlessDevice } from '../support/headless-device.ts'
-import { releaseOrSkip } from '../support/releases.ts'
+import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
 test('a member’s version is unknown while it is offline, and follows its update', async (context) => {
-  const program = await releaseOrSkip(context, '1b9a311')
+  const program = await releaseOrSkip(context, previousRelease)
   const folder = mkdtempSync(joinPath(tmpdir(), 'quire-versions-'))
   const laptop = new HeadlessDevice('Laptop', joinPath(folder, 'Laptop'))
   const desktop = new HeadlessDevice('Desktop', joinPath(folder, 'Desktop')).use(program)
@@ -27,7 +27,7 @@ test('a member’s version is unknown while it is offline, and follows its updat
   await Promise.all([laptop.start(), desktop.start()])
   await join(laptop, desktop)
   await settled(laptop, desktop)
-  await expectDesktop('0.1.0')
+  await expectDesktop('0.8.0')
   await desktop.end('SIGTERM')
   await expectDesktop(null)
   await desktop.use(undefined).start()

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectFiles } from '../support/project-files.ts'
-import { previousRelease, releases } from '../support/releases.ts'
 import { recordedCosts } from './costs.ts'
 import { filesOf, testFiles } from './files.ts'
 import { root } from './programs.ts'
@@ -20,13 +19,27 @@ test('the gate names single files, each with its cost: run it, and then “npm r
   expect(suites.gate.filter((row) => recordedCosts.small[`test/${row}`] === undefined)).toEqual([])
 })
 
+/** Each release that a file builds, as “FILE: ARGUMENT”. */
+function buildsIn(files: readonly string[]): string[] {
+  const call = /release(?:OrSkip\(\s*\w+,|Program\()\s*([^,)]*)/g
+  return files.flatMap((file) =>
+    [...readFileSync(join(root, file), 'utf8').matchAll(call)].map(
+      ([, release]) => `${file}: ${release.trim()}`,
+    ),
+  )
+}
+
+test('tests build only the previous and the refused release: store what an earlier one writes as a story', () => {
+  const mayBuildAny = /^test\/bench\/|\/make-[^/]+$|\/stories\/stage\.ts$|^test\/support\/releases/
+  const builds = buildsIn(
+    projectFiles('test').filter((file) => file.endsWith('.ts') && !mayBuildAny.test(file)),
+  )
+  expect(builds.length).toBeGreaterThan(10)
+  expect(builds.filter((build) => !/: (previous|refused)Release$/.test(build))).toEqual([])
+})
+
 test('the gate builds only the previous release', () => {
-  const older = releases.filter((release) => release !== previousRelease)
-  const building = gate.filter((file) => {
-    const text = readFileSync(join(root, file), 'utf8')
-    return /release(OrSkip|Program)\(/.test(text) && older.some((commit) => text.includes(commit))
-  })
-  expect(building).toEqual([])
+  expect(buildsIn(gate).filter((build) => !build.endsWith(': previousRelease'))).toEqual([])
 })
 
 test.each([

@@ -17,6 +17,25 @@ export function shows(device: HeadlessDevice, id: string, words: string): Promis
   )
 }
 
+export function hasNoLeader(device: HeadlessDevice): Promise<void> {
+  return until(
+    `no leader on ${device.name}`,
+    async () => (await get(device, '/v1/status')).cluster.leaderId === null,
+  )
+}
+
+/** Waits until the devices have applied the same entries, and expects one digest of their states. */
+export async function expectOneDigest(devices: readonly HeadlessDevice[]): Promise<void> {
+  let states = []
+  await until('the same applied index', async () => {
+    const statuses = await Promise.all(devices.map((device) => get(device, '/v1/status')))
+    states = statuses.map(({ diagnostics }) => diagnostics.stateHash)
+    return states.every(({ index }) => index === states[0].index)
+  })
+  expect(states[0].hash).toMatch(/^[0-9a-f]+$/)
+  expect(states.map(({ hash }) => hash)).toEqual(states.map(() => states[0].hash))
+}
+
 export function isCarried(device: HeadlessDevice, id: string, by: HeadlessDevice): Promise<void> {
   return until(`${by.name} to confirm`, async () => {
     const { durability } = await get(device, `/v1/notes/${id}`)
@@ -46,7 +65,7 @@ export function hasFile(device: HeadlessDevice, name: string, bytes: Buffer): Pr
   )
 }
 
-export async function votersOf({ devices }: Group): Promise<HeadlessDevice[]> {
+export async function votersOf({ devices }: Pick<Group, 'devices'>): Promise<HeadlessDevice[]> {
   const { members } = await get(await leaderOf(devices), '/v1/status')
   return devices.filter(({ deviceId }) =>
     members.some(({ id, role }) => id === deviceId && role === 'voter'),
@@ -54,8 +73,13 @@ export async function votersOf({ devices }: Group): Promise<HeadlessDevice[]> {
 }
 
 /** Links the devices, waits until nothing is pending, and returns their notes, which must be equal, by id. */
-export async function reunited(group: Group, devices = group.devices) {
+export async function reunited(group: Pick<Group, 'devices'>, devices = group.devices) {
   await onlyWithin(group, devices)
+  return agreed(devices)
+}
+
+/** Waits until nothing is pending, and returns the devices' notes, which must be equal, by id. */
+export async function agreed(devices: readonly HeadlessDevice[]) {
   await until('the devices to agree', async () => {
     const statuses = await Promise.all(devices.map((device) => get(device, '/v1/status')))
     const isIdle = ({ cluster, outbox }) => cluster.leaderId !== null && outbox.pending === 0

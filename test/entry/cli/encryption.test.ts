@@ -8,8 +8,7 @@ import { filesOf, withWords } from '../../app/encryption/folders.ts'
 import { Household } from '../../app/support/devices.ts'
 import { beginEncrypting, encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
 import { HeadlessDevice } from '../../support/headless-device.ts'
-import { previousRelease, releaseOrSkip, releases } from '../../support/releases.ts'
-import { isScaledDown } from '../../support/volume.ts'
+import { refusedRelease, releaseOrSkip } from '../../support/releases.ts'
 import { quire } from './support.ts'
 
 let house = new Household()
@@ -211,16 +210,13 @@ test('a headless device takes a key file, and is locked and unlocked', async () 
   expect(withWords(dir)).toEqual([])
 })
 
-test.for(isScaledDown ? [previousRelease] : releases)(
-  'release %s refuses an encrypted folder, and leaves it whole',
-  async (commit, context) => {
-    const program = await releaseOrSkip(context, commit)
-    const { dir, run } = await encryptedPlace()
-    const before = filesOf(dir)
-    await expect(new HeadlessDevice('Laptop', dir).use(program).start()).rejects.toThrow(/\(1\)/)
-    const after = filesOf(dir)
-    for (const [name, bytes] of before) expect(after.get(name), name).toEqual(bytes)
-    expect((await run('encryption off --key-file key')).code).toBe(0)
-    expect((await run('list')).stdout).toContain('A wombat')
-  },
-)
+test('a release without encryption refuses an encrypted folder, and leaves it whole', async (context) => {
+  const program = await releaseOrSkip(context, refusedRelease)
+  const { dir, run } = await encryptedPlace()
+  const before = filesOf(dir)
+  await expect(new HeadlessDevice('Laptop', dir).use(program).start()).rejects.toThrow(/\(1\)/)
+  const after = filesOf(dir)
+  for (const [name, bytes] of before) expect(after.get(name), name).toEqual(bytes)
+  expect((await run('encryption off --key-file key')).code).toBe(0)
+  expect((await run('list')).stdout).toContain('A wombat')
+})

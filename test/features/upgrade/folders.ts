@@ -1,5 +1,5 @@
 /** The mirror and the backup that a release wrote, with the data directory of their device. make-folders.ts makes them. */
-import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { readFixture, type StoredDevice, unpack } from './fixture.ts'
 
@@ -41,7 +41,7 @@ export function readFolder(dir: string): StoredFolder {
   return { files, modifiedUs }
 }
 
-function unpackFolder(folder: StoredFolder, dir: string): string {
+export function unpackFolder(folder: StoredFolder, dir: string): string {
   unpack(folder, dir)
   for (const [path, us] of Object.entries(folder.modifiedUs)) {
     // Half a microsecond more, because the time is rounded down.
@@ -49,6 +49,20 @@ function unpackFolder(folder: StoredFolder, dir: string): string {
     utimesSync(join(dir, path), seconds, seconds)
   }
   return dir
+}
+
+/** Puts `root` in the place of its mark. */
+export function relocate(dataDir: string, root: string): void {
+  const located = (key: string, value: unknown) => {
+    if (key === 'fileSystem') return statSync(root).dev
+    const isPath = typeof value === 'string' && value.startsWith(rootMark)
+    return isPath ? join(root, value.slice(rootMark.length)) : value
+  }
+  for (const name of filesWithPaths) {
+    const file = join(dataDir, name)
+    if (!existsSync(file)) continue
+    writeFileSync(file, JSON.stringify(JSON.parse(readFileSync(file, 'utf8'), located)))
+  }
 }
 
 /**
@@ -61,15 +75,7 @@ export function unpackFolders(release: string, root: string) {
   const dataDir = unpack(folders.device, join(root, 'data'))
   const mirrorDir = unpackFolder(folders.mirror, join(root, 'mirror'))
   const backupDisk = unpackFolder(folders.disk, join(root, 'disk'))
-  const relocate = (key: string, value: unknown) => {
-    if (key === 'fileSystem') return statSync(root).dev
-    const isPath = typeof value === 'string' && value.startsWith(rootMark)
-    return isPath ? join(root, value.slice(rootMark.length)) : value
-  }
-  for (const name of filesWithPaths) {
-    const file = join(dataDir, name)
-    writeFileSync(file, JSON.stringify(JSON.parse(readFileSync(file, 'utf8'), relocate)))
-  }
+  relocate(dataDir, root)
   const { device, attachments, backup } = folders
   const backupPath = join(backupDisk, backup)
   return { dataDir, mirrorDir, backupDisk, backupPath, notes: device.notes, attachments }

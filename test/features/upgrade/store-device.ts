@@ -6,8 +6,12 @@ import type { StoredDevice } from './fixture.ts'
 import { filesWithPaths, rootMark } from './folders.ts'
 import { observe } from './observe.ts'
 
-/** Ends the device, and packs its data directory for a fixture. */
-export async function store(device: HeadlessDevice, signal: NodeJS.Signals): Promise<StoredDevice> {
+/** Ends the device, and packs its data directory for a fixture. Of its former groups, only the identities can be included. */
+export async function store(
+  device: HeadlessDevice,
+  signal: NodeJS.Signals,
+  { hasFormerGroups = false } = {},
+): Promise<StoredDevice> {
   const folder = dirname(device.dataDir)
   const notes = await observe(device)
   await device.end(signal)
@@ -15,7 +19,8 @@ export async function store(device: HeadlessDevice, signal: NodeJS.Signals): Pro
   for (const name of readdirSync(device.dataDir, { recursive: true, encoding: 'utf8' })) {
     const path = joinPath(device.dataDir, name)
     const isLeftOut = /^(sealed.)?(logs|lock|old|api\.json|wal.reserve)/.test(name)
-    if (isLeftOut || !statSync(path).isFile()) continue
+    const isWanted = hasFormerGroups && /^old.+identity/.test(name)
+    if ((isLeftOut && !isWanted) || !statSync(path).isFile()) continue
     const key = name.replaceAll(sep, '/')
     const bytes = filesWithPaths.includes(key)
       ? Buffer.from(readFileSync(path, 'utf8').replaceAll(folder, rootMark))
