@@ -28,7 +28,6 @@ const places = {
 const hostName = 'home.example.net'
 const homeIp = `10.77.0.${homeRouter}`
 const byName = `${hostName}:14711`
-const byIp = `${homeIp}:14711`
 const inside = '192.168.1.20:4711'
 const named = ['--public-address', byName]
 
