@@ -195,6 +195,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/markdown',
       'src-shared/drawings',
       'src-shared/canvas',
+      'src-shared/tasks/line.ts',
     ],
     packages: ['@noble/hashes'],
   },

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { isDate } from '../time/local-time.ts'
 import { dataKindSchema } from './note-schemas.ts'
-import { int, object, type Public, string, stringOrNull } from './public-schema.ts'
+import { ignoredField, int, object, type Public, string, stringOrNull } from './public-schema.ts'
 
 export type DailyNote = Public<typeof dailyNote>
 export const dailyNote = object(() => ({
@@ -76,8 +76,7 @@ export const tasksRequest = z.strictObject({
   by: z.enum(['note', 'due']),
   limit: int.min(1).max(tasksLimitMax),
   dataNotes: z.boolean().nullish(),
-  /** Also the tasks with `[/]`. */
-  inProgress: z.boolean().nullish(),
+  inProgress: ignoredField,
   withoutArchived: z.boolean().optional(),
   /** Only the tasks that are due on these days, or between them. */
   days: z.strictObject({ first: calendarDay, last: calendarDay }).optional(),

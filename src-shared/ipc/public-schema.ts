@@ -29,6 +29,9 @@ export const strings = z.array(string)
 export const int = z.int()
 export const boolean = z.boolean()
 
+/** A field of a request that asked for what is now always done. Scripts may still send it. */
+export const ignoredField = boolean.nullish().meta({ deprecated: true })
+
 const params = z.custom<MessageParams>().meta({ type: 'object' })
 /** The field `xI18n` beside an English text `x`. */
 export const translation = namedObject('Translation', () => ({

@@ -27,7 +27,6 @@ export interface Task extends Span {
   /** The character in the box. */
   readonly state: string
   readonly stateSpan: Span
-  readonly isDone: boolean
   /** The source of the line after the box. */
   readonly text: string
 }
@@ -112,7 +111,7 @@ export function* eachTask(text: string, parse: Parse = parseMarkdown): Generator
     const stateSpan = { from: box.from + 1, to: box.to - 1 }
     const state = text.slice(stateSpan.from, stateSpan.to)
     const words = text.slice(box.to, to).trim()
-    yield { state, stateSpan, isDone: state.trim() !== '', text: words, from: box.from, to }
+    yield { state, stateSpan, text: words, from: box.from, to }
   }
 }
 

@@ -3,6 +3,7 @@ import { collect } from '../basics/collections.ts'
 import { dataKindOfPath } from '../basics/data-kind.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import { eachTask } from '../markdown/structure.ts'
+import { isOpen, statusOf } from '../tasks/line.ts'
 import { patternOf } from './letter-patterns.ts'
 import { hasEmptyProperty, hasProperty, readingsOf } from './property-search.ts'
 import { SearchTerm, TextMemo } from './text-memo.ts'
@@ -62,7 +63,7 @@ const states = {
 }
 
 const taskTexts = (text: string, isDone?: boolean): readonly string[] =>
-  collect(eachTask(text), (task) => (task.isDone === (isDone ?? task.isDone) ? task.text : []))
+  collect(eachTask(text), (task) => (isOpen(statusOf(task.state)) === isDone ? [] : task.text))
 
 export const parts = {
   content: (text: string) => [text],

@@ -5,6 +5,7 @@ import { decodeEntities } from '../markdown/entities.ts'
 import { type Parse, parseMarkdown } from '../markdown/parse.ts'
 import { markupBatchSize, readMarkup } from '../markdown/plain-text.ts'
 import { eachTask } from '../markdown/structure.ts'
+import { isOpen, statusOf } from '../tasks/line.ts'
 import { patternOf } from './letter-patterns.ts'
 
 const letters = /[\p{L}\p{N}][\p{L}\p{N}\p{M}]*/gu
@@ -117,7 +118,8 @@ export class TextMemo {
   hasOpenTask(text: string, parse: Parse = parseMarkdown): boolean {
     this.#use(text)
     this.#hasOpenTask ??=
-      /\[\s\]/.test(text) && someOf(eachTask(text, parse), ({ isDone }) => !isDone)
+      /\[[\s/]\]/.test(text) &&
+      someOf(eachTask(text, parse), ({ state }) => isOpen(statusOf(state)))
     return this.#hasOpenTask
   }
 

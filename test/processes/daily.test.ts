@@ -159,7 +159,7 @@ test('tasks are listed by note or by date, and ticked in a text that has changed
   expect((await read(laptop, id)).body).toBe(`Flat\n${bob}${ann}`)
 })
 
-test('a task repeats, and one in progress is listed, only on request', async () => {
+test('without any parameter, a task repeats, and one in progress is listed and checked', async () => {
   const pills = 'Pills 🔁 every day 📅 2027-03-01'
   const others = '- [/] Prove $x^2$ ⏫ 🔁 every so often\n- [-] Dust\n'
   const id = await create({ body: `Health\n- [ ] ${pills}\n${others}` })
@@ -167,10 +167,9 @@ test('a task repeats, and one in progress is listed, only on request', async () 
     (await laptop.call('GET', `/v1/tasks${query}`)).body.tasks.filter(({ noteId }) => noteId === id)
   const patch = async (key: string, body: object) =>
     (await laptop.call('PATCH', `/v1/notes/${id}/tasks/${key}`, body)).body
-  expect(await list()).toMatchObject([
-    { text: 'Pills 🔁 every day', words: 'Pills', ruleUnderstood: true },
-  ])
-  const [{ key }, begun] = await list('?inProgress=true')
+  const [{ key, ...open }, begun] = await list()
+  expect(open).toMatchObject({ text: 'Pills 🔁 every day', words: 'Pills', ruleUnderstood: true })
+  expect(await list('?inProgress=true')).toEqual(await list())
   expect(begun).toMatchObject({
     status: 'inProgress',
     markdown: 'Prove $x^2$',
@@ -178,12 +177,7 @@ test('a task repeats, and one in progress is listed, only on request', async () 
     ruleUnderstood: false,
   })
 
-  await patch(begun.key, { done: true })
-  expect(Object.keys(await patch(key, { done: true }))).toEqual(['id', 'rev', 'index'])
-  expect((await read(laptop, id)).body).toBe(`Health\n- [x] ${pills}\n${others}`)
-  await patch(key, { done: false })
-
-  const request = { done: true, repeat: true, today: '2027-03-03' }
+  const request = { done: true, today: '2027-03-03' }
   const first = await patch(key, request)
   expect(await patch(key, request)).toMatchObject({
     rev: first.rev,
@@ -193,12 +187,29 @@ test('a task repeats, and one in progress is listed, only on request', async () 
   expect((await read(laptop, id)).body).toBe(
     `Health\n- [ ] Pills 🔁 every day 📅 2027-03-02\n- [x] ${pills} ✅ 2027-03-03\n${others}`,
   )
-  expect(await list()).toMatchObject([{ key: first.nextKey }])
-  expect(await patch(first.key, { done: false, repeat: true })).toMatchObject({
+  expect(await list()).toMatchObject([{ key: first.nextKey }, { key: begun.key }])
+  expect(await patch(first.key, { done: false })).toMatchObject({
     key,
     nextKey: null,
   })
   expect((await read(laptop, id)).body).toBe(`Health\n- [ ] ${pills}\n${others}`)
+
+  expect(await patch(begun.key, { done: true })).toMatchObject({ mark: 'x', ruleUnderstood: false })
+  expect(await list()).toMatchObject([{ key }])
+})
+
+test.each([
+  ['', { done: true }],
+  ['?otherMarks=true', { done: true, repeat: true }],
+])('a task that was deferred is checked, and a cancelled one stays: %s %j', async (query, body) => {
+  const id = await create({ body: 'Car\n- [ ] Wash\n- [ ] Sell\n' })
+  const { tasks } = (await laptop.call('GET', '/v1/tasks')).body
+  await laptop.call('PUT', `/v1/notes/${id}`, { body: 'Car\n- [>] Wash\n- [-] Sell\n' })
+  const responses = []
+  for (const { key } of tasks.filter(({ noteId }) => noteId === id))
+    responses.push((await laptop.call('PATCH', `/v1/notes/${id}/tasks/${key}${query}`, body)).body)
+  expect(responses).toMatchObject([{ mark: 'x' }, { mark: '-', unchanged: true }])
+  expect((await read(laptop, id)).body).toBe('Car\n- [x] Wash\n- [-] Sell\n')
 })
 
 test('a device of the previous release and one with its own format open the same notes', async (context) => {

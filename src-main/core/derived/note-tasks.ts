@@ -1,6 +1,5 @@
 /** The tasks of one text, with keys that find them again after the text has changed. */
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'
-import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { type Parse, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import { keyedTasks } from '../../../src-shared/notes/task-keys.ts'
@@ -43,11 +42,4 @@ function plainWordsOf(markdown: string, fallback: string): string {
   // With its box in front, the line cannot be read as a heading or a list.
   const plain = plainTextOf(`- [ ] ${markdown}`).replace(/\s+/g, ' ').trim()
   return (plain || fallback).slice(0, taskTextLengthMax).replace(/[\ud800-\udbff]$/, '')
-}
-
-/** The edits that only tick or untick the box; none if it is so already. Null: the text has no such task any more. */
-export function tickEdits(text: string, key: string, isDone: boolean): readonly Edit[] | null {
-  const task = keyedTasks(text, parseOnce()).find((each) => each.key === key)
-  if (task === undefined) return null
-  return task.isDone === isDone ? [] : [{ ...task.stateSpan, insert: isDone ? 'x' : ' ' }]
 }

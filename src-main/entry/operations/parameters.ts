@@ -77,6 +77,9 @@ export const flag = parameter({ type: 'boolean' }, (given, name) => {
   return given === 'false' || given === '0' ? false : invalid(name, 'true or false')
 })
 
+/** A flag that asked for what a route now always does. Scripts may still send it. */
+export const ignoredFlag: typeof flag = { ...flag, schema: { ...flag.schema, deprecated: true } }
+
 /** In ms. The handler gets it as its caller's `wait`. */
 export const wait = integer(0, waitMsMax, waitMsDefault)
 

@@ -59,7 +59,7 @@ export function startReminders({
       return windows.showNote(id, listed?.offset ?? offset)
     }
     const written = await (choice === 'done'
-      ? calls['tasks/tick']({ id, key, done: true, repeat: true }, caller)
+      ? calls['tasks/tick']({ id, key, done: true }, caller)
       : calls['tasks/postpone']({ id, key, until: minutesAfter(new Date(), laterMinutes) }, caller))
     if (!written.ok) await reportUnchanged(written.error)
   }
@@ -70,7 +70,6 @@ export function startReminders({
     limit: tasksLimitMax,
     withoutArchived: true,
     remindsOnly: true,
-    inProgress: true,
     dataNotes: true,
   }
   // A locked device still knows when a reminder is due.

@@ -23,21 +23,20 @@ function taskIn(text: string, key: string): KeyedTask | undefined {
 }
 
 /**
- * A repeated request finds the line that the first one checked, and changes nothing. `checksOtherMarks`: a mark such as `>`, which
- * counts as done in a note but not in a query, is checked like an empty box.
+ * A repeated request finds the line that the first one checked, and changes nothing. A mark such as `>`, which counts as done in
+ * a note but not in a query, is checked like an empty box.
  */
 export function checkTask(
   text: string,
   key: string,
   isDone: boolean,
   calendar: Calendar,
-  checksOtherMarks = false,
 ): TaskChange | null {
   const tasks = keyedTasks(text, parseOnce())
   const task = tasks.find((each) => each.key === key) ?? checkedTask(tasks, key)
   if (task === undefined) return null
   const { state, stateSpan } = task
-  const countsAsOpen = checksOtherMarks && isDone && !/^[x-]$/i.test(state)
+  const countsAsOpen = isDone && !/^[x-]$/i.test(state)
   const emptied = countsAsOpen ? [{ ...stateSpan, insert: ' '.repeat(state.length) }] : []
   const edits = checkEdits(applyEdits(text, emptied), stateSpan, isDone, calendar)
   const today = (edits.length === 0 && fieldsIn(task.text).done?.date) || calendar.today

@@ -98,8 +98,7 @@ function comparePlaces(a: Place, b: Place): number {
 }
 
 function isWanted(task: TextTask, request: TasksRequest): boolean {
-  const { days, remindsOnly, inProgress } = request
-  if (task.status === 'inProgress' && !inProgress) return false
+  const { days, remindsOnly } = request
   if (remindsOnly && task.remindAt === null) return false
   const { day } = placeOf(task, request)
   return days === undefined || (day !== null && day >= days.first && day <= days.last)

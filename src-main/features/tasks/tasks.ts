@@ -1,9 +1,8 @@
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { ChangedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
-import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
-import { tickEdits } from '../../core/derived/note-tasks.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { notesWithOpenTasks } from '../../core/link-index/link-queries.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
@@ -44,34 +43,25 @@ export function listTasks(
   return list.page(ports, request)
 }
 
-export function tickEdit(key: string, done: boolean): Edit {
-  return taskEdit((text) => tickEdits(text, key, done))
-}
-
-/** Hands `write` the edit that `plan` makes of the note's latest text, and adds the task's new keys to the result. */
+/**
+ * Hands `write` the edit that `plan` makes of the note's latest text, and adds the task's new keys to the result. Fails if the task was
+ * reworded or removed since it was listed.
+ */
 export async function changeTask<Written>(
   plan: (text: string) => TaskChange | null,
   write: (edit: Edit) => Promise<Outcome<Written, ApiError>>,
-): Promise<Outcome<Written & { readonly task: ChangedTask | null }, ApiError>> {
-  let task: ChangedTask | null = null
-  const written = await write(
-    taskEdit((text) => {
-      const change = plan(text)
-      if (change === null) return null
-      const { edits, ...keys } = change
-      task = keys
-      return edits
-    }),
-  )
-  return written.ok ? ok({ ...written.value, task }) : written
-}
-
-/** Fails if the task was reworded or removed since it was listed. */
-function taskEdit(editsOf: (text: string) => readonly TextEdit[] | null): Edit {
-  return (document, at) => {
-    const edits = editsOf(markdownOfDocument(document))
-    return edits === null ? fail(taskChanged) : withMarkdownEdits(document, edits, at)
-  }
+): Promise<Outcome<Written & { readonly task: ChangedTask }, ApiError>> {
+  let task: ChangedTask | undefined
+  const written = await write((document, at) => {
+    const change = plan(markdownOfDocument(document))
+    if (change === null) return fail(taskChanged)
+    const { edits, ...keys } = change
+    task = keys
+    return withMarkdownEdits(document, edits, at)
+  })
+  if (!written.ok) return written
+  assert(task !== undefined, 'a write that succeeds has made its edit')
+  return ok({ ...written.value, task })
 }
 
 const taskChanged = notNow(

@@ -80,7 +80,7 @@ async function tickInNote(
   const key = embeddedTaskKey(part, at)
   if (key === null) return
   const { today } = currentCalendar()
-  const written = await attempt(bridge.call('tasks/tick', { id, key, done, repeat: true, today }))
+  const written = await attempt(bridge.call('tasks/tick', { id, key, done, today }))
   if (!written.ok) notices.notify(written.error, null, [id])
   else if (written.value !== null) {
     const { undo } = written.value

@@ -65,7 +65,7 @@ export function useTasks(request: TasksRequest): Tasks {
       return change(
         task,
         (changed) => checkNotice(done, changed),
-        (named) => bridge.call('tasks/tick', { ...named, done, repeat: true, today }),
+        (named) => bridge.call('tasks/tick', { ...named, done, today }),
         done,
       )
     },
@@ -99,7 +99,7 @@ function useRows(request: TasksRequest) {
   const archived = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
   const { data } = useCall(
     'tasks/list',
-    { ...request, dataNotes: true, inProgress: true, agenda: true },
+    { ...request, dataNotes: true, agenda: true },
     {
       follows: { event: 'links', gapMs: linksGapMs },
       version: archived,

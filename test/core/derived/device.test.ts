@@ -58,14 +58,10 @@ async function expectFullScan(
     all.filter(({ tags }) => tags.includes(tag)).length,
   ])
   expect(counts).toEqual(tags.filter(([, count]) => count !== 0))
-  for (const inProgress of [false, true]) {
-    const { tasks } = await listTasks(await device.member(), { by: 'note', limit: 999, inProgress })
-    const listedIn = (text) =>
-      openTasksOf(text).filter(({ status }) => inProgress || status === 'open')
-    expect(tasks.map(({ noteId, key }) => noteId + key).sort()).toEqual(
-      all.flatMap(({ id, text }) => listedIn(text).map(({ key }) => id + key)).sort(),
-    )
-  }
+  const { tasks } = await listTasks(await device.member(), { by: 'note', limit: 999 })
+  expect(tasks.map(({ noteId, key }) => noteId + key).sort()).toEqual(
+    all.flatMap(({ id, text }) => openTasksOf(text).map(({ key }) => id + key)).sort(),
+  )
   for (const [title, query] of [
     ['Alpha', 'links/backlinks'],
     ['Oat milk', 'links/mentions'],

@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest'
-import {
-  openTasksOf,
-  taskTextLengthMax,
-  tickEdits,
-} from '../../../src-main/core/derived/note-tasks.ts'
+import { openTasksOf, taskTextLengthMax } from '../../../src-main/core/derived/note-tasks.ts'
+import { checkTask } from '../../../src-main/features/tasks/task-changes.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { nextDay } from '../../../src-shared/tasks/recurrence.ts'
 
 /** Ticks the nth open task of `listed` in the text as it is `now`. */
 function tick(listed: string, nth: number, now = listed): string | null {
-  const edits = tickEdits(now, openTasksOf(listed)[nth].key, true)
-  return edits === null ? null : applyEdits(now, edits)
+  const { key } = openTasksOf(listed)[nth]
+  const change = checkTask(now, key, true, { today: '2027-03-01', nextDay })
+  return change === null ? null : applyEdits(now, change.edits)
 }
 
 test('open tasks are listed with plain words and their due dates', () => {

@@ -384,6 +384,24 @@ test('a search for a task shows that task', async () => {
   expect(hit.excerpt).toBe('Call Mira back')
 })
 
+test.each([
+  ['is:open-task', ['begun', 'open']],
+  ['-is:open-task', ['cancelled', 'done']],
+  ['task-todo:paint', ['begun', 'open']],
+  ['task-done:paint', ['cancelled', 'done']],
+  ['task:paint', ['begun', 'cancelled', 'done', 'open']],
+])('a task in progress is open for %s, before and after it is indexed', async (query, expected) => {
+  const marks = { open: ' ', begun: '/', done: 'x', cancelled: '-' }
+  const shelf = Shelf.of(
+    Object.entries(marks).map(([id, mark]) => note(id, id, `- [${mark}] Paint`)),
+  )
+  const found = async () =>
+    (await shelf.search({ query, limit: 9 })).hits.map(({ id }) => id).sort()
+  expect(await found()).toEqual(expected)
+  await shelf.cache.update()
+  expect(await found()).toEqual(expected)
+})
+
 test('an excerpt shows the word that the fewest notes have', async () => {
   const signed = (id, text) => note(id, id, text)
   const filler = 'and so on, '.repeat(40)

@@ -136,7 +136,7 @@ test('add, append, list, search, today and tasks work through the private channe
   })
   expect((await run(['tasks'])).lines[0]).toBe(`${id}\t\tEinkäufe 🛒\tmilk`)
   await run(['append', id, '- [/] bread'])
-  expect(await json('tasks')).toHaveLength(2)
+  expect(await json('tasks')).toHaveLength(3)
   expect(await json('tasks', '--in-progress')).toHaveLength(3)
 
   await run(['today', '--date', '2026-02-28', 'Met Ada'])

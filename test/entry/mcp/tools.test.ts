@@ -10,7 +10,6 @@ import {
   valueLengthMax,
 } from '../../../src-main/entry/mcp/limits.ts'
 import { pageOf } from '../../../src-main/entry/mcp/pages.ts'
-import { findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
 import { Household } from '../../app/support/devices.ts'
 import { connectAssistant } from './support.ts'
 import { canvasWith, importVault, startApp } from './vault.ts'
@@ -209,12 +208,6 @@ test('a cancelled task is not checked, and a deferred one repeats', async () => 
   const query = 'TASK WHERE file.path = this.file.path'
   const [sell, wash] = await column('task', 'run_query', { query, note })
   expect(await refusal('check_task', { note, task: sell })).toContain('cancelled')
-  // A script's request has to ask for that.
-  const api = await findRunningDevice(dir)
-  const request = { done: true, repeat: true }
-  expect(
-    await api?.call('PATCH /v1/notes/{id}/tasks/{key}', { id: note, key: wash }, request),
-  ).toMatchObject({ mark: '>', unchanged: true })
   await call('check_task', { note, task: wash })
   expect(await textOf(note)).toMatch(/^Car\n- \[-\] Sell\n- \[ \] Wash .* 2027-02-08\n- \[x\] Wash/)
 })

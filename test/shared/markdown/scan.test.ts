@@ -53,9 +53,9 @@ test('a block id names its paragraph or item, or the block before it', () => {
 test('lists tasks with the position of their checkbox, not those in code or comments', () => {
   const text =
     '- [ ] a **b**\r\n  more\r\n> 1. [?] c\r\n\r\n```\r\n- [ ] no\r\n```\r\n%%\r\n- [ ] no\r\n%%\r\n'
-  expect(tasksOf(text).map((task) => [task.text, task.isDone, text[task.stateSpan.from]])).toEqual([
-    ['a **b**', false, ' '],
-    ['c', true, '?'],
+  expect(tasksOf(text).map((task) => [task.text, task.state, text[task.stateSpan.from]])).toEqual([
+    ['a **b**', ' ', ' '],
+    ['c', '?', '?'],
   ])
 })
 

@@ -165,7 +165,6 @@ export const show: Command<{ raw?: boolean; dataNotes?: boolean }> = {
 export const tasks: Command<{
   by?: string
   limit?: string
-  inProgress?: boolean
   dataNotes?: boolean
 }> = {
   usage: 'tasks',
@@ -173,15 +172,15 @@ export const tasks: Command<{
   examples: ['tasks --by due'],
   options: {
     '--by <order>': '"note" (newest note first, the default) or "due" (earliest date first)',
-    '--in-progress': 'also list the tasks that are marked [/]',
+    '--in-progress': 'has no effect: tasks that are marked [/] are always listed',
     '--limit <count>': 'list at most this many',
     ...dataNotesFlag,
   },
-  async run(context, _args, { by = 'note', limit: limitText, inProgress, dataNotes }) {
+  async run(context, _args, { by = 'note', limit: limitText, dataNotes }) {
     if (by !== 'note' && by !== 'due') throw usageError('--by needs "note" or "due".')
     const limit = Math.min(parseLimit(limitText, tasksMax), tasksMax)
     const page = await readOr(context, { tasks: [], total: 0 }, (api) =>
-      api.call('GET /v1/tasks', { by, limit, inProgress, dataNotes }),
+      api.call('GET /v1/tasks', { by, limit, dataNotes }),
     )
     const rows = page.tasks.map(({ noteId, noteTitle, text, due, dueTime, status }) =>
       context.out.isTerminal

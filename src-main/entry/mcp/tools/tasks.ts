@@ -37,7 +37,6 @@ export const listTasks = tool({
     const { tasks, cutNotes } = await device.read('GET /v1/tasks', {
       by: 'due',
       limit: tasksLimitMax,
-      inProgress: true,
       dataNotes: true,
     })
     const rows = tasks
@@ -81,14 +80,13 @@ export const checkTask = tool({
   },
   async run({ note, task: key, done }, device) {
     const { id } = await findWritableNote(device, note)
-    const change = { done, repeat: true, today: localTimeOf(new Date()).date }
+    const change = { done, today: localTimeOf(new Date()).date }
     const written = await device
-      .write('PATCH /v1/notes/{id}/tasks/{key}', { id, key, otherMarks: true }, change)
+      .write('PATCH /v1/notes/{id}/tasks/{key}', { id, key }, change)
       .catch((error: unknown) => {
         if (error instanceof ApiError && error.kind === 'not-now') error.message += ` ${keyHint}`
         throw error
       })
-    if (!('key' in written)) return device.describeWrite(written, { done })
     if (done && written.mark === '-')
       throw new Error(
         'Nothing was changed, because the task is cancelled ("[-]"). To check it anyway, uncheck it first, with `done` false.',

@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
-import { ok } from '../../../../src-shared/basics/outcome.ts'
 import {
   type ChangedTask,
   calendarDay,
@@ -12,6 +11,7 @@ import {
 } from '../../../../src-shared/ipc/daily.ts'
 import {
   boolean,
+  ignoredField,
   int,
   namedObject,
   string,
@@ -29,20 +29,19 @@ import {
   type TaskChange,
   undoTaskChange,
 } from '../../../features/tasks/task-changes.ts'
-import { changeTask, listTasks, tickEdit } from '../../../features/tasks/tasks.ts'
+import { changeTask, listTasks } from '../../../features/tasks/tasks.ts'
 import { guest } from '../operation.ts'
-import { flag, integer, oneOf, segment } from '../parameters.ts'
-import { oneNote, saved, written } from '../shared-schemas.ts'
+import { flag, ignoredFlag, integer, oneOf, segment } from '../parameters.ts'
+import { isPending, oneNote, saved } from '../shared-schemas.ts'
 import { limitedWrite, within } from '../within.ts'
 
 const taskKey = string.max(64)
 const oneTask = oneNote.extend({ key: taskKey })
 const tick = oneTask.extend({
   done: boolean,
-  repeat: boolean.optional(),
   today: calendarDay.optional(),
-  /** With `repeat`: a mark such as `>` is checked too. */
-  otherMarks: boolean.nullish(),
+  repeat: ignoredField,
+  otherMarks: ignoredField,
 })
 const postponing = oneTask.extend({
   until: string.refine(isLocalMinute, 'expected a time as YYYY-MM-DDTHH:mm'),
@@ -94,50 +93,41 @@ export const taskOperations = [
     .call('tasks/list', tasksRequest, async (request, device, { within }) =>
       listTasks(await device.member(), request, within),
     )
-    .route('GET /v1/tasks', 'List the open tasks outside templates and the trash', {
-      params: {
-        by: oneOf('note', 'due'),
-        limit: integer(1, tasksLimitMax, 1_000),
-        dataNotes: flag,
-        inProgress: flag,
-        within,
+    .route(
+      'GET /v1/tasks',
+      'List the open tasks, also those in progress, outside templates and the trash',
+      {
+        params: {
+          by: oneOf('note', 'due'),
+          limit: integer(1, tasksLimitMax, 1_000),
+          dataNotes: flag,
+          inProgress: ignoredFlag,
+          within,
+        },
+        output: taskPage,
       },
-      output: taskPage,
-    }),
+    ),
   guest
     .write(
       'tasks/tick',
       tick,
-      async (request, device, { wait }): ReturnType<typeof change> => {
-        const { id, key, done, repeat, today, otherMarks } = request
-        const member = await device.member()
-        if (!repeat) {
-          const ticked = await member.writes().change(id, tickEdit(key, done), wait)
-          return ticked.ok ? ok({ ...ticked.value, task: null }) : ticked
-        }
+      async ({ id, key, done, today }, device, { wait }): ReturnType<typeof change> => {
+        const { clock } = await device.member()
         const { nextDay } = await import('../../../../src-shared/tasks/recurrence.ts')
-        const calendar = {
-          today: today ?? localTimeOf(new Date(member.clock.wall())).date,
-          nextDay,
-        }
-        return change(device, id, wait, (text) =>
-          checkTask(text, key, done, calendar, otherMarks === true),
-        )
+        const calendar = { today: today ?? localTimeOf(new Date(clock.wall())).date, nextDay }
+        return change(device, id, wait, (text) => checkTask(text, key, done, calendar))
       },
       ({ task }) => task,
     )
-    .route('PATCH /v1/notes/{id}/tasks/{key}', 'Check or uncheck a task', {
-      params: { ...limitedWrite, key: segment, otherMarks: flag },
-      ...written,
-      output: z.union([taskWrite, ...written.output.options]),
-      present: ({ task, ...write }) =>
-        task === null
-          ? write
-          : {
-              ...write,
-              ...presentTask(task),
-              state: write.state === 'saved' ? write.state : undefined,
-            },
+    .route('PATCH /v1/notes/{id}/tasks/{key}', 'Check or uncheck a task, which may repeat it', {
+      params: { ...limitedWrite, key: segment, otherMarks: ignoredFlag },
+      output: taskWrite,
+      isPending,
+      present: ({ task, ...write }) => ({
+        ...write,
+        ...presentTask(task),
+        state: write.state === 'saved' ? write.state : undefined,
+      }),
     }),
   guest.write(
     'tasks/postpone',

@@ -53,7 +53,7 @@ export function useTaskTicks({ refresh, isHeld }: View): TaskTicks {
       const today = localTimeOf(new Date()).date
       const call =
         change === null
-          ? bridge.call('tasks/tick', { id, key, done, repeat: true, today })
+          ? bridge.call('tasks/tick', { id, key, done, today })
           : bridge.call('tasks/undo', { id, undo: change.undo })
       const error = await errorMessageOf(
         call.then((result) => {
