@@ -144,6 +144,14 @@ test('add, append, list, search, today and tasks work through the private channe
     title: '2026-02-28',
     body: 'Met Ada',
   })
+  for (const text of ['- roof', '- door', 'Went home'])
+    await run(['today', '--date', '2026-02-28', text])
+  const day = await json('today', '--date', '2026-02-28')
+  await run(['append', day.id, '> Late'])
+  await run(['append', day.id, 'Slept\r\nwell'])
+  expect((await json('show', day.id)).body).toBe(
+    'Met Ada\n- roof\n- door\n\nWent home\n> Late\n\nSlept\nwell',
+  )
   expect((await run(['today', '--date', '2026-02-30'])).code).toBe(2)
   expect((await json('status')).notes.total).toBe(2)
   expect(await json('search', 'm', '--sort', 'title', '--reverse')).toMatchObject([

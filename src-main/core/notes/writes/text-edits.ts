@@ -1,6 +1,5 @@
 /** Merging a text into a note, and appending one. These edits name no revision, so they work however much the note has changed. */
 
-import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { validateText } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -10,6 +9,7 @@ import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/ed
 import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
 import { type RebasedFile, rebaseFile } from '../../../logic/edits/rebase.ts'
 import { removalFrom, removesWords } from '../../../logic/edits/removal.ts'
+import { appendixTo } from '../../../logic/text/appending.ts'
 import { pushEdit, pushFrom, validateBody } from './based-edit.ts'
 import { notMarkdown } from './data-checks.ts'
 import { doesNotFit, settingEdit, withMetadataEdits } from './metadata-edit.ts'
@@ -78,16 +78,11 @@ export function mergeFinisher(baseRev: number | null) {
   }
 }
 
-/** Adds `text` on a new line. A note that ended with a line break still does. */
-export function appendLine(document: Document, text: string, at: string): Edited {
+export function withAppended(document: Document, text: string, at: string): Edited {
   if (dataKindOfDocument(document) !== null) return fail(notMarkdown)
   const error = validateText(text)
   if (error !== null) return fail(doesNotFit(error))
-  const before = document.text
-  const lineBreak = lineBreakOf(before)
-  const isLineOpen = before !== '' && !before.endsWith('\n')
-  const end = before.endsWith('\n') && !text.endsWith('\n') ? lineBreak : ''
-  const added = (isLineOpen ? lineBreak : '') + text + end
-  const { length } = before
+  const added = appendixTo(document.text, text)
+  const { length } = document.text
   return pushEdit(document, { changes: replacing(length, length, length, added) }, at)
 }

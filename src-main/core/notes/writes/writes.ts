@@ -20,12 +20,12 @@ import {
 import { type IsLive, planChanges, planText } from './based-edit.ts'
 import { type ImportedFile, planFile } from './imported-file.ts'
 import { doesNotFit, keepDate, withMetadataEdits, withTrashRecord } from './metadata-edit.ts'
-import { type Replacement, withLineBreaksOf, withPassageReplaced } from './passage.ts'
+import { type Replacement, withPassageReplaced } from './passage.ts'
 import { type Edit, offloadEdit, type PlannedEdit } from './planned-edit.ts'
 import { type Confirm, createRecorded, type NoteChange, type RecordChange } from './recorder.ts'
 import { restorationEdit } from './restoring.ts'
 import { withNoteEdit, withoutDroppedTags } from './tag-edits.ts'
-import { appendLine, planMerge, type TextMerge } from './text-edits.ts'
+import { planMerge, type TextMerge, withAppended } from './text-edits.ts'
 import { notSaved, unreadable, writeResult } from './write-errors.ts'
 import type { ChangeText, EditNote, PutText, Written } from './write-requests.ts'
 
@@ -172,12 +172,8 @@ export class Writes {
     return this.#merge(id, merge.base, wait, (document, rev) => planMerge(document, merge, rev))
   }
 
-  /** A script's text is added exactly. An assistant's gets the line breaks of the note. */
   appendText(id: NoteId, text: string, wait: Wait): Promise<Result> {
-    const isExact = this.#ports.record === undefined
-    return this.#edit(id, wait, (document, at) =>
-      appendLine(document, isExact ? text : withLineBreaksOf(document.text, text), at),
-    )
+    return this.#edit(id, wait, (document, at) => withAppended(document, text, at))
   }
 
   /** The passage is looked for in the text as it is when the edit is made. */

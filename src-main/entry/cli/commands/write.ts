@@ -36,7 +36,8 @@ export const add: Command<{ title?: string; tag?: string[]; notebook?: string }>
 export const append: Command = {
   usage: 'append <note> [text...]',
   summary: 'add text to the end of a note',
-  details: 'The text starts on a new line. Without text, reads standard input.',
+  details:
+    'The text starts on a new line, and after a blank one if a list, table, quote or footnote would swallow it. Without text, reads standard input.',
   examples: ['append "Shopping list" "- [ ] milk"', 'date | quire append Log'],
   async run(context, [name = '', ...words]) {
     const text = await readText(context, words)
