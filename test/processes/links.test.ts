@@ -155,6 +155,15 @@ test('a new title or first line changes no other note, and links keep their targ
   expect(await textOf(device, home)).toBe('[[Draft]] [[Plan]]')
 })
 
+test('a PATCH of a title that links use leaves them their target, as the next request shows', async () => {
+  const route = await createNote(device, { title: 'Route', notebook: 'Work' })
+  const id = await createNote(device, { title: 'Detour' })
+  const trip = await createNote(device, { title: 'Trip', body: '[[Route]]' })
+  await device.call('PATCH', `/v1/notes/${id}`, { title: 'Route' })
+  expect((await linksOf(device, trip)).links).toMatchObject([{ noteId: route }])
+  expect(await textOf(device, trip)).toBe('[[Work/Route]]')
+})
+
 test('moving a note repairs links to it and from it, also where its name is taken', async () => {
   const ids = await given({
     'Home.md': '[[Work/Plan]] [[Old/Plan]] [[Log]]\n',

@@ -20,8 +20,8 @@ test('among three names, every link keeps its target, and few are only reported'
   const runs: Record<string, number>[] = []
   for (const seed of seeds.slice(0, scaled(seeds.length, 3))) runs.push(await play(seed))
   const total = (what: string) => runs.reduce((sum, counts) => sum + (counts[what] ?? 0), 0)
-  // A PATCH of the title may only report. Without any repair, about a fifth of these links miss.
-  expect(total('only reported')).toBeLessThanOrEqual(total('patch-title') + total('links') / 20)
+  // Without any repair, about a fifth of these links miss.
+  expect(total('only reported')).toBeLessThanOrEqual(total('links') / 20)
   const steps = ['rename', 'move', 'trash', 'restore', 'import', 'mirror-picture', 'create-canvas']
   expectKinds([...steps, 'joins', 'partings', 'kills', 'phones', 'respelled'], runs)
 })

@@ -34,8 +34,6 @@ const change = z.object({
   seen: z.int(),
   /** The log index at which it took effect. Null: it has not yet. */
   index: z.int().nullable(),
-  /** It must not change other notes. */
-  isReportOnly: z.boolean().optional(),
   /** The assistant's connection for which repairs are recorded, and the notebooks that it is limited to. */
   by: z.object({ id: z.string().regex(connectionIdPattern), client: z.string() }).optional(),
   notebooks: strings.optional(),

@@ -26,7 +26,7 @@ export const changesPerNoteMax = 16
 
 type AppliedToNote = Extract<Applied, { kind: 'note' }>
 
-export type Author = Pick<NameChange, 'step' | 'isReportOnly' | 'by' | 'notebooks'> &
+export type Author = Pick<NameChange, 'step' | 'by' | 'notebooks'> &
   Partial<Pick<NameChange, 'seen'>>
 
 export class OwnChanges {

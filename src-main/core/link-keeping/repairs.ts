@@ -207,11 +207,10 @@ export class Repairs {
   }
 
   #mayRepair(
-    { isReportOnly, notebooks }: NameChange,
+    { notebooks }: NameChange,
     id: NoteId,
     to: Destination | undefined,
   ): boolean {
-    if (isReportOnly) return false
     const isInside = (each?: NoteId) => allowsNote(notebooks, this.#ports.notes.note(each ?? ''))
     return isInside(id) && (to === undefined || isInside(idOf(to)))
   }

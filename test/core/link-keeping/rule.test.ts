@@ -286,18 +286,48 @@ test('a link is reported when its target goes to Trash beside a namesake, and ge
     expect(await reportsOn(on)).toHaveLength(1)
   }))
 
-test('a PATCH of a title writes no other note, and Activity names the note and the link', () =>
+test.for([
+  ['PATCH /v1/notes/{id}', { title: 'Plan' }],
+  ['PATCH /v1/notes/{id}', { title: 'Plan', notebook: 'A' }],
+  ['PATCH /v1/notes/{id}', { baseRev: 1, changes: [[5, 'Plan']] }],
+  ['PUT /v1/notes/{id}', { body: 'Plan' }],
+  ['POST /v1/notes/{id}/replace', { find: 'Draft', replace: 'Plan' }],
+  ['POST /v1/notes/{id}/merge', { base: 'Draft', body: 'Plan' }],
+  ['POST /v1/notes/{id}/rename', { name: 'Plan' }],
+] as const)('links keep their targets when %s gives a note their name: %j', ([route, request]) =>
   withGroup(1, async (cast, on) => {
-    const { agenda } = await planAndAgenda(on)
-    const rev = await revOf(on, agenda)
-    await on.call('PATCH /v1/notes/{id}', { id: await create(on, 'Draft'), title: 'Plan' })
+    const plan = await create(on, 'Work/Plan')
+    const { id } = await on.call('notes/create', { body: 'Draft' })
+    const agenda = await create(on, 'Agenda', 'See [[Plan]] and [[Draft]].')
+    await rest(cast)
+    await on.call(route, { id, ...request })
     await rest(cast)
 
-    expect(await revOf(on, agenda)).toBe(rev)
-    const { events } = await on.call('GET /v1/activity', { limit: 1 })
-    expect(events).toMatchObject([
+    expect(await on.textOf(agenda)).toContain('[[Work/Plan]]')
+    expect(await openedBy(on, agenda)).toEqual([plan, id])
+    expect(await reportsOn(on)).toEqual([])
+  }),
+)
+
+test('links keep their target when a PATCH removes a title, and the first line is their name', () =>
+  withGroup(1, async (cast, on) => {
+    const id = await create(on, 'Draft', 'Plan')
+    const { plan, agenda } = await planAndAgenda(on)
+    await on.call('PATCH /v1/notes/{id}', { id, title: null })
+    await rest(cast)
+    expect(await openedBy(on, agenda)).toEqual([plan])
+  }))
+
+test('Activity names the note and the link that cannot be kept', () =>
+  withGroup(1, async (cast, on) => {
+    const { plan, agenda } = await planAndAgenda(on)
+    await create(on, 'Work/Old/Plan')
+    await on.call('notes/trash', { ids: [plan] })
+    await rest(cast)
+
+    const { events } = await on.call('GET /v1/activity', { limit: 100 })
+    expect(events.filter(({ kind }) => kind === 'link-changed')).toMatchObject([
       {
-        kind: 'link-changed',
         link: 'Plan',
         isProblem: true,
         notes: [{ id: agenda, title: 'Agenda' }],

@@ -38,11 +38,12 @@ test('a file of version 1 opens, and its kept link and its change are repaired',
     await make(plan, { title: 'Plan', fields: { notebook: 'Work' } })
     await create(on, 'Plan')
     await create(on, 'Work/Trip')
+    await make(draft, { title: 'Trip' })
     await make(agenda, { title: 'Agenda', body: 'See [[Plan]].' })
     await make(diary, { title: 'Diary', body: 'See [[Trip]].' })
-    await make(draft, { title: 'Draft' })
     await rest(cast)
-    await on.call('PATCH /v1/notes/{id}', { id: draft, title: 'Trip' })
+    // The file's change of name is dated by the note's last command.
+    await on.call('PATCH /v1/notes/{id}', { id: draft, pinned: true })
     await rest(cast)
     const texts = async () => [await on.textOf(agenda), await on.textOf(diary)]
     expect(await texts()).toEqual(['See [[Plan]].', 'See [[Trip]].'])

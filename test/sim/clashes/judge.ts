@@ -27,7 +27,6 @@ export type FaultKind =
   | 'no rest'
   | 'needless write'
   | 'written in Trash'
-  | 'PATCH wrote another note'
   | 'stuck'
 
 export interface Fault {
@@ -95,15 +94,6 @@ export class Judge {
   /** A joiner's notes are written anew, those in Trash too. */
   forgetTrashOf({ notes }: Screen): void {
     for (const { label } of notes) this.#trashed.delete(label)
-  }
-
-  /** Both screens are of a group at rest. */
-  checkPatch(when: string, before: Screen, after: Screen): void {
-    for (const { label, text } of before.notes) {
-      const now = after.notes.find((note) => note.label === label)?.text ?? text
-      if (now !== text)
-        this.accuse('PATCH wrote another note', label, `${label}, ${when}:${change(text, now)}`)
-    }
   }
 
   /** With all devices together and at rest. */

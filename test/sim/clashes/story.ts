@@ -163,13 +163,13 @@ export class Story {
     try {
       for (let draws = 0; draws < drawsMax && this.told.length === length; draws++) {
         const kind = (draws === 0 && opening[number - 1]) || drawKind(step, this.#theme)
-        const isWatched = kind === 'patch-title' && world.apart.size === 0 && !isDoomed
-        if (isWatched) screen = await this.#restingScreen(computer)
+        // The stories of the named seeds depend on these two rests.
+        const isAtRest = kind === 'patch-title' && world.apart.size === 0 && !isDoomed
+        if (isAtRest) screen = await this.#restingScreen(computer)
         if (isDoomed) computer.machine.changesLeft = changesLeft
         await kinds[kind].play({ ...step, screen })
         if (this.told.length > length) this.#count(kind)
-        if (isWatched)
-          this.judge.checkPatch(`step ${number}`, screen, await this.#restingScreen(computer))
+        if (isAtRest) await this.#restingScreen(computer)
       }
     } catch (error) {
       if (error instanceof Refusal) say(`refused: ${error.message}`)

@@ -64,8 +64,6 @@ export interface WritesPorts {
 interface WriteManner {
   readonly step?: number | undefined
   readonly notebooks?: NotebookLimit
-  /** The write promises to change no other note. */
-  readonly isReportOnly?: boolean | undefined
 }
 
 type Result = Outcome<Written, ApiError>
@@ -202,8 +200,7 @@ export class Writes {
       const edited = withNoteEdit(document, document, request, at)
       return request.keepsDate ? keepDate(document, edited, at) : edited
     }
-    const isReportOnly = request.isPatch && request.title !== undefined
-    return this.#edit(id, wait, edit, this.#amender(), isReportOnly)
+    return this.#edit(id, wait, edit)
   }
 
   /** Trash, restore, purge, or forget older versions everywhere. */
@@ -259,7 +256,6 @@ export class Writes {
     wait: Wait,
     change: Edit,
     amend = this.#amender(),
-    isReportOnly?: boolean,
   ): Promise<Result> {
     const { documents, clock } = this.#ports
     const record = this.#admit
@@ -291,7 +287,7 @@ export class Writes {
           made = planned
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
           const after = this.#attributeToWindow(open.document, amended)
-          return this.#submitChange(open, { ...planned, after }, wait, isReportOnly)
+          return this.#submitChange(open, { ...planned, after }, wait)
         }
         documents.release(open)
         if (!(changed instanceof Promise)) return changed
@@ -323,12 +319,11 @@ export class Writes {
     open: OpenNote,
     change: NoteChange,
     wait: Wait,
-    isReportOnly?: boolean,
   ): Promise<Result> {
     const { onWrite, notebooks } = this.#ports
     const submitting = this.#submit(open, change.after, wait)
     if (change.before !== change.after)
-      onWrite?.(change, { step: this.#step, notebooks, isReportOnly })
+      onWrite?.(change, { step: this.#step, notebooks })
     return submitting
   }
 
