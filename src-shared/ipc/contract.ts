@@ -80,7 +80,7 @@ export interface PartialHit extends SearchHit {
 export const searchLimitMax = 1_000_000
 
 /** `best`: by score. `relevance`: title matches first, then the newest. Dates run from the newest, titles from A. */
-export const searchSorts = ['relevance', 'edited', 'created', 'title', 'best'] as const
+export const searchSorts = ['best', 'relevance', 'edited', 'created', 'title'] as const
 export type SearchSort = (typeof searchSorts)[number]
 
 export interface SearchResult {

@@ -499,6 +499,7 @@ const sweep = [
   'entry/cli/data-notes.test.ts',
   'entry/cli/device.test.ts',
   'entry/cli/encryption.test.ts',
+  'entry/operations/defaults.test.ts',
   'features/activity/devices.test.ts',
   'features/history/alone/slow-reunion.test.ts',
   'features/import/apply/large-notes.test.ts',

@@ -206,11 +206,7 @@ export class Repairs {
     return isAddition && isOfImport && imported?.text === textHash(text)
   }
 
-  #mayRepair(
-    { notebooks }: NameChange,
-    id: NoteId,
-    to: Destination | undefined,
-  ): boolean {
+  #mayRepair({ notebooks }: NameChange, id: NoteId, to: Destination | undefined): boolean {
     const isInside = (each?: NoteId) => allowsNote(notebooks, this.#ports.notes.note(each ?? ''))
     return isInside(id) && (to === undefined || isInside(idOf(to)))
   }

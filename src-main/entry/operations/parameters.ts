@@ -77,6 +77,12 @@ export const flag = parameter({ type: 'boolean' }, (given, name) => {
   return given === 'false' || given === '0' ? false : invalid(name, 'true or false')
 })
 
+/** A flag that is on unless it says `false`. */
+export const flagOn: Parameter<boolean> = {
+  schema: { ...flag.schema, default: true },
+  read: (request, name) => flag.read(request, name) ?? true,
+}
+
 /** A flag that asked for what a route now always does. Scripts may still send it. */
 export const ignoredFlag: typeof flag = { ...flag, schema: { ...flag.schema, deprecated: true } }
 

@@ -271,7 +271,7 @@ test('without a network a phone writes, organizes and searches, and its host get
     files: true,
   })
   expect(found.hits).toMatchObject([{ id: trip.id }])
-  const inOtherForm = { query: 'travels?', within: { kind: 'all' }, limit: 9, forms: true } as const
+  const inOtherForm = { query: 'travels?', within: { kind: 'all' }, limit: 9 } as const
   expect((await phone.call('notes/search', inOtherForm)).hits).toMatchObject([{ id: trip.id }])
   expect(await phone.call('links/tags', null)).toMatchObject([{ tag: 'travel' }])
   expect(

@@ -101,7 +101,7 @@ test('add, append, list, search, today and tasks work through the private channe
   await run(['append', 'EINKÄUFE 🛒'.normalize('NFD'), '- [ ] milk'])
   await run(['append', 'Lists/Einkäufe 🛒'], { stdin: '- [ ] 茶\n' })
   await Promise.all([1, 2].map(() => run(['append', `${id?.slice(0, 8)}`, '--', '--json'])))
-  const body = 'Einkäufe 🛒\n- [ ] milk\n- [ ] 茶\n--json\n--json\n'
+  const body = 'Einkäufe 🛒\n- [ ] milk\n- [ ] 茶\n\n--json\n--json\n'
   expect((await run(['show', 'Einkäufe', '🛒'])).stdout).toBe(body)
   expect(await json('list', '--tag', 'home')).toMatchObject([{ id, notebook: 'Lists' }])
   expect(await json('search', 'milk')).toMatchObject([
@@ -113,21 +113,22 @@ test('add, append, list, search, today and tasks work through the private channe
     { id, excerpt: '- [ ] milk' },
   ])
   expect(await json('search', 'm.lk')).toEqual([])
-  expect(await json('search', 'Einkaeufe')).toEqual([])
+  expect(await json('search', 'Einkaeufe')).toMatchObject([{ id }])
+  expect(await json('search', '--no-forms', 'Einkaeufe')).toEqual([])
   expect(await json('search', '--forms', 'Einkaeufe')).toMatchObject([{ id }])
   expect(await run(['search', 'mikl'])).toMatchObject({
     code: 0,
     stdout: '',
     stderr: expect.stringMatching(/Did you mean .milk.\?/),
   })
-  expect(await run(['search', '--forms', 'milk', 'zebra'])).toMatchObject({
+  expect(await run(['search', 'milk', 'zebra'])).toMatchObject({
     stdout: '',
     stderr: expect.stringMatching(/Without .zebra.: .*Einkäufe/),
   })
   const searched = (request: object) =>
     runOperation(device, 'GET /v1/search', { limit: 5, ...request })
-  expect(await searched({ query: 'mikl' })).toEqual({ notes: [], hasMore: false })
-  expect(await searched({ query: 'mikl', forms: true })).toMatchObject({ suggestion: 'milk' })
+  expect(await searched({ query: 'mikl', forms: false })).toEqual({ notes: [], hasMore: false })
+  expect(await searched({ query: 'mikl' })).toMatchObject({ suggestion: 'milk' })
   const listed = { query: 'm.lk', regex: true, tag: null, limit: 5, cursor: null }
   expect(await runOperation(device, 'GET /v1/notes', listed)).toMatchObject({ notes: [{ id }] })
   expect(await run(['search', '--regex', '(milk'])).toMatchObject({
@@ -162,7 +163,7 @@ test('add, append, list, search, today and tasks work through the private channe
   await run(['add', '--', 'Monday\nEinkäufe: milk'])
   const first = async (...options: string[]) =>
     (await json('search', 'einkäufe', 'milk', ...options))[0].title
-  expect([await first(), await first('--sort', 'best')]).toEqual(['Monday', 'Einkäufe 🛒'])
+  expect([await first('--sort', 'relevance'), await first()]).toEqual(['Monday', 'Einkäufe 🛒'])
   await close()
   expect([socket, join(dir, 'channel.json')].filter(existsSync)).toEqual([])
 })

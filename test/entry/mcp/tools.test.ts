@@ -58,14 +58,14 @@ test('without --write only the reading tools are listed or run', async () => {
   await reader.close()
 })
 
-test('a search finds other forms if asked to, and offers near matches', async () => {
-  expect(await column('title', 'search_notes', { query: 'roofers' })).toEqual([])
-  expect(await column('title', 'search_notes', { query: 'roofers', forms: true })).toEqual(['Ada'])
+test('a search finds other forms unless it is told not to, and offers near matches', async () => {
+  expect(await column('title', 'search_notes', { query: 'roofers', forms: false })).toEqual([])
+  expect(await column('title', 'search_notes', { query: 'roofers' })).toEqual(['Ada'])
   expect(await call('search_notes', { query: 'rofer' })).toEqual({
     suggestion: 'roofer',
     results: [],
   })
-  expect(await call('search_notes', { query: 'roofers zebra', forms: true })).toMatchObject({
+  expect(await call('search_notes', { query: 'roofers zebra' })).toMatchObject({
     results: [],
     partialMatches: [{ title: 'Ada', missing: ['zebra'] }],
   })
@@ -98,7 +98,7 @@ test('a search lists the best match first', async () => {
 })
 
 test('notes, notebooks, tags and links are found', async () => {
-  expect(await column('excerpt', 'search_notes', { query: 'roofer' })).toEqual([
+  expect(await column('excerpt', 'search_notes', { query: '"roofer"' })).toEqual([
     expect.stringContaining('A roofer'),
   ])
   expect(await column('title', 'list_notes', { tag: '#repair', notebook: 'house/' })).toEqual([
@@ -224,11 +224,12 @@ test('a canvas and a base are edited as their source, and stay readable', async 
   expect(JSON.parse(await textOf('Board')).nodes[0].text).toBe('- [x] Paint the door')
 })
 
-test('added lines get the line breaks of the note, unlike those of a script', async () => {
+test('added lines get the line breaks of the note, and a sentence stays out of its list', async () => {
   const note = await create('Pantry\r\n')
   await call('append_to_note', { note, text: '- tea\n- jam' })
   await app.device.notes.appendText(note, '- oil\n', { ms: 0 })
-  expect(await textOf(note)).toBe('Pantry\r\n- tea\r\n- jam\r\n- oil\n')
+  await call('append_to_note', { note, text: 'Enough' })
+  expect(await textOf(note)).toBe('Pantry\r\n- tea\r\n- jam\r\n- oil\r\n\r\nEnough\r\n')
 })
 
 test('an edit changes only its passage, literally, and keeps what was written since the reading', async () => {

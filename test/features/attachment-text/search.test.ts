@@ -56,12 +56,12 @@ test.each([
   ['"boilers"', []],
   ['depots', []],
 ])('%s, with other forms', async (query, expected) => {
-  const { notes } = await search(query, { forms: true })
+  const { notes } = await search(query)
   const rows = notes.map(({ title, files }) =>
     [title, ...files.map(({ path, page, match }) => `${path}:${page} ${match}`)].join(' '),
   )
   expect(rows).toEqual(expected)
-  expect(await found(query)).toEqual([])
+  expect((await search(query, { forms: false })).notes).toEqual([])
 })
 
 test.each([

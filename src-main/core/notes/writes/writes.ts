@@ -251,12 +251,7 @@ export class Writes {
    * Makes one edit under the note's write lock. The user may type during any wait, for a thread or for an assistant's record, so the
    * loop then starts again from the current document.
    */
-  async #edit(
-    id: NoteId,
-    wait: Wait,
-    change: Edit,
-    amend = this.#amender(),
-  ): Promise<Result> {
+  async #edit(id: NoteId, wait: Wait, change: Edit, amend = this.#amender()): Promise<Result> {
     const { documents, clock } = this.#ports
     const record = this.#admit
     let recorded: { readonly at: string; readonly confirm: Confirm } | undefined
@@ -315,15 +310,10 @@ export class Writes {
     return { ...after, steps }
   }
 
-  #submitChange(
-    open: OpenNote,
-    change: NoteChange,
-    wait: Wait,
-  ): Promise<Result> {
+  #submitChange(open: OpenNote, change: NoteChange, wait: Wait): Promise<Result> {
     const { onWrite, notebooks } = this.#ports
     const submitting = this.#submit(open, change.after, wait)
-    if (change.before !== change.after)
-      onWrite?.(change, { step: this.#step, notebooks })
+    if (change.before !== change.after) onWrite?.(change, { step: this.#step, notebooks })
     return submitting
   }
 

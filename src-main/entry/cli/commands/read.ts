@@ -67,16 +67,17 @@ export const search: Command<SearchOptions> = {
   usage: 'search <query...>',
   summary: 'search titles, text and tags',
   details:
-    'Uses the app’s search syntax. Notes that match by title come first, and --sort best ranks them as the app does.',
+    'Searches as the app does: with its syntax, also for plurals and other spellings, and with the best match first.',
   examples: ['search plum cake', `search '"plum cake" tag:food -draft'`],
   options: {
     '--limit <count>': `show at most this many (default: ${searchLimitDefault})`,
     '--all': 'show every result',
     '--files': 'also search the PDFs that notes link to',
     '--pictures': 'like --files, and also search the text in pictures',
-    '--forms': 'also find plurals and other spellings, and list the best match first',
+    '--forms': 'also find plurals and other spellings (default)',
+    '--no-forms': 'find the words only as they are typed',
     '--regex': 'the query is one regular expression',
-    '--sort <order>': 'relevance (default), best, edited, created or title',
+    '--sort <order>': 'best (default), relevance, edited, created or title',
     '--reverse': 'reverse the order',
     ...dataNotesFlag,
   },
@@ -85,10 +86,10 @@ export const search: Command<SearchOptions> = {
     if (query.trim() === '') throw usageError('Enter something to search for.')
     if (options.all && options.limit !== undefined) throw usageError('Use either --all or --limit.')
     const limit = options.all ? hitsMax : parseLimit(options.limit, searchLimitDefault)
-    const { forms, sort: order = forms ? 'best' : 'relevance' } = options
+    const { forms, sort: order = 'best' } = options
     const sort = searchSorts.find((each) => each === order)
     if (sort === undefined)
-      throw usageError('--sort takes relevance, best, edited, created or title.')
+      throw usageError('--sort takes best, relevance, edited, created or title.')
     const { regex = false, reverse = false, dataNotes } = options
     // The device refuses a query that is too long. One far beyond that would not even fit the request.
     const request = {

@@ -17,7 +17,7 @@ export const searchNotes = tool({
   name: 'search_notes',
   title: 'Search notes',
   description:
-    'Searches titles, texts, tags and notebook names outside Trash, and returns an excerpt of each note, the best match first. All words must occur, so use few. Case is ignored, and "plan" also finds "planning". Set forms to true, unless only the exact spelling will do. To count or sort notes, use run_query.',
+    'Searches titles, texts, tags and notebook names outside Trash, and returns an excerpt of each note, the best match first. All words must occur, so use few. Case is ignored, and a word also finds its plural and other spellings. If no note has all words, `partialMatches` lists those with most. To count or sort notes, use run_query.',
   effect: 'reads',
   input: {
     query: z
@@ -28,12 +28,7 @@ export const searchNotes = tool({
       .describe(
         'Words, and any of: "a phrase", -without, (one OR other), tag:food, notebook:"Old notes", title:plum, task-todo:call, task-done:call, [status:draft] or [rating:>=6] for properties',
       ),
-    forms: z
-      .boolean()
-      .optional()
-      .describe(
-        'Recommended. Also finds plurals and other spellings. If no note has all words, `partialMatches` lists those with most',
-      ),
+    forms: z.boolean().optional().describe('False finds the words only as they are typed'),
     ...paging,
   },
   async run({ query, forms, ...page }, device) {
@@ -47,7 +42,6 @@ export const searchNotes = tool({
       forms,
       suggest: true,
       limit,
-      sort: 'best',
       dataNotes: true,
     })
     const rowOf = (note: (typeof notes)[number]) => ({

@@ -69,7 +69,8 @@ export const editNote = tool({
 export const appendToNote = tool({
   name: 'append_to_note',
   title: 'Add to a note',
-  description: 'Adds text on a new line at the end of a note. An item or a row continues the list or table there, and other text is kept apart from it. To add it elsewhere, use edit_note.',
+  description:
+    'Adds text on a new line at the end of a note. An item or a row continues the list or table there, and other text is kept apart from it. To add it elsewhere, use edit_note.',
   effect: 'adds',
   input: {
     note: noteArgument,

@@ -105,7 +105,7 @@ export const noteOperations = [
   // The same list in parts: all ids in its order, then the summaries of some. Notes that are gone by then are left out.
   guest.call('notes/ids', dataNotesOption, (option, { notes }) => notes.ids(option)),
   guest.call('notes/summaries', listPart, ({ ids }, { notes }) => notes.summaries(ids)),
-  route('GET /v1/notes', 'List notes, newest first', {
+  route('GET /v1/notes', 'List notes, newest first; a query finds no other forms of its words', {
     params: {
       query: text,
       regex: flag,

@@ -22,7 +22,7 @@ import { waitMsMax } from '../../../core/requests/wait.ts'
 import { withCanvases } from '../../../features/files/searched-canvases.ts'
 import { matchNotes, similarNotes } from '../note-lookup.ts'
 import { guest, route } from '../operation.ts'
-import { flag, integer, invalid, makeRequired, oneOf, parameter } from '../parameters.ts'
+import { flag, flagOn, integer, invalid, makeRequired, oneOf, parameter } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
 import { regexOf } from '../regex-query.ts'
 import { dataNotesField } from '../shared-schemas.ts'
@@ -44,10 +44,11 @@ const search = z.strictObject({
   pictures: boolean.optional(),
   /** The query is one regular expression. */
   regex: boolean.optional(),
-  /** Plain words also find their other forms. */
+  /** Plain words also find their other forms, unless this is false. */
   forms: boolean.optional(),
   /** If nothing is found, offer the notes with most of the rare words. */
   partial: boolean.optional(),
+  /** Default: `best`. */
   sort: z.enum(searchSorts).optional(),
   isReversed: boolean.optional(),
   ...dataNotesField,
@@ -97,6 +98,8 @@ export const searchOperations = [
   guest.call('notes/search', search, async ({ files, pictures = false, ...request }, device) =>
     device.notes.search({
       ...request,
+      forms: request.forms ?? true,
+      sort: request.sort ?? 'best',
       regex: await regexOf(request),
       files: files || pictures ? await searchedFiles(device, 0, request, pictures) : null,
     }),
@@ -104,14 +107,14 @@ export const searchOperations = [
   guest.call(
     'notes/suggest',
     search.pick({ query: true, within: true, dataNotes: true, forms: true }),
-    (request, { notes }) => notes.suggest(request),
+    ({ forms = true, ...request }, { notes }) => notes.suggest({ ...request, forms }),
   ),
-  route('GET /v1/search', 'Search notes, title matches first', {
+  route('GET /v1/search', 'Search notes, also for other forms of the words, the best match first', {
     params: {
       query,
       limit: integer(1, searchLimitMax, 100),
       regex: flag,
-      forms: flag,
+      forms: flagOn,
       suggest: flag,
       sort: oneOf(...searchSorts),
       reverse: flag,
@@ -130,8 +133,8 @@ export const searchOperations = [
       partialMatches: z.array(z.object({ ...brief, excerpt: string, missing: strings })).optional(),
       suggestion: string.optional(),
     })),
-    run: async ({ query, limit, regex, sort, reverse, dataNotes, ...asked }, device, caller) => {
-      const forms = asked.forms ?? false
+    run: async ({ query, limit, regex, reverse, dataNotes, ...asked }, device, caller) => {
+      const { forms = true, sort = 'best' } = asked
       const suggest = asked.suggest ?? forms
       const pictures = asked.pictures ?? false
       const files = asked.files || pictures
@@ -156,8 +159,7 @@ export const searchOperations = [
         ...request,
         regex: await regexOf({ query, regex }),
         partial: forms,
-        // Only this order tells the typed word from its other forms.
-        sort: sort ?? (forms ? 'best' : 'relevance'),
+        sort,
         isReversed: reverse ?? false,
         within: { kind: 'all' },
         isPatient: true,
