@@ -14,7 +14,7 @@ export type PropertyChange = (
       readonly kind: 'set'
       /** Null leaves the name with an empty value. */
       readonly value: PropertyValue
-      /** Without it, a text such as `007` that replaces a number is written as one. */
+      /** False: a text such as `007` or `4.50` that replaces a number is written as one. */
       readonly isText?: boolean | undefined
       /** The value is a time in this device's zone, and is written in the form and the zone of the time that it replaces. */
       readonly isLocalTime?: boolean | undefined

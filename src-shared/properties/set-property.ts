@@ -106,7 +106,7 @@ function applyChange(
   const ownName = propertyNamed([...all.list, ...former], name)?.name ?? name.trim()
   const old = all.list.find((each) => each.name === ownName)
   if (old?.value.kind === 'other') return fail('nested')
-  let undo: PropertyChange = old ? { kind: 'set', value: valueIn(old) } : { kind: 'remove' }
+  let undo: PropertyChange = old ? settingBack(old) : { kind: 'remove' }
   if (change.restore !== undefined) {
     const source = restorePropertyLines(before, ownName, change.restore)
     if (source !== null && matterOf(source + body) === source)
@@ -193,13 +193,25 @@ function valueIn(property: Property): PropertyValue {
     : text
 }
 
-function setValue(editor: PropertyEditor, value: PropertyValue, isText = false): void {
+function settingBack(property: Property): PropertyChange {
+  const value = valueIn(property)
+  const isNumeralText = typeof value === 'string' && isNumber(property)
+  return { kind: 'set', value, ...(isNumeralText && { isText: false }) }
+}
+
+function isNumber({ value }: Property): boolean {
+  return value.kind === 'scalar' && value.type === 'number'
+}
+
+function setValue(editor: PropertyEditor, value: PropertyValue, isText = true): void {
   if (typeof value === 'object' && value !== null) {
     setItems(editor, value.filter(Boolean))
     return
   }
   const text = String(value ?? '')
-  if (!isText && editor.property !== undefined && valueIn(editor.property) === value) return
+  const { property } = editor
+  const losesType = isText && typeof value === 'string' && property && isNumber(property)
+  if (property !== undefined && valueIn(property) === value && !losesType) return
   editor.edit((all, now) =>
     typeof value === 'string'
       ? setText(all, now, text, styleFor(now, text, isText))
@@ -208,16 +220,15 @@ function setValue(editor: PropertyEditor, value: PropertyValue, isText = false):
   editor.expect(text === '' ? [] : [text])
 }
 
-/** A text stays a text, unless it is a number's own spelling (see `valueIn`). */
+/** A text stays a text, unless `isText` is false and it is a number's own spelling (see `valueIn`). */
 function styleFor(property: Property, text: string, isText: boolean): Style {
   const style = styleOf(property)
   // A block would drop outer white space, and cannot hold every character.
   if (style === 'block')
     return /^\s|\s$|[ \t]\n|\n[ \t]|[^\P{Cc}\n]|[\u2028\u2029\ufeff]/u.test(text) ? 'double' : style
   if (style !== 'loose') return style
-  const { value } = property
-  const isNumber = !isText && value.kind === 'scalar' && value.type === 'number'
-  return isNumber && isNumeral(text) && String(Number(text)) !== text ? 'loose' : 'plain'
+  const staysNumber = !isText && isNumber(property)
+  return staysNumber && isNumeral(text) && String(Number(text)) !== text ? 'loose' : 'plain'
 }
 
 function setItems(editor: PropertyEditor, texts: readonly string[]): void {

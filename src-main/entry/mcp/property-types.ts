@@ -50,7 +50,7 @@ export async function typedValue(
   if (expected === 'list') return { value: itemsOf(sent, isListName), type: 'list', expected }
   if (typeof sent !== 'string') return { value: sent, type: typeOfValue(sent), expected }
   const text = sent.trim()
-  // The device writes a number's own spelling, such as `007`, as a number where it replaces one.
+  // A number keeps its own spelling, such as `4.50`, only if it is sent as a text.
   if (own === 'number' && isNumeral(text) && String(Number(text)) !== text)
     return { value: text, type: 'number', expected }
   const value = scalarAs(expected, text) ?? sent

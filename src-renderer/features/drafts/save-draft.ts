@@ -41,8 +41,7 @@ export function saveDraft(ports: SavePorts, draft: Draft): Promise<ErrorMessage>
     case 'property-value': {
       const value = (field.type === 'number' ? readNumber(text) : null) ?? (text || null)
       const isLocalTime = field.type === 'local-time'
-      const isText = typeof value === 'string' && field.type === 'number'
-      return setProperty(ports, note, field.name, { kind: 'set', value, isLocalTime, isText })
+      return setProperty(ports, note, field.name, { kind: 'set', value, isLocalTime })
     }
     case 'property-items': {
       const change = { kind: 'items', ...changedItems(field.replaced, text) } as const

@@ -45,3 +45,13 @@ test('an appended line stays out of a footnote, and gets the note’s line break
   await send('POST', `notes/${id}/append`, { text: 'Read\nagain' })
   expect(await textOf(id)).toBe(`${body}\r\nRead\r\nagain\r\n`)
 })
+
+test('a string that replaces a number stays a text, and the response’s change undoes that', async () => {
+  const body = '---\nzip: 007\n---\nAda\n'
+  const id = await create({ body })
+  const set = (change: object) => send('POST', `notes/${id}/properties`, { name: 'zip', change })
+  const { change } = await set({ kind: 'set', value: '01234' })
+  expect(await textOf(id)).toBe('---\nzip: "01234"\n---\nAda\n')
+  await set(change)
+  expect(await textOf(id)).toBe(body)
+})

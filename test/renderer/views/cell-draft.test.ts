@@ -71,7 +71,7 @@ test.each<[Cell, ValueType, string, RegExp]>([
 })
 
 test('a text that replaces a number keeps its zeros', () => {
-  expect(pasted(12345, 'text', '01234')).toEqual({ kind: 'set', value: '01234', isText: true })
+  expect(pasted(12345, 'text', '01234')).toEqual({ kind: 'set', value: '01234' })
 })
 
 test('German takes a comma or an unambiguous point', () => {
@@ -83,7 +83,7 @@ test('German takes a comma or an unambiguous point', () => {
   expect(values).toEqual([3.5, 3.5, 1.2, 0.125, 1234.567].map((value) => ({ kind: 'set', value })))
   expect(pasted(7, 'number', '1.200')).toBe('“1.200” can mean 1200 or 1,2. Enter one of these.')
   expect(pasted(7, 'text', '1.200')).toMatch(/can mean/)
-  expect(pasted(7, 'number', '1.200', true)).toEqual({ kind: 'set', value: '1.200', isText: true })
+  expect(pasted(7, 'number', '1.200', true)).toEqual({ kind: 'set', value: '1.200' })
   expect(pasted(null, 'own', '1.234')).toEqual({ kind: 'set', value: '1.234' })
   expect(pasted(7, 'number', '1.200,5')).toBe('Enter a number such as 1200 or 3,5.')
 })

@@ -61,7 +61,7 @@ export const setProperty = tool({
     const body = await fetchForProperty(device, id, name)
     const askOthers = () => typeInNotes(device, name)
     const { value, type, expected } = await typedValue(body, name, sent, askOthers)
-    const change = { kind: 'set', value } as const
+    const change = { kind: 'set', value, isText: type !== 'number' } as const
     const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
     const isAsExpected = expected === null || expected === type || value === ''
     const warning = isAsExpected

@@ -8,7 +8,6 @@ import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { DraftField } from '../../../../src-shared/ipc/drafts.ts'
 import type { Cell, ValueType, ViewColumn } from '../../../../src-shared/ipc/views.ts'
-import { isNumeral } from '../../../../src-shared/markdown/yaml/scalar-source.ts'
 import type { PropertyChange } from '../../../../src-shared/properties/property-change.ts'
 import { dateTypeOf } from '../../../../src-shared/properties/property-model.ts'
 import { editedNumber, isAmbiguousNumber, readNumber, withPoint } from '../../../ui/typed-number.ts'
@@ -125,8 +124,6 @@ function scalarChange(
     return set(number)
   if ((usual === 'number' || (isNumeric && isAmbiguousNumber(text))) && !isInsisted)
     return fail(numberError(text))
-  if (typeof cell === 'number' && isNumeral(text))
-    return ok({ change: { kind: 'set', value: text, isText: true }, shown: text })
   return set(isBoolean && fewValues === 0 ? text.toLowerCase() === 'true' : text)
 }
 
