@@ -13,7 +13,7 @@ import {
 } from '../../../features/history/deleted/search.ts'
 import { textOrigins } from '../../../features/history/text-origins.ts'
 import { call, fallible, nothing, route } from '../operation.ts'
-import { flag, integer, invalid, makeRequired, parameter } from '../parameters.ts'
+import { flag, flagOn, integer, invalid, makeRequired, parameter } from '../parameters.ts'
 import { dataNotesField, oneNote, pendingField } from '../shared-schemas.ts'
 
 const selection = oneNote.extend({
@@ -37,7 +37,7 @@ export const historySearchOperations = [
       query: makeRequired(query),
       limit: integer(1, deletedMatchesMax, deletedMatchesDefault),
       dataNotes: flag,
-      pending: flag,
+      pending: flagOn,
     },
     output: object(() => ({ matches: z.array(deletedMatch), hasMore: boolean, complete: boolean })),
     run: async ({ query, limit, ...option }, device, { http }) => {

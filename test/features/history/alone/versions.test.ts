@@ -55,14 +55,14 @@ test('scripts get pending versions only with pending=true', async () => {
   expect((await send('GET', `${history}/2`)).status).toBe(404)
   expect((await send('POST', `${history}/2/restore`)).status).toBe(404)
   expect((await send('DELETE', `${history}?before=2`)).status).toBe(422)
-  expect((await send('GET', 'history/search?query=ferry')).matches).toEqual([])
+  expect((await send('GET', 'history/search?query=ferry&pending=false')).matches).toEqual([])
   expect((await send('GET', `${history}?pending=maybe`)).status).toBe(400)
 
   expect(await send('GET', `${history}?pending=true&limit=2&cursor=3`)).toMatchObject({
     versions: [{ rev: 2, index: 0, term: 0, pending }, { rev: 1 }],
     complete: true,
   })
-  expect((await send('GET', 'history/search?query=ferry&pending=true')).matches).toMatchObject([
+  expect((await send('GET', 'history/search?query=ferry')).matches).toMatchObject([
     { noteId: id, rev: 4, pending, deleted: { rev: 5, pending } },
   ])
   expect((await send('GET', `${history}/6?pending=true`)).status).toBe(404)
