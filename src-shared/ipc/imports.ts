@@ -89,10 +89,3 @@ export const importReport = object(() => ({
   /** How many of them have updated such a note. Absent: none. */
   changedDataNotes: int.optional(),
 }))
-
-/** Identifies an import, which may span several calls. */
-export interface ImportRun {
-  readonly run: string
-  /** Name of the folder or zip; "" for single files. */
-  readonly source: string
-}

@@ -1,4 +1,5 @@
 /** The promise of docs/formats.md: for each of its rows, a real device meets a file of the next version. */
+
 import { createHash } from 'node:crypto'
 import {
   cpSync,
@@ -32,6 +33,7 @@ import { openJournal } from '../../src-main/storage/wal/open.ts'
 import { editStorageIn } from '../../src-renderer/session/stored-edits.ts'
 import { loadTabs, saveTabs } from '../../src-renderer/workspace/stored-tabs.ts'
 import { activePage, singleTab } from '../../src-renderer/workspace/tabs.ts'
+import { importLoose } from '../features/import/loose-files.ts'
 import { DraftScene } from '../renderer/session/draft-scene.ts'
 import { encryptFolder, testPassphrase } from '../support/encrypted-folder.ts'
 import { servingPhones } from '../support/phones.ts'
@@ -440,8 +442,7 @@ const kept: Record<string, (dir: string, name: string, version: number) => Promi
       bytes: bytesOf(join(folder, path)),
       modifiedAt: null,
     }))
-    const importing = await device.transfer.importing()
-    const report = value(await importing.files({ run: '1', source: '' }, files))
+    const report = value(await importLoose(device, '', files))
     expect(report).toMatchObject({ imported: 1 })
     expect(JSON.stringify(report)).toContain('A newer version of Quire made this export.')
     expect(planted.isUnchanged()).toBe(true)

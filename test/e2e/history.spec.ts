@@ -3,6 +3,7 @@ import { reviewedElsewhere } from '../../src-main/core/notes/writes/write-reques
 import { fail } from '../../src-shared/basics/outcome.ts'
 import { value } from '../app/support/devices.ts'
 import { run } from '../app/support/operations.ts'
+import { importLoose } from '../features/import/loose-files.ts'
 import { command } from './state-actions.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
@@ -511,7 +512,7 @@ test('an import is its own entry, and comparisons fit a narrow window', async ({
 }) => {
   const body = 'A line.\n'.repeat(20)
   const files = [{ path: 'a.md', bytes: Buffer.from(body) }]
-  await (await device.api.transfer.importing()).files({ run: '1', source: '' }, files)
+  await importLoose(device.api, '', files)
   await device.synced()
   const { id } = await device.note()
   await device.api.notes.putText(id, { body: `${body}More.`, baseRev: null }, { ms: 0 })

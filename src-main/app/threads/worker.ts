@@ -6,7 +6,6 @@ import { firstLinksOf } from '../../../src-shared/markdown/links.ts'
 import { quotesIn } from '../../../src-shared/markdown/pdf-quotes.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
-import { decodeMarkdown } from '../../core/note-files/markdown-file.ts'
 import { revertByMerge, revertInTurn } from '../../core/undoing/reverted-texts.ts'
 import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
 import { reinsertInCanvas } from '../../features/history/deleted/canvas-reinsertion.ts'
@@ -35,7 +34,6 @@ export const works: readonly ((...args: never) => unknown)[] = [
   advance,
   receive,
   assemble,
-  decodeMarkdown,
   deriveText,
   encodeCommand,
   encodeContents,

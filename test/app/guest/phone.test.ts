@@ -10,6 +10,7 @@ import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts
 import { readingRequests } from '../../../src-main/features/guests/protocol.ts'
 import { addHashSuffix } from '../../../src-shared/files/choosing.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
+import { importLoose } from '../../features/import/loose-files.ts'
 import { adding, namesIn, pluginFile, shape, stroke } from '../../shared/drawings/scenes.ts'
 import { addDataNote, lettered, saveLettered, settledCanvases } from '../../support/data-notes.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -417,9 +418,8 @@ test('a revoked phone’s zip brings only the phone’s own edits, also if it is
   const { host, id, phone } = await paired()
   const importing = await host.transfer.importing()
   const vault = [{ path: 'Packing.md', bytes: Buffer.from('- tent\n- map\n'), modifiedAt: null }]
-  const importVault = async (run: string) =>
-    value(await importing.files({ run, source: 'vault' }, vault))
-  await importVault('1')
+  const importVault = async () => value(await importLoose(host, 'vault', vault))
+  await importVault()
   const page = { query: null, tag: null, trashed: null, limit: 9, cursor: null }
   const packing = value(await host.notes.list(page)).notes.find((note) => note.id !== id).id
   const put = async (note: string, body: string) =>
@@ -450,6 +450,6 @@ test('a revoked phone’s zip brings only the phone’s own edits, also if it is
   }
   expect(await host.notes.summaries([id])).toMatchObject([{ reviews: 0 }])
   // The zip has not taken the place of the vault's file.
-  expect(await importVault('2')).toMatchObject({ unchanged: 1 })
+  expect(await importVault()).toMatchObject({ unchanged: 1 })
   expect(await textOf(host, packing)).toBe('- map\n- stove\n- rope\n- torch\n')
 })

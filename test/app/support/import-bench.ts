@@ -22,6 +22,7 @@ import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { withItems } from '../../features/import/items.ts'
+import { asRead } from '../../features/import/loose-files.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { roomy } from '../../support/room.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
@@ -86,7 +87,9 @@ export class ImportBench {
   }
 
   async importFiles(files: readonly InputFile[], source = ''): Promise<ImportReport> {
-    const importing = this.#importer(source).import(files.map((file) => ({ kind: 'file', file })))
+    const importing = this.#importer(source).import(
+      asRead(files.map((file) => ({ kind: 'file', file }))),
+    )
     return this.#agreeingTo(importing)
   }
 
@@ -99,7 +102,7 @@ export class ImportBench {
     const whole = await buffer(bytes)
     const zip = { name: 'import.zip', bytes: Readable.from([whole]), source, fileName }
     const importing = withItems(new WatchedDisk(), zip, (members, { listing }) =>
-      this.#importer(source, listing).import(members),
+      this.#importer(source, listing).import(asRead(members)),
     )
     const imported = await this.#agreeingTo(importing)
     if (!imported.ok) throw new Error(imported.error.message)
@@ -147,7 +150,6 @@ export class ImportBench {
         offload: noOffload,
         writes,
         known,
-        language: 'en',
         isIdTaken: (id) => this.desk.documents.isIdTaken(id),
         files: new AttachmentImporter(this.attachments),
         text: async (id) => this.#text(id),

@@ -1,7 +1,9 @@
 /** Whole simulated devices with a few notes, and what their links open. */
+
 import { expect } from 'vitest'
 import { meaningsFile } from '../../../src-main/core/link-keeping/meanings-file.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
+import { importLoose } from '../../features/import/loose-files.ts'
 import { Cast } from '../../sim/clashes/cast.ts'
 import type { Computer } from '../../sim/clashes/computer.ts'
 import { follow } from '../../sim/clashes/screen.ts'
@@ -63,8 +65,7 @@ export function storedMeanings({ machine }: Computer): string | undefined {
 
 export async function importFolder(on: Computer, source: string, texts: Record<string, string>) {
   const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
-  const importing = await on.device.transfer.importing()
-  const report = await on.done('the import', importing.files({ run: source, source }, files))
+  const report = await on.done('the import', importLoose(on.device, source, files))
   expect(report).toMatchObject({ ok: true, value: { refused: [] } })
 }
 

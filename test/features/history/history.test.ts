@@ -16,6 +16,7 @@ import {
 } from '../../app/support/devices.ts'
 import { notesOn, versionsOf } from '../../app/support/operations.ts'
 import { scaled } from '../../support/volume.ts'
+import { importLoose } from '../import/loose-files.ts'
 
 let household = new Household()
 
@@ -102,7 +103,7 @@ test('an import keeps its first versions when the app is closed right after it',
   const count = scaled(3_000)
   const bytes = Buffer.from('x'.repeat((1.2 * snapshotBytes) / count))
   const files = Array.from({ length: count }, (_, n) => ({ path: `${n}.md`, bytes }))
-  value(await (await device.transfer.importing()).files({ run: '1', source: '' }, files))
+  value(await importLoose(device, '', files))
   await household.stop(device)
   const again = await household.start('Laptop', dir)
   const [note] = await again.notes.all()

@@ -1,7 +1,9 @@
 /** Importing a vault again after its files were moved, renamed or copied. */
+
 import { beforeEach, expect, test } from 'vitest'
 import { applied, type Household, until, value, wait } from '../../app/support/devices.ts'
 import { hashesOn, notesOn, sha256, upload } from './exports.ts'
+import { importLoose } from './loose-files.ts'
 import { below, inbox, rome, soup, vault, vaultPaths, without } from './sample-vault.ts'
 import { agreed, filesOn, household, importVault, noteOn, pathsOn } from './vault.ts'
 
@@ -102,7 +104,7 @@ test('another vault, a single file or a partial import marks no note as moved', 
   await importVault(device, { 'Recipes/Soup.md': soup, 'Note.md': 'Other' }, { source: 'Other' })
   value(await upload(device, 'Journey.md', rome))
   const part = [{ path: 'Done/Inbox.md', bytes: Buffer.from(inbox) }]
-  value(await (await device.transfer.importing()).files({ run: 'a', source: 'Vault' }, part))
+  value(await importLoose(device, 'Vault', part))
   expect(await pathsOn(device)).toEqual(
     [...vaultPaths, 'Done/Inbox', 'Journey', 'Note', 'Recipes/Soup'].sort(),
   )

@@ -8,6 +8,7 @@ import { importInbox } from '../../../src-main/entry/serve/inbox.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { backupsOn, linksOn, run } from '../../app/support/operations.ts'
 import { upload, zipOf } from '../import/exports.ts'
+import { importLoose } from '../import/loose-files.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -34,16 +35,13 @@ test.each([
     },
   ],
   [
-    'an import in batches',
+    'an import of single files',
     async (device) => {
-      const run = { run: 'one', source: 'Vault' }
-      for (const [path, text] of [
+      const files = [
         ['Own.md', '[[Garden]]'],
         ['Garden.md', 'new'],
-      ]) {
-        const file = { path, bytes: Buffer.from(text), modifiedAt: null }
-        value(await (await device.transfer.importing()).files(run, [file]))
-      }
+      ].map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
+      value(await importLoose(device, 'Vault', files))
       const idOf = async (title) =>
         (await device.notes.all()).find((note) => note.title === title).id
       await reached(device, await idOf('Own'))

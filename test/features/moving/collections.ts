@@ -1,4 +1,5 @@
 /** Collections for the tests of moves: real devices on simulated disks, which reach each other through their private channels. */
+
 import { text as textOfStream } from 'node:stream/consumers'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { ApiClient } from '../../../src-main/entry/serve/api-client.ts'
@@ -11,6 +12,7 @@ import type { MovePreview } from '../../../src-shared/ipc/moves.ts'
 import { Household, value, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
+import { importLoose } from '../import/loose-files.ts'
 
 export class Collection {
   readonly device: Device
@@ -44,7 +46,7 @@ export class Collection {
 
   async import(source: string, files: Record<string, string>): Promise<void> {
     const all = Object.entries(files).map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
-    value(await (await this.device.transfer.importing()).files({ run: source, source }, all))
+    value(await importLoose(this.device, source, all))
   }
 
   /** Those outside Trash. */

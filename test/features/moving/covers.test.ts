@@ -1,4 +1,5 @@
 /** [E44] A picture that only a property names, through all that lists, carries or renames attachments. */
+
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -6,6 +7,7 @@ import { value, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 import { clientsOf } from '../assistants/support.ts'
 import { hashesOn, sha256 } from '../import/exports.ts'
+import { importLoose } from '../import/loose-files.ts'
 import { importVault, noteOn } from '../import/vault.ts'
 import { type Collection, Collections } from './collections.ts'
 
@@ -139,7 +141,7 @@ test('the mirror writes the way to a cover, and an edit there leaves the value a
   const device = await all.house.start('Desktop')
   const folder = await all.house.newDir()
   const files = Object.entries(shelves).map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
-  value(await (await device.transfer.importing()).files({ run: 'Vault', source: 'Vault' }, files))
+  value(await importLoose(device, 'Vault', files))
   const { id } = await noteOn(device, 'Dune')
   await run(device, 'PATCH /v1/notes/{id}', { id, notebook: 'Sea' })
   value(await device.mirror.choose(folder))

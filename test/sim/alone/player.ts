@@ -1,6 +1,8 @@
 /** Plays the actions of a story on one device, and remembers which of its notes and files each number means. */
+
 import assert from 'node:assert/strict'
 import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
+import { importLoose } from '../../features/import/loose-files.ts'
 import { canvasText, card } from '../../support/canvases.ts'
 import { type Desk, hashOf, Refusal } from './desk.ts'
 import { type Action, sentencePattern } from './story.ts'
@@ -184,8 +186,7 @@ export class Player {
       { path, bytes: Buffer.from(`From ${source}\n\n${line}\n\n[file](${target})`) },
       { path: attachment, bytes: this.#newContent() },
     ]
-    const importing = await desk.device.transfer.importing()
-    const report = await desk.done('importing', importing.files({ run: source, source }, files))
+    const report = await desk.done('importing', importLoose(desk.device, source, files))
     if (!report.ok) throw new Refusal(report.error.message)
     assert.deepEqual(report.value.files.attached, [attachment])
     const ids: string[] = await desk.call('notes/ids', null)

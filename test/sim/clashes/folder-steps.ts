@@ -1,5 +1,7 @@
 /** Steps in plain folders: another editor works in the mirror, or a folder is imported. A link means what it means in that folder. */
+
 import { posix } from 'node:path'
+import { importLoose } from '../../features/import/loose-files.ts'
 import { Refusal } from '../alone/desk.ts'
 import { Killed } from './computer.ts'
 import { joined, notebooks, pictureNames, titles } from './draw.ts'
@@ -101,8 +103,7 @@ async function importFolder(step: Step): Promise<void> {
   if (step.draw.chance(50) && step.has('pictures')) batch.addLink(other, batch.addPicture())
   const files = [...batch.folder].map(([path, text]) => ({ path, bytes: Buffer.from(text) }))
   const play = async () => {
-    const importing = await computer.device.transfer.importing()
-    return computer.done('importing', importing.files({ run: source, source }, files))
+    return computer.done('importing', importLoose(computer.device, source, files))
   }
   // Half a folder has links to files that are not there, so its user imports it again.
   const report = await play().catch(async (error) => {

@@ -2,24 +2,21 @@ import { randomUUID } from 'node:crypto'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
-import { runSteps, runStepsInSlices } from '../../../../src-shared/basics/time-slices.ts'
+import { runStepsInSlices } from '../../../../src-shared/basics/time-slices.ts'
 import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type {
   ImportPreview,
   ImportReport,
-  ImportRun,
   ImportUndone,
 } from '../../../../src-shared/ipc/imports.ts'
 import type { DataUpdate } from '../../../core/attachments/reimport.ts'
 import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
-import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { DiskScratch } from '../containers/scratch.ts'
-import type { ImportItem, InputFile } from '../importer.ts'
 import { ExportReader, type ReadExport } from '../reader/export-reader.ts'
 import type { ReaderOptions } from '../reader/reader-process.ts'
 import { turns } from '../turns.ts'
@@ -76,8 +73,6 @@ export class Importing {
     undoableImportsMax,
   )
   #scratches = 0
-  /** The latest multi-part import. Its parts share one index of the existing notes, and one batch of writes. */
-  #last: { run: string; member: ImportParts; importer: NoteImporter; writes: Writes } | null = null
 
   constructor(
     parts: () => Promise<ImportParts>,
@@ -110,7 +105,7 @@ export class Importing {
       const upload = { kind: 'file', source, file: { path: name, ...span.value } } as const
       const opened = await reader.open(upload, { isConfirmed, language, codePage })
       if (!opened.ok) return opened
-      const imports = { opened: [opened.value], language, notebook: from.notebook ?? null }
+      const imports = { opened: [opened.value], notebook: from.notebook ?? null }
       return await this.#run(imports, { done: 0, isCancelled: false })
     } finally {
       await reader.close()
@@ -134,14 +129,8 @@ export class Importing {
     return ok(await undoable.undo.run())
   }
 
-  /** Imports Markdown files and attachments at once, without a preview. */
-  files(run: ImportRun, files: readonly InputFile[], by?: WindowId): Result<ImportReport> {
-    const items = files.map((file) => ({ kind: 'file', file }) as const)
-    return this.#importPart(run, items, by)
-  }
-
   async #run(
-    { opened, language, notebook = null }: OpenedImports,
+    { opened, notebook = null }: OpenedImports,
     control: ImportControl,
     by?: WindowId,
   ): Result<ImportReport> {
@@ -151,7 +140,7 @@ export class Importing {
     const writes = member.writes(by)
     const batches = new Batches(member, this.#options.batchBytes)
     const dataNotes = new DataNotePlaces(member, writes)
-    const ports = () => ({ ...this.#ports(member, language, writes), notebook, batches, dataNotes })
+    const ports = () => ({ ...importerPorts(member, writes), notebook, batches, dataNotes })
     const { report, changes, moved, converted, dataUpdates } = await writes.inBatch(() =>
       batches.during(() => importAll(member, opened, ports, control, true)),
     )
@@ -182,16 +171,13 @@ export class Importing {
   }
 
   /** The import itself, with ports that write nothing. */
-  async #preview(
-    { opened, language }: OpenedImports,
-    control: ImportControl,
-  ): Result<ImportPreview> {
+  async #preview({ opened }: OpenedImports, control: ImportControl): Result<ImportPreview> {
     const member = await this.#member()
     if (!member.ok) return member
     const skipWrite = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
     const writes = { create: skipWrite, importFile: skipWrite, editMetadata: skipWrite }
     const previewed = new PreviewedFiles()
-    const ports = () => ({ ...this.#ports(member.value, language, writes), files: previewed })
+    const ports = () => ({ ...importerPorts(member.value, writes), files: previewed })
     const {
       files,
       refused,
@@ -213,25 +199,6 @@ export class Importing {
     })
   }
 
-  /** All parts of one import share an importer. */
-  async #importPart(
-    { run, source }: ImportRun,
-    items: readonly ImportItem[],
-    by?: WindowId,
-  ): Result<ImportReport> {
-    const found = await this.#member()
-    if (!found.ok) return found
-    const member = found.value
-    if (this.#last?.run !== run || this.#last.member !== member) {
-      const writes = member.writes(by)
-      const ports = this.#ports(member, systemLanguage(), writes)
-      const importer = new NoteImporter({ ...ports, known: runSteps(knownNotes(member)) }, source)
-      this.#last = { run, member, importer, writes }
-    }
-    const { importer, writes } = this.#last
-    return ok(await writes.inBatch(() => importer.import(items)))
-  }
-
   async #member(): Result<ImportParts> {
     const member = await this.#parts()
     const error = member.self.writeBlocker()
@@ -242,27 +209,26 @@ export class Importing {
   #newScratch(): DiskScratch {
     return new DiskScratch(this.#disk, `import-${++this.#scratches}.zip`)
   }
+}
 
-  #ports(member: ImportParts, language: string, writes: ImporterPorts['writes']): Ports {
-    const { documents, historyView, attachments, offload } = member
-    return {
-      clock: member.clock,
-      offload,
-      language,
-      writes,
-      files: new AttachmentImporter(attachments),
-      isMajorityMissing: () => member.majority.isMissing,
-      isUserTyping: () => documents.isUserTyping,
-      isIdTaken: (id) => documents.isIdTaken(id),
-      text: (id) => textOf(member, id),
-      document: (id) => historyView.document(id),
-      frames: (id) => historyView.whole(id).then(() => member.history.frames(id)),
-      revisionOf: (id, text) => historyView.revisionOf(id, text),
-      version: async (id, rev) => {
-        const version = await historyView.version(id, rev)
-        return version.ok ? version.value.text : null
-      },
-    }
+export function importerPorts(member: ImportParts, writes: ImporterPorts['writes']): Ports {
+  const { documents, historyView, attachments, offload } = member
+  return {
+    clock: member.clock,
+    offload,
+    writes,
+    files: new AttachmentImporter(attachments),
+    isMajorityMissing: () => member.majority.isMissing,
+    isUserTyping: () => documents.isUserTyping,
+    isIdTaken: (id) => documents.isIdTaken(id),
+    text: (id) => textOf(member, id),
+    document: (id) => historyView.document(id),
+    frames: (id) => historyView.whole(id).then(() => member.history.frames(id)),
+    revisionOf: (id, text) => historyView.revisionOf(id, text),
+    version: async (id, rev) => {
+      const version = await historyView.version(id, rev)
+      return version.ok ? version.value.text : null
+    },
   }
 }
 

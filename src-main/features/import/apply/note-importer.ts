@@ -10,23 +10,13 @@ import type { FileRecord } from '../../../../src-shared/files/file.ts'
 import { readField } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { ImportReport } from '../../../../src-shared/ipc/imports.ts'
-import { isLeftOut, manifestName } from '../../../../src-shared/notes/file-names.ts'
+import { isLeftOut } from '../../../../src-shared/notes/file-names.ts'
 import { normalizePath } from '../../../../src-shared/notes/file-path.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
-import {
-  damagedManifest,
-  type Manifest,
-  newerManifest,
-  noManifest,
-  readManifest,
-} from '../../../core/note-files/manifest.ts'
-import { kindOfFile } from '../../../core/note-files/markdown-file.ts'
 import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { type Converted, validMetadata } from '../../../core/note-files/reading/note-metadata.ts'
 import { displayPath } from '../../../core/note-files/reading/report-lines.ts'
-import { offloadFor } from '../../../logic/scheduling/offload.ts'
-import { type ImportItem, type InputFile, Unreadable } from '../importer.ts'
-import { type DecodingPorts, decodeFile } from '../reader/decoded-file.ts'
+import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
 import type { AttachmentItem, NoteItem, ReadItem, TextItem } from '../reader/read-items.ts'
 import { turns } from '../turns.ts'
 import type { Address, AttachmentImporter } from './attachment-importer.ts'
@@ -49,7 +39,8 @@ import { TwinPlaces } from './twin-places.ts'
 import { unsureTwin } from './twins.ts'
 import { type Listing, Vaults } from './vaults.ts'
 
-export interface ImporterPorts extends CopyPorts, DecodingPorts {
+export interface ImporterPorts extends CopyPorts {
+  readonly offload: Offload
   /** The existing notes, without the trash. */
   readonly known: Iterable<KnownNote>
   readonly files: Pick<AttachmentImporter, keyof AttachmentImporter>
@@ -59,10 +50,7 @@ export interface ImporterPorts extends CopyPorts, DecodingPorts {
   readonly isUserTyping?: () => boolean
 }
 
-/** A file that has not passed the reader is Markdown, which is decoded here. */
-type Item = ReadItem | Extract<ImportItem, { kind: 'file' }>
-
-/** The state of one import. Without a `listing` it may arrive in several parts, and no file counts as gone. */
+/** The state of one import. Without a `listing` its files are no whole folder, and no file counts as gone. */
 export class NoteImporter {
   readonly #ports: ImporterPorts
   /** Name of the folder or zip; "" if it has none. */
@@ -78,7 +66,6 @@ export class NoteImporter {
   readonly #copies: CopyImporter
   readonly #namer: AttachmentNamer
   readonly #held = new HeldItems()
-  #manifest: Manifest = noManifest
   #hasNotes = false
 
   constructor(ports: ImporterPorts, source: string, listing: Listing | null = null) {
@@ -109,7 +96,7 @@ export class NoteImporter {
   }
 
   /** Imports the files through ordinary create and edit commands. */
-  async import(items: AsyncIterable<Item> | Iterable<Item>): Promise<ImportReport> {
+  async import(items: AsyncIterable<ReadItem>): Promise<ImportReport> {
     const report = new Report()
     const tasks = new Tasks(this.#ports.isUserTyping)
     try {
@@ -119,9 +106,8 @@ export class NoteImporter {
         if (item.kind === 'refused') report.reject(item.path, readField(item, 'reason'))
         else if (item.kind === 'warning') report.warn(item.path, [readField(item, 'reason')])
         else if (item.kind === 'note') await tasks.add(this.#note(item, report))
-        else if (item.kind === 'text') await tasks.add(this.#readFile(item, report))
+        else if (item.kind === 'text') await tasks.add(this.#file(item, report))
         else if (isLeftOut(item.file.path)) continue
-        else if (item.kind === 'file') await tasks.add(this.#file(item.file, report))
         // Attachments share one reader, so each must finish before the next starts.
         else await this.#attachment(item, report)
       }
@@ -188,52 +174,15 @@ export class NoteImporter {
     }
   }
 
-  async #file(
-    { path: given, bytes, modifiedAt, reread }: InputFile,
-    report: Report,
-  ): Promise<void> {
-    const manifest = given === manifestName ? readManifest(bytes) : null
-    if (manifest?.ok) {
-      this.#manifest = manifest.value
-      if (manifest.value.isDamaged) report.warn(given, [damagedManifest])
-      return
-    }
-    if (manifest?.error.kind === 'newer') return void report.reject(given, newerManifest)
-    const kind = kindOfFile(given)
-    if (kind === 'attachment')
-      return this.#attachment({ kind, file: { path: given, bytes: [bytes], modifiedAt } }, report)
-    const path = this.#checkPath(given, report)
+  async #file(given: TextItem, report: Report): Promise<void> {
+    const { modifiedAt, entry, decoded, metadata, reread } = given
+    const path = this.#checkPath(given.path, report)
     if (path === null) return
-    if (kind !== 'note') return void report.reject(path, kind.reason)
-    const entry = this.#manifest.notes.get(path) ?? null
-    const decoded = await decodeFile(bytes, entry, this.#ports)
-    const file = { path, modifiedAt, entry, decoded, reread: reread && this.#textRereader(reread) }
-    await this.#decodedFile(file, report)
-  }
-
-  async #readFile(file: TextItem, report: Report): Promise<void> {
-    const path = this.#checkPath(file.path, report)
-    if (path !== null) await this.#decodedFile({ ...file, path }, report)
-  }
-
-  async #decodedFile(
-    given: Omit<TextItem, 'kind' | 'isRereadable'>,
-    report: Report,
-  ): Promise<void> {
-    const { path, modifiedAt, entry, decoded, metadata, reread } = given
     if (!decoded.ok) return void report.reject(path, decoded.error)
     const { warnings, ...text } = decoded.value
     report.warn(path, warnings)
     const file = { source: this.#source, path, modifiedAt, ...text, entry, metadata }
     await this.#text(file, report, undefined, reread)
-  }
-
-  #textRereader(reread: () => Promise<Uint8Array>): () => Promise<string> {
-    return async () => {
-      const decoded = await decodeFile(await reread(), null, this.#ports)
-      if (!decoded.ok) throw new Unreadable(decoded.error)
-      return decoded.value.text
-    }
   }
 
   async #note(item: NoteItem, report: Report): Promise<void> {
@@ -296,11 +245,10 @@ export class NoteImporter {
   }
 
   async #attachment(item: AttachmentItem, report: Report): Promise<void> {
-    const { file: given, source } = item
+    const { file: given, source, exported } = item
     const { files } = this.#ports
     const path = this.#checkPath(given.path, report)
     if (path === null) return
-    const exported = item.exported ?? this.#manifest.files.get(path)
     const named = exported ?? { source: source ?? this.#source, path }
     const stored = await files.store({ ...given, path }, named)
     if (!stored.ok) return report.reject(path, stored.error)

@@ -33,7 +33,6 @@ export interface ImportControl {
 /** The exports that were chosen together, and the user's language. */
 export interface OpenedImports {
   readonly opened: readonly ReadExport[]
-  readonly language: string
   /** The notebook that new notes go into. */
   readonly notebook?: string | null
 }
@@ -131,7 +130,7 @@ export class StagedImports {
         if (!one.ok) return one
         opened.push(one.value)
       }
-      const imports = { opened, language: options.language }
+      const imports = { opened }
       const preview = await this.#ports.preview(imports, staged)
       staged.previewed = imports
       staged.total = staged.done

@@ -9,14 +9,6 @@ import {
   wideEncodingOf,
 } from '../../../core/note-files/reading/encoding.ts'
 import type { Reason } from '../../../core/note-files/reading/report-lines.ts'
-import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
-
-export interface DecodingPorts {
-  /** Decodes and hashes long files. */
-  readonly offload: Offload
-  /** The user's language, to guess encodings. */
-  readonly language: string
-}
 
 export interface DecodedFile extends MarkdownText {
   /** `textHash` of the text. */
@@ -24,24 +16,22 @@ export interface DecodedFile extends MarkdownText {
   readonly warnings: readonly Reason[]
 }
 
-/** The text that a Markdown file stands for. */
-export async function decodeFile(
+/** The text that a Markdown file stands for. `language` is the user's, to guess an encoding. */
+export function decodeFile(
   bytes: Uint8Array,
   entry: ManifestEntry | null,
-  ports: DecodingPorts,
-): Promise<Outcome<DecodedFile, Reason>> {
-  const offload = offloadFor(ports.offload, bytes.length)
-  const utf8 = await offload.run(decodeMarkdown, bytes)
+  language: string,
+): Outcome<DecodedFile, Reason> {
+  const utf8 = decodeMarkdown(bytes)
   // UTF-16 without a byte order mark is valid UTF-8, but so is an exported note with zeros in it.
   const isOther = !utf8.ok || (entry === null && wideEncodingOf(bytes) !== null)
-  const other = isOther ? decodeText(bytes, ports.language) : null
+  const other = isOther ? decodeText(bytes, language) : null
   const decoded = other?.encoding ? ok({ text: other.text, bom: false }) : utf8
   if (!decoded.ok) return decoded
   const written = entry === null ? decoded.value : asExported(decoded.value, entry)
-  const hash = await offload.run(textHash, written.text)
   return ok({
     ...written,
-    hash,
+    hash: textHash(written.text),
     warnings: other?.encoding ? [describeConversion(other.encoding)] : [],
   })
 }

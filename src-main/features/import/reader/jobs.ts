@@ -5,7 +5,6 @@ import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { chunkBytesMax, startWatchdog } from '../../../core/subprocess/child.ts'
-import { noOffload } from '../../../logic/scheduling/offload.ts'
 import { Scratch } from '../containers/scratch.ts'
 import { Unreadable } from '../importer.ts'
 import { type OpenedImport, openImport } from '../open-import.ts'
@@ -98,7 +97,7 @@ class Jobs {
     const { opened, language } = this.#export(id)
     const entry = opened.entryAt(path)
     assert(entry !== undefined, 'a file that was read is in its export')
-    const decoded = await decodeFile(await entry.bytes(), null, { offload: noOffload, language })
+    const decoded = decodeFile(await entry.bytes(), null, language)
     const outcome = decoded.ok ? ok(decoded.value.text) : fail(decoded.error)
     await this.link.respond({ kind: 'text', outcome })
   }

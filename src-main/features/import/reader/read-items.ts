@@ -19,7 +19,6 @@ import {
   rejectedFile,
   warning,
 } from '../../../core/note-files/reading/report-lines.ts'
-import { noOffload } from '../../../logic/scheduling/offload.ts'
 import type { ImportItem, InputFile } from '../importer.ts'
 import { beginStep, StepRefused } from '../steps.ts'
 import { type DecodedFile, decodeFile } from './decoded-file.ts'
@@ -67,19 +66,19 @@ export async function* readItems(
       if (read?.ok && read.value.isDamaged) yield warning(path, damagedManifest)
       if (read?.ok) manifest = read.value
       else if (read?.error.kind === 'newer') yield rejectedFile(path, newerManifest)
-      else yield await readFile(item.file, manifest, language)
+      else yield readFile(item.file, manifest, language)
     }
   }
 }
 
-async function readFile(file: InputFile, manifest: Manifest, language: string): Promise<ReadItem> {
+function readFile(file: InputFile, manifest: Manifest, language: string): ReadItem {
   const { bytes, modifiedAt } = file
   const path = normalizeIfValid(file.path)
   const kind = kindOfFile(path)
   if (kind === 'attachment') return { kind, file: { path, bytes: [bytes], modifiedAt } }
   if (kind !== 'note') return rejectedFile(path, kind.reason)
   const entry = manifest.notes.get(path) ?? null
-  const decoded = await decodeFile(bytes, entry, { offload: noOffload, language })
+  const decoded = decodeFile(bytes, entry, language)
   const metadata =
     decoded.ok && entry === null ? metadataIn({ path, text: decoded.value.text }) : undefined
   const isRereadable = file.reread !== undefined

@@ -1,4 +1,5 @@
 /** Finding deleted text on real devices, over HTTP and as a window. */
+
 import { afterEach, expect, test, vi } from 'vitest'
 import { handlers } from '../../../../src-main/entry/operations/window-handlers.ts'
 import { startServer } from '../../../../src-main/entry/serve/server.ts'
@@ -18,6 +19,7 @@ import {
   wait,
 } from '../../../app/support/devices.ts'
 import { notesOn, run, versionsOf } from '../../../app/support/operations.ts'
+import { importLoose } from '../../import/loose-files.ts'
 
 let household = new Household()
 
@@ -129,7 +131,7 @@ test('what was deleted permanently is not found, even while that waits for the g
 test('imported text is known as such, and a selection has a limit', async () => {
   const device = await household.start('Laptop')
   const files = [{ path: 'a.md', bytes: Buffer.from('x'.repeat(tracedLengthMax + 1)) }]
-  value(await (await device.transfer.importing()).files({ run: '1', source: '' }, files))
+  value(await importLoose(device, '', files))
   const [{ id }] = await device.notes.all()
   const text = await until('it is committed', () => textOf(device, id))
   const origins = (text: string) =>

@@ -1,4 +1,5 @@
 /** Going back in time on real devices, over HTTP and as a window. */
+
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
@@ -14,6 +15,7 @@ import { linksOn, notesOn, run, versionsOf } from '../../../app/support/operatio
 import { canvasText, card, edge, nodeValues } from '../../../support/canvases.ts'
 import { addDataNote } from '../../../support/data-notes.ts'
 import { checkResponse } from '../../../support/openapi.ts'
+import { importLoose } from '../../import/loose-files.ts'
 import { atRest, changesOn, checkedFirstRows, listOn, restoreOn, steppedClock } from './support.ts'
 
 let household = new Household()
@@ -311,7 +313,7 @@ test('[H13] an undo does not bring back a version that was deleted since', async
 test('an imported note gets its file’s name back', async () => {
   const device = await start()
   const files = [{ path: 'Recipes/Soup.md', bytes: Buffer.from('Leek\r\n') }]
-  value(await (await device.transfer.importing()).files({ run: '1', source: '' }, files))
+  value(await importLoose(device, '', files))
   const index = await atRest(device)
   const [then] = await device.notes.all()
   value(await linksOn(device).rename(then.id, 'Stew'))

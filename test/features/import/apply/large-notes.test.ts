@@ -3,6 +3,7 @@ import { buffer } from 'node:stream/consumers'
 import { afterEach, expect, test } from 'vitest'
 import { bodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
+import { importLoose } from '../loose-files.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -16,9 +17,7 @@ test('a note above the size limit of one edit is imported, brought into a group,
   const host = await house.start('Laptop')
   const joiner = await house.start('NAS')
   const file = { path: 'large.md', bytes: Buffer.from(large) }
-  const report = value(
-    await (await joiner.transfer.importing()).files({ run: '1', source: '' }, [file]),
-  )
+  const report = value(await importLoose(joiner, '', [file]))
   expect(report).toMatchObject({ imported: 1, refused: [] })
   await house.pair(host, joiner, true)
   const { id } = await until('it came along', async () => (await host.notes.all())[0])

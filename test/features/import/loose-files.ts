@@ -1,0 +1,43 @@
+/** Imports without the reader's process, which is slow to start, and which a simulator cannot own. */
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { knownNotes } from '../../../src-main/features/import/apply/existing-notes.ts'
+import { importerPorts } from '../../../src-main/features/import/apply/import.ts'
+import { NoteImporter } from '../../../src-main/features/import/apply/note-importer.ts'
+import type { ImportItem, InputFile } from '../../../src-main/features/import/importer.ts'
+import { decodeFile } from '../../../src-main/features/import/reader/decoded-file.ts'
+import { type ReadItem, readItems } from '../../../src-main/features/import/reader/read-items.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { runSteps } from '../../../src-shared/basics/time-slices.ts'
+import { isLeftOut } from '../../../src-shared/notes/file-names.ts'
+
+const language = 'en'
+
+/** The items as the reader hands them to the device. */
+export async function* asRead(
+  items: AsyncIterable<ImportItem> | Iterable<ImportItem>,
+): AsyncGenerator<ReadItem> {
+  const rereads = new Map<string, InputFile['reread']>()
+  async function* listed(): AsyncGenerator<ImportItem> {
+    for await (const item of items) {
+      if (item.kind === 'file') rereads.set(item.file.path, item.file.reread)
+      if (item.kind !== 'file' || !isLeftOut(item.file.path)) yield item
+    }
+  }
+  const reread = async (path: string) =>
+    decodeFile(await rereads.get(path)(), null, language).value.text
+  for await (const item of readItems(listed(), language)) {
+    const isRereadable = item.kind === 'text' && item.isRereadable
+    yield isRereadable ? { ...item, reread: () => reread(item.path) } : item
+  }
+}
+
+/** Markdown files and attachments that are no whole folder. It cannot be undone. */
+export async function importLoose(device: Device, source: string, files: readonly InputFile[]) {
+  const member = await device.member()
+  const blocker = member.self.writeBlocker()
+  if (blocker !== null) return fail(blocker)
+  const writes = member.writes()
+  const ports = { ...importerPorts(member, writes), known: runSteps(knownNotes(member)) }
+  const items = asRead(files.map((file) => ({ kind: 'file', file })))
+  return ok(await writes.inBatch(() => new NoteImporter(ports, source).import(items)))
+}
