@@ -109,7 +109,7 @@ test.each(forms)('%s: a file on a canvas is used, until it is taken off', async 
     path,
     canvasText([fileCard('a', 'pics/a.png'), card('b', { text: '![[b.png]]' }), group]),
   )
-  expect(await activePaths(device, true)).toEqual([path, 'd.png'])
+  expect(await activePaths(device, true)).toEqual(['d.png'])
   const { files } = await run(device, 'GET /v1/files', { note: null, unused: false })
   expect(files.map(({ canvases }) => canvases)).toEqual([[path], [path], [path]])
   await put(device, path, canvasText([group]))
