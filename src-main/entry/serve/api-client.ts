@@ -3,7 +3,6 @@ import { stat } from 'node:fs/promises'
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
 import { connect } from 'node:net'
 import { Readable } from 'node:stream'
-import { isOlderVersion } from '../../../src-shared/basics/versions.ts'
 import {
   type AssistantConnection,
   clientHeader,
@@ -11,6 +10,7 @@ import {
 } from '../../../src-shared/ipc/assistants.ts'
 import { appVersion, versionHeader } from '../../app/version.ts'
 import { unlessAlone, waitHeader } from '../../core/requests/wait.ts'
+import { isOlderVersion } from '../../network/identity/releases.ts'
 import type { Routes } from '../operations/operations.ts'
 import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'
 
