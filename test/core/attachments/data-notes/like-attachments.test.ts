@@ -1,7 +1,10 @@
 /** What held for canvases as attachments still holds for them as notes. On simulated devices. */
 
 import { expect, test } from 'vitest'
-import { conversionDelayMsMax } from '../../../../src-main/features/history/past/converted-notes.ts'
+import {
+  conversionDelayMsMax,
+  convertedNotes,
+} from '../../../../src-main/features/history/past/converted-notes.ts'
 import { value } from '../../../app/support/devices.ts'
 import { changesOn, listOn, restoreOn } from '../../../features/history/past/support.ts'
 import { blank, Home, id, now } from '../../../sim/guests/home.ts'
@@ -60,6 +63,20 @@ test.each(['note', 'attachment'])(
       expect((await world.done(host.device.files.open(name))).ok).toBe(true)
   },
 )
+
+test('[H16] without a member’s update, only a canvas that has waited for its note was an attachment', () => {
+  const convertedAfter = (ms: number) => {
+    const fields = { dataKind: 'canvas', mergedA: '1 0' }
+    const latest = { fields, origin: {}, createdAt: new Date(0).toISOString() }
+    const notes = [
+      { id: 'note', indexes: [5], times: [0], latest: { fields: {} } },
+      { id: 'canvas', indexes: [9], times: [ms], latest },
+    ]
+    return [...convertedNotes(notes, 5, [{ addedAt: 1, changedAt: 1 }])]
+  }
+  expect(convertedAfter(conversionDelayMsMax)).toEqual([])
+  expect(convertedAfter(conversionDelayMsMax + 1)).toEqual(['canvas'])
+})
 
 test('[H16] going back to before the conversion leaves canvases and bases alone, and says so', async () => {
   const world = await World.of(1, true)
