@@ -117,7 +117,7 @@ export class Conversion implements Job {
   async runRound(): Promise<void> {
     const { isLeader, catchUp } = this.#ports
     await this.#mergeReplacements()
-    if (this.#needsSwitch) await this.#switchFormat()
+    if (this.#needsSwitch && (await catchUp())) await this.#switchFormat()
     if (!isLeader()) return
     // Wait until the old records of renamed files are purged, or they would become duplicate notes.
     if (this.#parts.pending.overlay.unchanged.paths.leftovers.length > 0) return

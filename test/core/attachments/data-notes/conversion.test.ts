@@ -90,6 +90,16 @@ test('a follower switches the format for the first canvas, whatever the members 
   expect(world.state.format).toBe(5)
 })
 
+test('a member that has missed the switch does not repeat it', async () => {
+  const world = await World.of(2)
+  const [first, second] = world.devices
+  world.add(fileOf(path, board('a')))
+  second.catchUp()
+  await world.reachGroup([first])
+  await world.reachGroup([second])
+  expect([world.state.format, world.log.length]).toEqual([5, 2])
+})
+
 test('a file that is invalid, not UTF-8 or too large stays an attachment', async () => {
   const device = await household.start('Laptop')
   await put(device, '{"nodes":[', 'Cut.canvas')
