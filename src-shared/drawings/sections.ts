@@ -96,7 +96,7 @@ export function isUsualId(id: string): boolean {
   return id.length === idLength && !/\s/.test(id)
 }
 
-/** Empty sections are written too: an older release that merges by text then cannot put an entry under the wrong heading. */
+/** Empty sections are written too: a merge by text then cannot put an entry under the wrong heading. */
 export function printSections({ texts, links, files }: Sections): string {
   const print = (section: Section, heading: string, line: (entry: Entry) => string) => {
     const blocks = [...section.entries.map(line), section.rest].filter((each) => each !== '')

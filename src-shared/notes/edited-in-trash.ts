@@ -23,7 +23,7 @@ export function trashRecordOf({
   return { field: trashedAsField, value }
 }
 
-/** Goes before a restore: an earlier release, which records nothing, may move the note to Trash next. */
+/** Goes before a restore: a device that is alone, which records nothing, may move the note to Trash next. */
 export const noTrashRecord: FieldSetting = { field: trashedAsField, value: null }
 
 /** True: the note is in Trash because it was moved to another collection. */

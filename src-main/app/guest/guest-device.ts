@@ -1,5 +1,6 @@
-import { newEpoch } from '../../../src-shared/basics/ids.ts'
+import { type DeviceId, newEpoch } from '../../../src-shared/basics/ids.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import type { RenameFeed } from '../../core/notes/renaming/rename-feed.ts'
 import { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import { FileApi } from '../../features/files/file-api.ts'
 import { NotesApi } from '../api/notes-api.ts'
@@ -12,7 +13,6 @@ import { appVersion } from '../version.ts'
 import type { Guest } from './guest.ts'
 import type { GuestMembership } from './guest-membership.ts'
 import type { GuestPorts } from './guest-storage.ts'
-import { HostRenames } from './host-renames.ts'
 import type { NotesDevice } from './notes-device.ts'
 
 /** An origin has one phone's storage, so a page never meets another install. */
@@ -27,8 +27,9 @@ export class GuestDevice implements NotesDevice {
   readonly drafts: StoredDrafts
   readonly files: FileApi
   readonly loss: LossNotice
-  readonly hostRenames: HostRenames
   readonly #events: DeviceEvents
+  /** The host with whose log this run has caught up. */
+  #syncedHostId: DeviceId | null = null
 
   constructor(
     guest: Guest,
@@ -39,7 +40,6 @@ export class GuestDevice implements NotesDevice {
     this.guest = guest
     this.#events = events
     this.loss = new LossNotice(() => guest.current.files.loss)
-    this.hostRenames = new HostRenames(guest, () => events.status())
     this.files = new FileApi(member)
     this.notes = new NotesApi({ clock, member, files: this.files, isStarting: () => false })
     this.drafts = new StoredDrafts({
@@ -61,6 +61,21 @@ export class GuestDevice implements NotesDevice {
   /** Call for each membership that becomes the current one. */
   startLinks({ links }: GuestMembership): void {
     links.start((event) => this.#events.emit({ name: 'links', event }))
+  }
+
+  /** Call whenever the guest has caught up with its host's log. */
+  onCaughtUp(): void {
+    const { hostId } = this.guest.current
+    if (this.#syncedHostId === hostId) return
+    this.#syncedHostId = hostId
+    this.#events.status()
+  }
+
+  /** Unknown until the guest has caught up. A partial log, like another group's, reveals old renames, which must not pass for new ones. */
+  get renameFeed(): RenameFeed {
+    const { selfId, hostId, renames } = this.guest.current
+    if (this.#syncedHostId !== hostId) return { device: null, renames: [] }
+    return { device: [selfId, hostId].join(), renames: renames.recent }
   }
 
   member(): Promise<GuestMembership> {
@@ -90,7 +105,7 @@ export class GuestDevice implements NotesDevice {
       loss: this.loss.visible,
       isUnreachable: () => false,
     })
-    return { ...status, renamesStamp: this.hostRenames.stamp }
+    return { ...status, renamesStamp: [this.renameFeed.device, status.renamesStamp].join() }
   }
 
   /** An attachment's bytes. Waits for them while they arrive from the host; null if they do not. */

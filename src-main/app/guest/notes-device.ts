@@ -16,7 +16,7 @@ export interface NotesDevice {
   readonly drafts: StoredDrafts
   readonly files: FileApi
   /** Only a guest has it. */
-  readonly hostRenames?: { readonly feed: RenameFeed }
+  readonly renameFeed?: RenameFeed
   member(): Promise<Pick<FeatureParts, keyof FeatureParts & keyof Membership>>
   status(): Promise<Status>
   dismiss(notice: NoticeName): void

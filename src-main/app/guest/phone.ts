@@ -267,7 +267,7 @@ export class Phone {
         files: () => events.files(),
         caughtUp: () => {
           void this.#save({ hasSynced: true })
-          void this.device?.hostRenames.fetch()
+          this.device?.onCaughtUp()
         },
         standing: () => this.#resetBadges(),
         replaced: (before, now) => {

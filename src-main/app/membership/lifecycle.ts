@@ -217,6 +217,7 @@ export class Lifecycle {
     recount.close()
     texts.stop()
     proposer.stop()
+    this.#parts.documents.log.stop()
     if (self.isClosed) return
     conditions.check()
     this.#disconnect().catch((error: unknown) => options.log.error(`app: closing: ${error}`))

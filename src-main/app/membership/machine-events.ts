@@ -28,7 +28,6 @@ export function machineEvents(
     applied: (applied, at) => emitApplied(applied, at, member, views),
     settled: () => {
       member.documents.log.finishBatch()
-      member.renames.lateArrivals.tick()
       member.saver.scheduleSave()
       member.unconfirmed.check()
       member.conditions.check()
@@ -48,7 +47,6 @@ export function machineEvents(
       member.history.onReplaced(notes)
       member.fetcher.scheduleScan(snapshotScanMs)
       member.attachments.rescueAll()
-      member.renames.lateArrivals.onRestored()
       member.renames.lateTexts.check()
       member.documents.log.onRestored(isDifference(member.self.failure))
       member.repair?.onRestored(metadata.index)
@@ -86,7 +84,6 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   const { command, note, change } = applied
   const { noteId } = command
   const dataKind = note === null ? member.byIndex.dataKindOf(noteId) : dataKindOf(note.fields)
-  member.renames.lateArrivals.onApplied(command, at.index)
   if (note === null || command.kind === 'note.forget') member.saver.erase()
   if (note === null) {
     history.onPurged(noteId)

@@ -17,10 +17,8 @@ export function createEraser(parts: FeatureParts & GroupParts): Eraser {
   })
   const blocker = (): NotErased | null => {
     const { failure } = parts.self
-    if (failure !== null)
-      return ['full', 'read-only'].includes(failure.kind) ? 'no-room' : 'stopped'
-    // After a kill, only a replay of the log would find them again.
-    return parts.renames.lateArrivals.hasArrivals ? 'busy' : null
+    if (failure === null) return null
+    return ['full', 'read-only'].includes(failure.kind) ? 'no-room' : 'stopped'
   }
   return new Eraser({ clock, log, scrubber, blocker, eraseStores: () => eraseStores(parts) })
 }

@@ -14,7 +14,6 @@ import { PresenceExchange } from '../../core/notes/documents/presence.ts'
 import { ProposalGate } from '../../core/notes/documents/proposal-gate.ts'
 import { Proposer } from '../../core/notes/documents/proposer.ts'
 import { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
-import { memberProgress } from '../../core/notes/renaming/member-progress.ts'
 import { serveUnlogged } from '../../core/notes/renaming/rename-feed.ts'
 import { Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
 import { StateSaver } from '../../core/state/state-saver.ts'
@@ -145,8 +144,7 @@ export function createNoteParts(
     clock,
     log,
     afterMs: options.limits?.saveMs,
-    needsReplay: () =>
-      !parts.history.isDurable || renames.lateArrivals.hasArrivals || isDifference(self.failure),
+    needsReplay: () => !parts.history.isDurable || isDifference(self.failure),
   })
   /** `by`: the requesting window, which may undo the writes. `connection`: the assistant for which they are recorded. */
   const writes = (by?: WindowId, connection?: AssistantConnection): Writes =>
@@ -182,14 +180,13 @@ export function createNoteParts(
     isClosed,
     catchUp,
     writes: writes(),
-    progress: memberProgress(parts),
     applied: () => machine.index,
     mayPropose: () => self.mayPropose && !self.isRemoved,
     // A refused or lost proposal is retried.
     propose: (entry) => void replica.propose(entry),
     released: () => proposer.proposeHeld(),
   })
-  serveUnlogged(peers, () => (renames.log.isOpen ? renames.unlogged : null))
+  serveUnlogged(peers)
   const keptNotes: KeptNotes = new KeptNotes({ disk, log, isClosed }, () => events.status())
   /** All notes with their pending edits, to be read one at a time. */
   const noteAccess: NoteAccess = {

@@ -188,7 +188,6 @@ export class LinkKeeper implements NoteObserver {
   onApplied(applied: Applied, index: number): void {
     if (this.#state === 'new') return
     if (applied.kind === 'note') this.#changes.onApplied(applied, index)
-    if (this.#state === 'started') this.#rounds.older.onApplied(applied, index)
   }
 
   changed(): void {
@@ -205,7 +204,7 @@ export class LinkKeeper implements NoteObserver {
 
   /** Names, or the connections to other devices, may have changed. */
   wake(): void {
-    if (this.#memory.isEmpty && this.#rounds.older.isEmpty) return
+    if (this.#memory.isEmpty) return
     this.#rounds.onNews()
     this.#timer.onChanged()
   }
@@ -280,7 +279,7 @@ export class LinkKeeper implements NoteObserver {
     const { runner, warn } = this.#ports
     const isDue = () => this.#state === 'started' && this.#batches.size === 0
     const isIdle = this.#typed === null && this.#links.isEmpty && this.#memory.isEmpty
-    if (!isDue() || (isIdle && this.#rounds.older.isEmpty)) return Promise.resolve()
+    if (!isDue() || isIdle) return Promise.resolve()
     this.#nextRound ??= runner
       .inTurn(async () => {
         this.#nextRound = null

@@ -2,7 +2,7 @@
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Entry } from '../../consensus/raft/entry.ts'
 import { type Decoded, decodeEntry } from '../../logic/replicated/command-codec.ts'
-import { isSoleMember } from '../../logic/replicated/format.ts'
+import { isSoleMember } from '../../logic/replicated/members/table.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 
 /** What a guest writes reaches a single device as parcels first. */
@@ -11,7 +11,7 @@ export function hasOthersCommand(
   state: NotesState,
   selfId: DeviceId,
 ): boolean {
-  if (isSoleMember(state) && state.members.has(selfId)) return false
+  if (isSoleMember(state.members) && state.members.has(selfId)) return false
   return entries.some((entry) => {
     const decoded = contentOf(entry)
     if (decoded === null || decoded.kind === 'data-notes') return false

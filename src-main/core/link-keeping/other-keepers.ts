@@ -1,4 +1,4 @@
-/** The two requests between devices. Earlier releases reject both. */
+/** The two requests between devices. */
 import { z } from 'zod'
 import { pushTo } from '../../../src-shared/basics/collections.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
@@ -6,7 +6,6 @@ import { ok } from '../../../src-shared/basics/outcome.ts'
 import { pairLinks, type Site } from './anchors.ts'
 import type { KeptLinks } from './kept-links.ts'
 import { anchorSchema } from './meanings-file.ts'
-import { keepsLinks } from './older-releases.ts'
 import type { KeepingPorts, LinkReport } from './ports.ts'
 
 export const keptLinksRequest = 'links/kept'
@@ -113,9 +112,7 @@ export class OtherKeepers {
     // A guest hears of the other members only through its host.
     const areAllHeard = isGuest
       ? online.some(hasAnswered)
-      : [...machine.state.members].every(
-          ([id, member]) => id === selfId || !keepsLinks(member) || hasAnswered(id),
-        )
+      : [...machine.state.members.keys()].every((id) => id === selfId || hasAnswered(id))
     return areAllHeard ? 'done' : 'unheard'
   }
 

@@ -6,7 +6,6 @@ import { Comparison, type RedirectedNote } from './comparison.ts'
 import { maybeTrashedBy } from './log-commands.ts'
 import type { Kept, NameChange } from './meanings-file.ts'
 import type { Memory } from './memory.ts'
-import { OlderReleases } from './older-releases.ts'
 import { OtherKeepers, type OthersProgress } from './other-keepers.ts'
 import type { OwnChanges } from './own-changes.ts'
 import type { OwnLinks } from './own-links.ts'
@@ -19,7 +18,6 @@ import { Timeline } from './timeline.ts'
 export const lateNotesMax = 200
 
 export class Rounds {
-  readonly older: OlderReleases
   readonly #ports: KeepingPorts
   readonly #repairPorts: RepairPorts
   readonly #memory: Memory
@@ -47,7 +45,6 @@ export class Rounds {
       record: () => links.record(),
       isBusy: () => this.#isBusy(),
     })
-    this.older = new OlderReleases(ports, memory.links)
     this.#repairPorts = {
       ...ports,
       report: (report) => this.#others.report(report),
@@ -110,7 +107,7 @@ export class Rounds {
     const committed = this.#committedChanges()
     const settled = new Set(memory.links.ids.filter((id) => documents.pending(id) === null))
     this.#markLate()
-    if (writeBlocker() === null && !(memory.isEmpty && this.older.isEmpty)) {
+    if (writeBlocker() === null && !memory.isEmpty) {
       await index.waitForNames()
       const areCompared = await this.#compare(committed)
       if (isClosed()) return false
@@ -126,8 +123,6 @@ export class Rounds {
           !isWaiting && areOthersDone(id) && settled.has(id) && documents.pending(id) === null,
       )
       this.#markLate()
-      for (const report of this.older.isEmpty ? [] : await this.older.take())
-        await this.#others.report(report)
       for (const change of areCompared ? committed : [])
         if (change.index !== null) memory.remove(change)
     }

@@ -1,6 +1,6 @@
 /**
  * Turns the rename of a notebook or a tag into moves: commands that each replace the old name in one note. Moves show the rename on
- * this device at once. In a group that still uses log format 1, which has no rename entry, they also carry it out. A move is withdrawn
+ * this device at once. They also carry it out where its entry in the log does not reach. A move is withdrawn
  * if the note no longer has the old name (withdrawal.ts).
  */
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'

@@ -13,11 +13,8 @@ import type { PendingNote } from './pending.ts'
 export const longQueueMin = 256
 export const longQueueInFlightMax = 64
 
-/** Where the group reads no bundles, offline versions are at least sent together, so that other edits rarely come between them. */
-function inFlightLimitOf({ pending: { commands }, offlineUpTo }: Document): number {
-  if (commands.length > longQueueMin) return longQueueInFlightMax
-  const offlineCount = offlineUpTo - (commands[0]?.seq ?? 0) + 1
-  return Math.max(inFlightMax, Math.min(offlineCount, longQueueInFlightMax))
+function inFlightLimitOf({ pending }: Document): number {
+  return pending.commands.length > longQueueMin ? longQueueInFlightMax : inFlightMax
 }
 
 /** Marks the commands that may be sent now. The caller writes `pending` to the outbox and proposes once it is durable [D1]. */

@@ -39,7 +39,7 @@ export class PeriodicNotes {
     }
     this.setting = { ...(this.records[0]?.setting ?? usual), weeks }
     this.names = new PeriodicNames(this.setting)
-    // Earlier releases always give the usual name.
+    // Notes from before the first setting have the usual name.
     const others = [...this.records.map(({ setting }) => setting), usual].filter(
       (each) => each.format !== this.setting.format || each.weeks !== weeks,
     )

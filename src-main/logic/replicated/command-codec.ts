@@ -103,6 +103,12 @@ export function inFormat4(entry: Uint8Array, seen: number): Uint8Array {
   return inFormat2(entry, seen).fill(4, 0, 1)
 }
 
+/** Converts one of a command's entries from format 1 to the format that holds its precondition, if it has one. */
+export function withPrecondition({ kind, seen = 0 }: NoteCommand, entry: Uint8Array): Uint8Array {
+  if (kind === 'note.purge') return inFormat4(entry, seen)
+  return seen > 0 ? inFormat2(entry, seen) : entry
+}
+
 export function encodeRename(command: RenameNames, seen: number): Uint8Array {
   const { id, client, at, what, from, to } = command
   return inFormat2(format1Entry([writeJson([renameMark, id, client, at, what, from, to])]), seen)

@@ -3,11 +3,10 @@
 import { createHash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, expect, onTestFinished, test } from 'vitest'
+import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { addText } from '../../../src-main/core/attachments/text-files.ts'
 import type { DialPorts } from '../../../src-main/features/guests/host-socket.ts'
-import { readingRequests } from '../../../src-main/features/guests/protocol.ts'
 import { addHashSuffix } from '../../../src-shared/files/choosing.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { importLoose } from '../../features/import/loose-files.ts'
@@ -207,12 +206,6 @@ test('a phone lists the renames of its only computer, and never passes off a par
     device,
     renames: [first, tag],
   })
-
-  // The host refuses the request, as 0.5.0 does.
-  const allowed = readingRequests as Set<string>
-  allowed.delete('renames/read')
-  onTestFinished(() => void allowed.add('renames/read'))
-  expect((await feedWith(await restart('online'), 0)).device).not.toBe(device)
 })
 
 test('a phone names daily notes by the setting of its host, and can change it', async () => {

@@ -4,7 +4,6 @@ import { advance, needsLongMerge, withLaterTyping } from '../../../src-main/logi
 import { inheritPending } from '../../../src-main/logic/edits/inherit.ts'
 import { mergeWorkOf, wholeMergesLengthMax } from '../../../src-main/logic/edits/merge-versions.ts'
 import { versionPauseMs } from '../../../src-main/logic/edits/queue.ts'
-import { longQueueInFlightMax } from '../../../src-main/logic/edits/sending.ts'
 import { correctedBytesMax, correctedWordsMax } from '../../../src-main/logic/edits/versions.ts'
 import { stepsSince } from '../../../src-main/logic/edits/window-steps.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
@@ -229,12 +228,6 @@ function writeDays(writer: Writer, count: number): Writer {
     writer.write(`${writer.text}\nDay ${day}.\n`, versionPauseMs)
   return writer
 }
-
-test('after the first, up to `longQueueInFlightMax` offline versions are sent together', () => {
-  const writer = writeDays(Writer.on('Top\n'), longQueueInFlightMax + 2).restart()
-  writer.apply(writer.send())
-  expect(writer.send()).toHaveLength(longQueueInFlightMax)
-})
 
 test('many versions of a short note are merged in a thread', () => {
   const isLong = (count: number) => {

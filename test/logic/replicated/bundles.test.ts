@@ -6,7 +6,6 @@ import { expect, test } from 'vitest'
 import { applyEntry } from '../../../src-main/logic/replicated/apply-entry.ts'
 import { encodeBundle } from '../../../src-main/logic/replicated/bundle-codec.ts'
 import { decodeEntry, encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
-import { readsBundles } from '../../../src-main/logic/replicated/format.ts'
 import {
   finishReading,
   readRecord,
@@ -205,17 +204,4 @@ test('the stored entries and snapshot are what this app writes, and the last ent
   const restored = group(finishReading(reading).value, entries.length)
   restored.feed([records[entries.length - 1]])
   expect([restored.state.format, restored.note().body]).toEqual([6, 'hello again'])
-})
-
-test.each([
-  [1, [], false],
-  [1, [6], true],
-  [5, [6, 5], false],
-  [5, [6, undefined], false],
-  [6, [6, 5], true],
-])('in format %i, members that read %j read bundles: %s', (format, formats, isRead) => {
-  const members = new Map(
-    formats.map((reads, at) => [`${at}`, { id: `${at}`, reads, removedAt: null }]),
-  )
-  expect(readsBundles({ format, members })).toBe(isRead)
 })

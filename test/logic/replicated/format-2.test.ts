@@ -6,7 +6,6 @@ import {
   encodeRename,
   inFormat2,
 } from '../../../src-main/logic/replicated/command-codec.ts'
-import { usesFormat2 } from '../../../src-main/logic/replicated/format.ts'
 import {
   finishReading,
   readRecord,
@@ -163,29 +162,4 @@ test('an entry of format 2 carries large indices; a cut one, or a rename in form
     expect(decodeEntry(entry.slice(0, length)).error.kind).toBe('malformed')
   }
   expect(decodeEntry(Uint8Array.of(1, ...entry.subarray(7))).error.kind).toBe('malformed')
-})
-
-test('format 2 is used only among several members that all read it', () => {
-  const uses = (...members) =>
-    usesFormat2({
-      format: 1,
-      members: new Map(
-        members.map((member, id) => [`${id}`, { id: `${id}`, removedAt: null, ...member }]),
-      ),
-    })
-  expect(uses({ reads: 2 })).toBe(false)
-  expect(uses({ reads: 2 }, { reads: 1 })).toBe(false)
-  expect(uses({ reads: 2 }, { reads: 2 }, {})).toBe(false)
-  expect(uses({ reads: 2 }, { reads: 2 }, { reads: 1, removedAt: 5 })).toBe(true)
-})
-
-test('a sole member uses format 2 only if it and its former members read it', () => {
-  const uses = (own: number, former: number) => {
-    const members = new Map([
-      ['1', { id: '1', reads: own, removedAt: null }],
-      ['2', { id: '2', reads: former, removedAt: 5 }],
-    ])
-    return usesFormat2({ format: 1, members })
-  }
-  expect([uses(2, 2), uses(2, 1), uses(1, 2)]).toEqual([true, false, false])
 })

@@ -10,7 +10,6 @@ import {
   inFormat4,
 } from '../../../src-main/logic/replicated/command-codec.ts'
 import { digestHex } from '../../../src-main/logic/replicated/digest.ts'
-import { usesFormat4 } from '../../../src-main/logic/replicated/format.ts'
 import { readPurged } from '../../../src-main/logic/replicated/record-fields.ts'
 import {
   finishReading,
@@ -98,31 +97,4 @@ test('any other command in format 4 is malformed, and so is a tombstone with inv
     [[]],
   ]
   for (const rest of invalid) expect(readPurged([noteId, 3, purger, 2, ...rest])).toBe(null)
-})
-
-test('a group uses format 4 once it has two members and all of them read it', () => {
-  const uses = (...members) =>
-    usesFormat4({
-      format: 3,
-      members: new Map(members.map((each, id) => [`${id}`, { removedAt: null, ...each }])),
-    })
-  expect(uses({ reads: 4 })).toBe(false)
-  expect(uses({ reads: 4 }, { reads: 3 })).toBe(false)
-  expect(uses({ reads: 4 }, { reads: 4 }, {})).toBe(false)
-  expect(uses({ reads: 4 }, { reads: 4 }, { reads: 3, removedAt: 5 })).toBe(true)
-})
-
-test.each([
-  ['never had another', [], 1, false],
-  ['had only a joiner that never came', [{}], 1, false],
-  ['had one that reads it', [{ reads: 4 }], 1, true],
-  ['had one that could not return afterward', [{ reads: 4 }, { reads: 3 }], 1, false],
-  ['had one that cannot return as it is', [{ reads: 4 }, { reads: 2 }], 3, true],
-])('whether a sole member uses format 4 if its group %s', (_, former, format, isUsed) => {
-  const records = [
-    { reads: 6, removedAt: null },
-    ...former.map((each) => ({ ...each, removedAt: 5 })),
-  ]
-  const members = new Map(records.map((each, id) => [`${id}`, each]))
-  expect(usesFormat4({ format, members })).toBe(isUsed)
 })

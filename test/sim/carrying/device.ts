@@ -62,7 +62,7 @@ export class Device {
     readonly disk: LyingDisk,
     readonly world: Surroundings,
     readonly outbox,
-    { applied, isOld }: { applied: number; isOld: boolean },
+    { applied, carries }: { applied: number; carries: boolean },
   ) {
     this.applied = applied
     this.state = world.log.stateAt(applied)
@@ -132,7 +132,7 @@ export class Device {
       offload: noOffload,
       load: () => null,
     })
-    this.carrier = isOld
+    this.carrier = !carries
       ? null
       : new Carrier({
           clock,
@@ -147,18 +147,18 @@ export class Device {
         })
   }
 
-  /** `known`: how far its log knows the group's to be committed. The outbox may know more [O3]. `isOld`: it takes no parcels. */
+  /** `known`: how far its log knows the group's to be committed. The outbox may know more [O3]. `carries`: it takes parcels. */
   static async start(
     id: string,
     disk: LyingDisk,
     world: Surroundings,
-    { known, isOld }: { known: number; isOld: boolean },
+    { known, carries }: { known: number; carries: boolean },
   ): Promise<Device> {
     const opened = await openOutbox(disk, { dir: 'outbox', isSynced: true })
     if (!opened.ok) throw new Error(JSON.stringify(opened.error))
     const { outbox, committed, pending } = opened.value
     const applied = Math.max(known, committed.index)
-    const device = new Device(id, disk, world, outbox, { applied, isOld })
+    const device = new Device(id, disk, world, outbox, { applied, carries })
     device.documents.resume(pending)
     return device
   }

@@ -18,8 +18,8 @@ export class GroupLog {
   readonly conflicted = new Set<string>()
   /** Text changes that were applied although one with their time had been. */
   readonly repeated: NoteCommand[] = []
-  /** The format that every member reads. Set it before the first entry. */
-  reads = commandVersion
+  /** 2: purges reach the log as earlier releases have stored them, so their tombstones keep no seqs. */
+  purgeFormat = 4
   readonly #times = new Set<string>()
 
   get length(): number {
@@ -27,7 +27,8 @@ export class GroupLog {
   }
 
   append(entry: Entry): void {
-    const index = this.#entries.push(entry)
+    const isPurge = entry instanceof Uint8Array && entry[0] === 4
+    const index = this.#entries.push(isPurge ? entry.with(0, this.purgeFormat) : entry)
     for (const applied of this.applyTo(this.state, index)) this.#record(applied, index)
   }
 
@@ -52,7 +53,7 @@ export class GroupLog {
       return applied.kind === 'bundle' ? [...applied.steps()] : [applied]
     }
     const [id = ''] = [...entry.added, ...entry.removed]
-    const context = { id, name: null, addresses: null, pin: null, by: id, reads: this.reads }
+    const context = { id, name: null, addresses: null, pin: null, by: id, reads: commandVersion }
     applyMembers(state, { ...entry, kept: [] }, context, index)
     return [{ kind: 'empty' }]
   }

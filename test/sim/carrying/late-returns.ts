@@ -16,14 +16,14 @@ const notebook = 'Trips/Rome'
 export async function lateReturns(seed: number): Promise<CarryingOutcome> {
   const dice = new Dice(seed)
   const story = {
-    reads: dice.pick([3, 4, 4, 4]),
+    purgeFormat: dice.pick([2, 4, 4, 4]),
     purger: dice.pick(['carrier on the trip', 'carrier at home', 'home']),
     hasUnseenEdit: dice.chance(50),
     hasUnsharedEdit: dice.chance(30),
     rescuedNoteIs: dice.pick(['left', 'rewritten', 'trashed', 'purged']),
   }
   const counts = { purges: 1, rescues: 0, returnsByLog: 0, returnsBySnapshot: 0 }
-  const { stage, a: carrier, b, home } = await Stage.withNote('# Rome\n', story.reads)
+  const { stage, a: carrier, b, home } = await Stage.withNote('# Rome\n', story.purgeFormat)
   const late = [b, await stage.add('4')]
   const travelers = [carrier, ...late]
   await home.writes.editMetadata(id, { kind: 'set', field: 'notebook', value: notebook }, now)
@@ -69,7 +69,7 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
   await comeBack(late[0])
   const [rescued, ...others] = notes()
   // Where it cannot be known, a rescue is right.
-  const isKnown = story.reads >= 4 || counts.returnsBySnapshot === 0
+  const isKnown = story.purgeFormat === 4 || counts.returnsBySnapshot === 0
   if (others.length > 0) faults.push('two notes were rescued')
   if (story.hasUnseenEdit && !rescued?.body.includes(unseenLine)) faults.push('an edit was lost')
   if (!story.hasUnseenEdit && isKnown && rescued) faults.push('a needless rescue')
@@ -95,7 +95,7 @@ export async function lateReturns(seed: number): Promise<CarryingOutcome> {
     // A rescue that was made only because nothing could be known may stand beside the needed one.
     const notesMax = rescued && !story.hasUnseenEdit ? 2 : 1
     if (copies !== 1 || notes().length > notesMax) faults.push(`the last edit ended in ${shown()}`)
-  } else if (story.reads >= 4 && shown() !== before) {
+  } else if (story.purgeFormat === 4 && shown() !== before) {
     faults.push(`the second return left ${shown()}`)
   }
   for (const device of stage.devices.values()) {

@@ -34,7 +34,7 @@ export class CarryingWorld {
   readonly #people: People
   readonly #devices = new Map<string, Device>()
   readonly #ids: string[]
-  readonly #old = new Set<string>()
+  readonly #nonCarriers = new Set<string>()
   /** How far each device's own log knows the commit index after a crash. */
   readonly #known = new Map<string, number>()
   readonly #backups = new Map<string, { disk: LyingDisk; known: number }>()
@@ -58,10 +58,7 @@ export class CarryingWorld {
     this.#dice = dice
     this.log = new GroupLog()
     this.#ids = Array.from({ length: 4 + dice.below(2) }, (_, at) => String(1001 + at))
-    if (dice.chance(30)) this.#old.add(dice.pick(this.#ids))
-    if (this.#old.size > 0) this.log.reads = 2
-    // Beside 0.7.0, parcels are committed one by one.
-    else if (seed % 4 === 0) this.log.reads = 5
+    if (dice.chance(30)) this.#nonCarriers.add(dice.pick(this.#ids))
     // In percent of the steps or messages; `power` in percent of the disk's calls.
     this.#climate = {
       loss: upTo(25),
@@ -92,7 +89,7 @@ export class CarryingWorld {
   }
 
   async run(): Promise<CarryingOutcome> {
-    this.trace?.(JSON.stringify({ ...this.#climate, old: [...this.#old] }))
+    this.trace?.(JSON.stringify({ ...this.#climate, nonCarriers: [...this.#nonCarriers] }))
     for (const id of this.#ids) this.log.append({ added: [id], removed: [] })
     for (const id of this.#ids) await this.#start(id, new LyingDisk(), this.log.length)
     const [first] = this.#devices.values()
@@ -225,7 +222,7 @@ export class CarryingWorld {
   }
 
   async #start(id: string, disk: LyingDisk, known: number): Promise<void> {
-    const options = { known, isOld: this.#old.has(id) }
+    const options = { known, carries: !this.#nonCarriers.has(id) }
     const device = await Device.start(id, disk, this.#surroundings, options)
     disk.fault = async () => {
       for (let turns = this.#dice.below(10); turns > 0; turns--) await null
@@ -298,7 +295,7 @@ export class CarryingWorld {
 
   /** Two devices that are alone long enough show the same text [G11]. */
   async #checkPairs(): Promise<void> {
-    const able = this.#ids.filter((id) => this.#isMember(id) && !this.#old.has(id))
+    const able = this.#ids.filter((id) => this.#isMember(id) && !this.#nonCarriers.has(id))
     if (able.length < 2) return
     const pair = able.splice(this.#dice.below(able.length), 1).concat(this.#dice.pick(able))
     await this.#calm((id) => (pair.includes(id) ? 1 : Number(id)), 24)

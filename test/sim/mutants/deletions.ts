@@ -17,9 +17,9 @@ export const deletionsMutants: readonly Mutant[] = [
     tests: ['test/core/notes/documents/outdated-purges.test.ts'],
   },
   {
-    name: 'a purge of format 1 is sent without catching up',
+    name: 'a move is sent without catching up',
     file: 'src-main/core/notes/documents/proposal-gate.ts',
-    from: "isSoleMember(state) || this.#hasPassed('catchUp', noteId, retry)",
+    from: "isSoleMember(state.members) || this.#hasPassed('catchUp', noteId, retry)",
     to: 'true',
     tests: ['test/core/notes/documents/outdated-purges.test.ts'],
   },

@@ -71,7 +71,7 @@ export class Carrier {
     )
   }
 
-  /** Forgets what is known of the peer: it may have restarted with another release, or with an older copy of its data. */
+  /** Forgets what is known of the peer: it may have restarted with an older copy of its data. */
   onConnectionChange(id: DeviceId): void {
     this.#senders.delete(id)
     this.#arriving.delete(id)

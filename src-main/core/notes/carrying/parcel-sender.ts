@@ -4,7 +4,7 @@ import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import { keyOf, type Parcel } from '../../../logic/edits/parcels/parcel.ts'
-import { isUnknownRequest, type Peers } from '../../../network/transport/peer-requests.ts'
+import type { Peers } from '../../../network/transport/peer-requests.ts'
 import { commandLength } from '../../../storage/outbox/update.ts'
 import type { OpenNote } from '../documents/open-note.ts'
 import type { CarriedNotes, Offer } from './carried-notes.ts'
@@ -15,7 +15,7 @@ export const offerRequest = 'parcels/offer'
 /** Request that transfers parcels, in parts. The response to the last part says which notes' parcels are durable. */
 export const putRequest = 'parcels/put'
 
-/** One offer names at most this many parcels. Every release refuses more. */
+/** One offer names at most this many parcels. A peer refuses more. */
 export const offerKeysMax = 1_000
 /** No further note joins a put that has `offerKeysMax` parcels, or about this much of their text, in UTF-16 units. */
 export const offerLengthMax = 1024 * 1024
@@ -62,9 +62,8 @@ export class ParcelSender {
   readonly #whollyConfirmed = new WeakSet<readonly Parcel[]>()
   /** The notes of which everything is sealed that was written before this connection. Only they are offered [G15]. */
   readonly #sealedOnce = new WeakSet<OpenNote>()
-  /** Nothing is sealed for a peer until it has answered an offer: an older release takes no parcels. */
+  /** Nothing is sealed for a peer until it has answered an offer: it may take no parcels now. */
   #hasAnswered = false
-  #isOlderRelease = false
   #nextRoundAt = 0
 
   constructor(peer: DeviceId, ports: SenderPorts) {
@@ -75,7 +74,7 @@ export class ParcelSender {
   /** Starts a round if one is due, and otherwise returns null. */
   tick(): Promise<void> | null {
     const { clock, pending, isSealDue } = this.#ports
-    if (this.#isOlderRelease || clock.now() < this.#nextRoundAt) return null
+    if (clock.now() < this.#nextRoundAt) return null
     const due = [...pending()].filter((open) => this.#hasUnconfirmed(open) || isSealDue(open))
     if (due.length === 0) return null
     this.#nextRoundAt = Number.POSITIVE_INFINITY
@@ -204,9 +203,7 @@ export class ParcelSender {
 
   async #request<T>(name: string, body: unknown, schema: z.ZodType<T>): Promise<T | null> {
     const reply = await this.#ports.peers.request(this.#peer, name, body, requestTimeoutMs)
-    if (reply.ok) return schema.safeParse(reply.value).data ?? null
-    this.#isOlderRelease ||= isUnknownRequest(reply.error)
-    return null
+    return reply.ok ? (schema.safeParse(reply.value).data ?? null) : null
   }
 }
 

@@ -1,5 +1,5 @@
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import { encodeCommand } from '../../../logic/replicated/command-codec.ts'
+import { encodeCommand, withPrecondition } from '../../../logic/replicated/command-codec.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { commandLength } from '../../../storage/outbox/update.ts'
 
@@ -30,9 +30,9 @@ export class CommandEncoder {
     return false
   }
 
-  /** The command's entries in format 1. Null: the command is too long, which validation should have rejected. */
+  /** Null: the command is too long, which validation should have rejected. */
   entries(command: NoteCommand): readonly Uint8Array[] | null {
     const entries = this.#encoded.get(command) ?? encodeCommand(command)
-    return entries.ok ? entries.value : null
+    return entries.ok ? entries.value.map((entry) => withPrecondition(command, entry)) : null
   }
 }

@@ -90,13 +90,6 @@ export class GroupContact {
     return now - at > liveMs || this.#since === null || at < this.#since + catchingUpMs
   }
 
-  /** Whether a change with this wall time was made before the current contact began. It compares two clocks, so it is only a hint. */
-  isBeforeContact(at: string): boolean {
-    const now = this.#refresh()
-    if (this.#since === null) return false
-    return Date.parse(this.#clock.wall()) - Date.parse(at) > now - this.#since
-  }
-
   /** Call when a change by another device is applied. */
   recordArrival(noteId: NoteId, rev: number): void {
     const at = this.#refresh()

@@ -8,7 +8,6 @@ import { raisesRev } from '../../../logic/edits/queue.ts'
 import { handleResult } from '../../../logic/edits/rejected-commands.ts'
 import { resend } from '../../../logic/edits/sending.ts'
 import type { Applied } from '../../../logic/replicated/apply-entry.ts'
-import { readsBundles } from '../../../logic/replicated/format.ts'
 import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
 import { deletesText } from '../../state/deletions.ts'
 import type { CarriedNotes } from '../carrying/carried-notes.ts'
@@ -21,11 +20,6 @@ import {
   settleWaiters,
 } from './open-note.ts'
 import type { DocumentsPorts, OpenNotes } from './open-notes.ts'
-
-/** In a group with a release that reads no bundles, another device's offline versions are taken to be complete after a pause this long. */
-export const backlogPauseMs = 400
-/** Offline edits wait no longer than this for that pause: the other device's user may go on typing. */
-export const backlogWaitMsMax = 10_000
 
 type AppliedToNote = Extract<Applied, { kind: 'note' }>
 type AfterCatchUp = (isCaughtUp: boolean) => void
@@ -46,7 +40,7 @@ export class LogFollower {
   #appliedInBatch = new Map<NoteId, AppliedChange[]>()
   /** The notes whose offline edits are merged once the log is applied up to this index. */
   readonly #awaitedIndices = new Map<OpenNote, number>()
-  readonly #afterCatchUp = new WeakMap<OpenNote, readonly AfterCatchUp[]>()
+  readonly #afterCatchUp = new Map<OpenNote, readonly AfterCatchUp[]>()
 
   constructor(ports: DocumentsPorts, notes: OpenNotes, carried: CarriedNotes) {
     this.#carried = carried
@@ -89,8 +83,8 @@ export class LogFollower {
     for (const [id, changes] of received) {
       const open = this.#notes.byId.get(id)
       if (open === undefined) continue
-      if (!this.#meetsOfflineText(open, changes)) this.#catchUp(open, changes)
-      else if (!this.#awaitLog(open, changes)) this.#mergeOffline(open, changes)
+      const isDeferred = this.#meetsOfflineText(open, changes) && this.#awaitLog(open, changes)
+      if (!isDeferred) this.#catchUp(open, changes)
     }
     this.mergeAwaited()
   }
@@ -155,13 +149,17 @@ export class LogFollower {
   }
 
   /**
-   * Calls `action` once the note's document has what is applied: at once, unless a merge or a wait for more versions holds it back.
-   * It gets false if the device stops first.
+   * Calls `action` once the note's document has what is applied: at once, unless a merge or a wait for the log holds it back. It gets
+   * false if the device stops first.
    */
   whenCaughtUp(id: NoteId, action: AfterCatchUp): void {
     const open = this.#notes.byId.get(id)
     if (open === undefined || open.deferredChanges === null) action(true)
     else this.#afterCatchUp.set(open, [...(this.#afterCatchUp.get(open) ?? []), action])
+  }
+
+  stop(): void {
+    for (const open of this.#afterCatchUp.keys()) this.#endWaits(open, false)
   }
 
   /** Advances the document to the note's applied state. `received` are the text changes that led there, as far as they are known. */
@@ -294,38 +292,7 @@ export class LogFollower {
       this.#awaitedIndices.delete(open)
       const arrived = open.deferredChanges ?? []
       open.deferredChanges = null
-      if (this.#notes.byId.get(open.document.noteId) === open) this.#mergeOffline(open, arrived)
+      if (this.#notes.byId.get(open.document.noteId) === open) this.#catchUp(open, arrived)
     }
-  }
-
-  /** Without bundles, the changes may be only the beginning of another device's offline versions. */
-  #mergeOffline(open: OpenNote, received: readonly AppliedChange[]): void {
-    const { client, contact, state } = this.#ports
-    const mayContinue =
-      open.document.pending.carried === undefined &&
-      !readsBundles(state()) &&
-      received.some((each) => each.client !== client && contact.isBeforeContact(each.at))
-    if (mayContinue) this.#awaitBacklog(open, received)
-    else this.#catchUp(open, received)
-  }
-
-  /**
-   * Catches up when the note's changes stop arriving. A merge with one of the earlier versions, such as a slip that the next one takes
-   * back, would be committed between them, and the result would differ from one merge of the last texts [D10].
-   */
-  #awaitBacklog(open: OpenNote, received: readonly AppliedChange[]): void {
-    const { clock, proposer } = this.#ports
-    const until = clock.now() + backlogWaitMsMax
-    const wait = (seen: readonly AppliedChange[]) =>
-      clock.after(backlogPauseMs, () => {
-        if (proposer.isStopped || this.#notes.byId.get(open.document.noteId) !== open)
-          return this.#endWaits(open, false)
-        const arrived = open.deferredChanges ?? []
-        if (arrived.length > seen.length && clock.now() < until) return void wait(arrived)
-        open.deferredChanges = null
-        this.#catchUp(open, arrived)
-      })
-    open.deferredChanges = received
-    wait(received)
   }
 }

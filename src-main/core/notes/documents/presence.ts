@@ -30,14 +30,10 @@ import {
 } from '../../../logic/edits/cursors.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { Coalesced } from '../../../logic/scheduling/coalesce.ts'
-import {
-  isUnknownRequest,
-  type PeerReply,
-  type Peers,
-} from '../../../network/transport/peer-requests.ts'
+import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
 
 export const presenceRequest = 'presence'
-/** The presence request for a note that has parcels. Earlier releases answer `unknown-ask`, and get the plain request instead. */
+/** The presence request for a note that has parcels. */
 export const carriedPresenceRequest = 'presence/carried'
 /** Limits per message: windows, and cursors per window. */
 export const presentNotesMax = 4
@@ -110,8 +106,6 @@ export class PresenceExchange {
   readonly #peerPresence = new Map<DeviceId, PeerPresence>()
   readonly #inFlight = new Set<DeviceId>()
   readonly #unsent = new Set<DeviceId>()
-  /** Members that have refused `carriedPresenceRequest` since they connected. */
-  readonly #olderReleases = new Set<DeviceId>()
   readonly #stopClock: () => void
   readonly #sending: Coalesced
   readonly #redrawing: Coalesced
@@ -207,7 +201,6 @@ export class PresenceExchange {
 
   /** A member that connects gets our presence at once; one that disconnects has its presence dropped. */
   onConnectionChange(id: DeviceId, online: boolean): void {
-    this.#olderReleases.delete(id)
     if (online) {
       if (this.#local.size > 0) this.#sendSoon()
     } else if (this.#peerPresence.delete(id)) this.#ports.changed()
@@ -248,21 +241,15 @@ export class PresenceExchange {
     if (due.length === 0) return
     this.#sentAt = this.#ports.clock.now()
     const places = this.#ports.isOn() ? [...this.#local.values()].slice(-presentNotesMax) : []
+    const isCarried = places.some(({ carried }) => carried !== null)
+    const name = isCarried ? carriedPresenceRequest : presenceRequest
+    const body = { places: places.map(presenceOnWire) }
     for (const id of due) {
       this.#unsent.delete(id)
       this.#inFlight.add(id)
-      const isCarried =
-        !this.#olderReleases.has(id) && places.some(({ carried }) => carried !== null)
-      const name = isCarried ? carriedPresenceRequest : presenceRequest
-      const body = { places: places.map((each) => presenceOnWire(each, isCarried)) }
-      // Any other failure needs no retry: the renewal repeats the message before it expires.
-      void this.#ports.peers.request(id, name, body, responseTimeoutMs).then((reply) => {
+      // A failure needs no retry: the renewal repeats the message before it expires.
+      void this.#ports.peers.request(id, name, body, responseTimeoutMs).then(() => {
         this.#inFlight.delete(id)
-        const isUnknown = !reply.ok && isUnknownRequest(reply.error)
-        if (isCarried && isUnknown) {
-          this.#olderReleases.add(id)
-          this.#unsent.add(id)
-        }
         if (this.#unsent.has(id)) this.#sending.request()
       })
     }
@@ -287,9 +274,9 @@ function screenCursorsOf(
   return advanceCursors(document, drawn, (author) => author === peer)
 }
 
-function presenceOnWire({ note, rev, cursors, carried }: NotePresence, isCarried: boolean) {
+function presenceOnWire({ note, rev, cursors, carried }: NotePresence) {
   const plain = { note, rev, cursors: toWire(cursors) }
-  if (!isCarried || carried === null) return plain
+  if (carried === null) return plain
   return { ...plain, carried: { hash: carried.hash, cursors: toWire(carried.cursors) } }
 }
 

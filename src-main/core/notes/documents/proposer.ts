@@ -36,10 +36,7 @@ export interface ProposerPorts {
   readonly offload: Offload
   /** Hands an entry to the leader. Fails when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
-  readonly gate: Pick<
-    ProposalGate,
-    'admits' | 'inFormat' | 'usesBundles' | 'storedPartsOf' | 'unfinishedNoteOf'
-  >
+  readonly gate: Pick<ProposalGate, 'admits' | 'storedPartsOf' | 'unfinishedNoteOf'>
   isRemoved(id: DeviceId): boolean
   /** How long this device waits for other holders to propose these parcels, before it does so itself. */
   parcelDelayMs(carried: Carried): number
@@ -272,8 +269,7 @@ export class Proposer {
   /** Returns whether the queue has changed, and must be saved. */
   #markBundle(open: OpenNote): boolean {
     const { document } = open
-    if (this.#mayPropose && this.#ports.gate.usesBundles(document))
-      open.document = markBundle(document)
+    if (this.#mayPropose) open.document = markBundle(document)
     if (open.document.pending === document.pending) return false
     open.bundledAt = this.#ports.clock.now()
     return true
@@ -326,7 +322,7 @@ export class Proposer {
   /** Null: nothing can be proposed now. If that is because a thread is encoding it, `ready` is called afterwards. */
   #prepare(document: Document, durable: PendingNote, ready: () => void): Prepared | null {
     const { gate, isRemoved } = this.#ports
-    const taken = gate.usesBundles(document) ? takeBundle(document, durable, isRemoved) : null
+    const taken = takeBundle(document, durable, isRemoved)
     if (taken === 'waiting') return null
     if (taken === null) return this.#prepareSingly(document, durable, ready)
     const encoded = this.#bundles.encode(taken.bundle, document.client, ready)
@@ -361,7 +357,7 @@ export class Proposer {
     for (const command of commands) {
       const entries = this.#encoder.entries(command)
       if (entries === null) return null
-      for (const entry of entries) all.push(this.#ports.gate.inFormat(command, entry))
+      all.push(...entries)
     }
     return all
   }

@@ -26,7 +26,7 @@ import {
 } from './overwritten-file.ts'
 import { editsIn } from './tail-edits.ts'
 
-/** Answers with the ids of the notes that have pending edits. Earlier releases reject it. */
+/** Answers with the ids of the notes that have pending edits. */
 const pendingRequest = 'notes/pending'
 const pendingSchema = z.array(z.string().refine(isNoteId))
 const requestMs = 5_000

@@ -1,3 +1,4 @@
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import { type NoteId, newEpoch } from '../../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
@@ -10,22 +11,22 @@ import { changesIn, withMoves } from '../../../logic/edits/moves.ts'
 import { isMove, usesNames } from '../../../logic/edits/preconditions.ts'
 import { unsealedOf } from '../../../logic/edits/queue.ts'
 import { encodeRename } from '../../../logic/replicated/command-codec.ts'
-import { isFormatUndecided, isSoleMember, usesFormat2 } from '../../../logic/replicated/format.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import type { ApiError, Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import type { Documents } from '../documents/documents.ts'
 import { resendMs } from '../documents/proposer.ts'
 import { doesNotFit } from '../writes/metadata-edit.ts'
-import { LateArrivals, type LateArrivalsPorts } from './late-arrivals.ts'
-import { LateTexts } from './late-texts.ts'
+import { LateTexts, type LateTextsPorts } from './late-texts.ts'
 import type { KnownRename } from './rename-feed.ts'
 import { jobOf, notStored, type RenameEntry, renameJobsMax, tooManyRenames } from './rename-job.ts'
 import { RenameLog, type RenameLogPorts } from './rename-log.ts'
 
-export interface RenamesPorts extends RenameLogPorts, LateArrivalsPorts {
+export interface RenamesPorts extends RenameLogPorts, LateTextsPorts {
+  readonly clock: Clock
   readonly conditions: ConditionWaiter
   readonly documents: Pick<Documents, 'get' | 'log' | 'pending' | 'withPending'>
+  applied(): number
   /** Why writes are refused now; null: they are allowed. */
   writeBlocker(): ApiError | null
   mayPropose(): boolean
@@ -38,13 +39,12 @@ export interface RenamesPorts extends RenameLogPorts, LateArrivalsPorts {
 
 /**
  * Renames a notebook or a tag in all notes, also offline. The rename is stored, and shows at once through a move on each note: a
- * pending command that sets the new name. The moves are held back until there is a leader. A group that uses log format 2 then gets
- * one rename entry in their place; in format 1 the moves themselves are sent.
+ * pending command that sets the new name. The moves are held back until there is a leader. The group then gets one rename
+ * entry, which withdraws the moves that it covers.
  */
 export class BulkRenames {
   readonly #ports: RenamesPorts
   readonly log: RenameLog
-  readonly lateArrivals: LateArrivals
   readonly lateTexts: LateTexts
   /** Renames are queued one at a time, because each works on the result of the one before. */
   readonly #lock = new Lock()
@@ -55,7 +55,6 @@ export class BulkRenames {
   constructor(ports: RenamesPorts) {
     this.#ports = ports
     this.log = new RenameLog(ports)
-    this.lateArrivals = new LateArrivals(ports, this.log)
     this.lateTexts = new LateTexts(ports)
   }
 
@@ -92,7 +91,7 @@ export class BulkRenames {
     await this.#lock.settled()
   }
 
-  /** The latest renames of all devices, in the order in which they take effect. Those of format 1 are known only if made here. */
+  /** The latest renames of all devices, in the order in which they take effect. */
   get recent(): readonly KnownRename[] {
     const { renames } = this.#ports.state()
     const waiting = this.log.entries.filter(
@@ -101,7 +100,7 @@ export class BulkRenames {
     return [...this.unlogged, ...renames, ...waiting]
   }
 
-  /** The latest renames that this device has carried out in format 1, oldest first. */
+  /** The latest renames that an earlier release has carried out here by moves alone, without an entry in the log. Oldest first. */
   get unlogged(): readonly RenameEntry[] {
     return this.log.entries.filter(({ stage }) => stage === 'watching' || stage === 'moved')
   }
@@ -158,14 +157,11 @@ export class BulkRenames {
       }
       return edited.every((each) => documents.pending(each) === null)
     }
-    const index = (await conditions.until(isApplied, wait.ms)) ? applied() : null
-    this.lateArrivals.tick()
-    return index
+    return (await conditions.until(isApplied, wait.ms)) ? applied() : null
   }
 
   tick(): void {
     void this.#send()
-    this.lateArrivals.tick()
   }
 
   async #begin(change: NameChange, id: string): Result<readonly NoteId[]> {
@@ -255,14 +251,13 @@ export class BulkRenames {
   async #trySending(job: RenameEntry): Promise<boolean> {
     const { state, catchUp, propose, conditions, selfId } = this.#ports
     const isInLog = () => state().renames.some(({ id }) => id === job.id)
-    // The members, and the formats that they read, may have changed while this device was offline.
-    if (!(await catchUp()) || isFormatUndecided(state())) return false
-    if (!isInLog() && usesFormat2(state())) {
+    // The entry may have been committed before this device went offline.
+    if (!(await catchUp())) return false
+    if (!isInLog()) {
       propose(encodeRename({ ...job, kind: 'names.rename', client: selfId }, job.seen))
       if (!(await conditions.until(isInLog, resendMs))) return false
     }
-    if (isInLog()) return this.#setStage(job, 'committed')
-    return this.#setStage(job, isSoleMember(state()) ? 'moved' : 'watching')
+    return this.#setStage(job, 'committed')
   }
 
   async #setStage({ id }: RenameEntry, stage: RenameEntry['stage']): Promise<boolean> {

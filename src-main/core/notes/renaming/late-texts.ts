@@ -1,5 +1,5 @@
 import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import {
@@ -11,12 +11,19 @@ import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import type { NameChange, Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/edits/document.ts'
+import type { NotesState } from '../../../logic/replicated/state.ts'
+import type { Documents } from '../documents/documents.ts'
 import type { Edit } from '../writes/planned-edit.ts'
 import { lineEdits } from '../writes/replacements.ts'
 import { isStepMade, withRewrites } from '../writes/rewrites.ts'
-import type { LateArrivalsPorts } from './late-arrivals.ts'
+import type { Writes } from '../writes/writes.ts'
 
-export type LateTextsPorts = Pick<LateArrivalsPorts, 'selfId' | 'documents' | 'writes' | 'state'>
+export interface LateTextsPorts {
+  readonly selfId: DeviceId
+  readonly documents: Pick<Documents, 'withPending' | 'log'>
+  readonly writes: Pick<Writes, 'change'>
+  state(): NotesState
+}
 
 /**
  * Rewrites the texts that a rename has missed. The device that renames a tag rewrites the `#tags` in the texts that it has. When the

@@ -61,7 +61,7 @@ const subject = z.discriminatedUnion('kind', [
   earlier.extend({ kind: z.literal('earlier') }),
 ])
 
-/** A note's new path. `wishes`: the edits that give it. `rivals`: the other notes that have it, which only 0.7.0 reads. */
+/** A note's new path. `wishes`: the edits that give it. `rivals`: the other notes that have it. Version 3 requires them, and nothing reads them. */
 const pathChange = z.object({
   id,
   from: path,
@@ -100,16 +100,14 @@ export const renameEntrySchema = z.object({
   /** The log index of the newest rename that this device knew. */
   seen: z.number(),
   /**
-   * `moving`: the moves are being queued. `waiting`: they are durable, and held back until the group is reached. `watching`: the
-   * group uses format 1, so the moves carry out the rename, and this device moves late arrivals. `moved`: the same without
-   * other members. `committed`: the replicated state has the entry.
+   * `moving`: the moves are being queued. `waiting`: they are durable, and held back until the group is reached. `committed`: the
+   * replicated state has the entry. `watching`, `moved`: a release up to 0.8.0 has left the rename to the moves, so it has no entry.
    */
   stage: z.enum(['moving', 'waiting', 'watching', 'moved', 'committed']),
-  /** Commands up to this log index have been checked for the old name. */
+  /** The log index up to which this device had the notes. */
   checked: z.number(),
-  /** A device that has applied the log up to here has seen the rename; null: the moves are still pending. */
+  /** Version 3 requires this and `knownSince`. Nothing reads them. */
   visibleAt: z.number().nullable(),
-  /** For each other device that has seen it: since when, by that device's clock. */
   knownSince: z.record(z.string(), z.string()),
 })
 

@@ -23,13 +23,9 @@ import {
   type RenameJob,
   renameEntrySchema,
   renameJobSchema,
-  renameJobsMax,
 } from './rename-job.ts'
 
 const renamesDir = 'renames'
-
-/** In log format 1, finished jobs are the only record of a rename, which late-arrivals.ts and windows need. The oldest are dropped. */
-export const finishedJobsMax = 2 * renameJobsMax
 
 /** Converts a file of version 1 or 2. Those have no id, so `#readJobs` assigns one. */
 const earlierJob = earlierPlanSchema.transform(
@@ -113,11 +109,10 @@ export class RenameLog {
       const stored = this.#stored.get(id)
       const job = change(stored?.job)
       if (job === stored?.job) return
+      // A job without an entry in the log stays, because History has no other record of that rename.
       const isNeedless = job?.stage === 'done' && (job.entry?.stage ?? 'committed') === 'committed'
       if (job === undefined || isNeedless) return this.#remove(id)
       await this.#put(stored?.name ?? String(++this.#lastNumber), job)
-      for (const old of this.jobs.filter(isFinished).slice(0, -finishedJobsMax))
-        await this.#remove(old.id)
     }
     const done = this.#queue.then(() => this.#write(store))
     this.#queue = done
@@ -206,8 +201,4 @@ export class RenameLog {
     if (name !== undefined) await removeForGood(this.#ports.disk, memberOf(renameFiles, name).path)
     this.#stored.delete(id)
   }
-}
-
-function isFinished({ stage, entry }: RenameJob): boolean {
-  return stage === 'done' && (entry?.stage === 'watching' || entry?.stage === 'moved')
 }

@@ -241,7 +241,7 @@ export const noteOperations = [
   // The latest of those renames, from any device, oldest first.
   guest.call('names/renames', nothing, async (_request, device) => {
     const { selfId, renames } = await device.member()
-    const feed = device.hostRenames?.feed ?? { device: selfId, renames: renames.recent }
+    const feed = device.renameFeed ?? { device: selfId, renames: renames.recent }
     return { device: feed.device, renames: feed.renames.map(knownRenameOf) }
   }),
   // Takes a rename back in the views that have followed it.

@@ -19,7 +19,7 @@ export interface Stamps {
   readonly actions: readonly ActionKind[]
 }
 
-/** The rename of a notebook or a tag, with its log index. In format 1 it has no entry in the log, and is placed by its time. */
+/** The rename of a notebook or a tag, with its log index. One that an earlier release has made without an entry is placed by its time. */
 export type PlacedRename = NameChange & ({ readonly index: number } | { readonly at: string })
 
 export interface PlacedMerge extends NoteMerge {

@@ -1,6 +1,6 @@
 /**
  * Records which edits of a note restored an old version, so that a merge can recognize two devices restoring the same text [D7]. The
- * records are note fields, which older releases store and replicate without understanding them.
+ * records are note fields, which the state machine stores and replicates without understanding them.
  */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'

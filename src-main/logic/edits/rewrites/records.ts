@@ -1,6 +1,6 @@
 /**
  * Records the links and tags that renames have rewritten in a note, so that a merge can tell them from what a person wrote. The records
- * are note fields, which older releases store and replicate without understanding them.
+ * are note fields, which the state machine stores and replicates without understanding them.
  */
 import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'

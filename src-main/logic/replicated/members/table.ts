@@ -115,6 +115,11 @@ export function currentMembers(table: MemberTable): readonly MemberEntry[] {
   return sortedMembers(table).filter((member) => member.removedAt === null)
 }
 
+/** With no other member nothing can race. */
+export function isSoleMember(table: MemberTable): boolean {
+  return currentMembers(table).length <= 1
+}
+
 /** Includes tombstones. Sorted by id, so that the order is the same on every device. */
 export function sortedMembers(table: MemberTable): readonly MemberEntry[] {
   return [...table.values()].sort((a, b) => Number(a.id) - Number(b.id))

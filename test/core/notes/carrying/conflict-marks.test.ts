@@ -6,7 +6,7 @@ import { hasCarriedConflicts } from '../../../../src-main/logic/edits/carried-co
 import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'
 import { historyOf } from '../../../../src-main/storage/history-files/note-history.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
-import { blank, id, now, parcelsOf, Stage, withoutBundles } from './stage.ts'
+import { blank, id, now, parcelsOf, Stage } from './stage.ts'
 
 const plan = '# Trip\n\nWe meet at noon.\n\n- tent\n\nWe leave on Monday.\n'
 const swap = (from: string, to: string) => (text: string) => text.replace(from, to)
@@ -25,8 +25,8 @@ async function marksOn(device: Device, noteId = id) {
 const both = (one: string, other: string) =>
   expect.stringMatching(new RegExp(`^[^#-]*(${one}[^#-]*${other}|${other}[^#-]*${one})[^#-]*$`))
 
-async function apart(reads?: number) {
-  const scene = await Stage.withNote(plan, reads)
+async function apart() {
+  const scene = await Stage.withNote(plan)
   await scene.stage.write(scene.a, swap('noon', 'ten'))
   await scene.stage.write(scene.b, swap('noon', 'three'))
   await scene.stage.meet(scene.a, scene.b)
@@ -56,14 +56,15 @@ test('edits that merge cleanly are not marked', async () => {
 })
 
 test('while the parcels are committed one by one, the conflict has exactly one mark', async () => {
-  const { stage, a, b } = await apart(withoutBundles)
+  const { stage, a, b } = await apart()
   for (const item of ['stove', 'mats']) {
     await stage.write(a, swap('- tent', `- tent\n- ${item}`))
     await stage.meet(a, b)
   }
-  a.setHasLeader(true)
   let isCommittedEarly = false
   for (let round = 0; round < 50 && parcelsOf(a).length > 0; round++) {
+    stage.commitFirstOf(a)
+    a.learn(stage.log.length)
     await stage.pass(1)
     const { carried, committed } = await marksOn(a)
     expect([...carried, ...committed]).toEqual([both('ten', 'three')])

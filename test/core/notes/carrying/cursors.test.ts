@@ -17,8 +17,8 @@ const list = '# Trip\n\n- tent\n\nWe leave on Monday.\n'
 const add = (lines: string) => (text: string) => `${text}${lines}`
 const swap = (from: string, to: string) => (text: string) => text.replace(from, to)
 
-/** Presence between two devices of a stage, on a link of its own that is always up. `isOld`: `b` knows only the first request. */
-function linked(a: Device, b: Device, { isOld = false, note = id } = {}) {
+/** Presence between two devices of a stage, on a link of its own that is always up. */
+function linked(a: Device, b: Device, { note = id } = {}) {
   const clock = new ManualClock()
   const sent: { name: string; body: unknown }[] = []
   const ends = new Map<string, { peers: Peers; presence: PresenceExchange }>()
@@ -30,8 +30,7 @@ function linked(a: Device, b: Device, { isOld = false, note = id } = {}) {
       online: () => [other.id],
       request: async (to, name, body) => {
         sent.push({ name, body })
-        const known = isOld && name === carriedPresenceRequest ? 'unknown' : name
-        const reply = await ends.get(to).peers.handleFromPeer(device.id, known, body)
+        const reply = await ends.get(to).peers.handleFromPeer(device.id, name, body)
         return reply.ok ? reply : fail({ kind: 'rejected', error: reply.error })
       },
     })
@@ -122,22 +121,6 @@ test('a cursor is drawn in a note that was created on the trip', async () => {
   const { point, drawnOn } = linked(a, b, { note })
   point(a, 'Dear')
   expect(await drawnOn(b)).toBe('Dear| all')
-})
-
-test('an earlier release gets the request that it knows, and is asked again only after it reconnects', async () => {
-  const { stage, a, b } = await Stage.withNote(list)
-  await stage.write(a, add('Day one.\n'))
-  await stage.meet(a, b)
-  const { point, drawnOn, sent, ends } = linked(a, b, { isOld: true })
-  point(a, '- te')
-  expect(await drawnOn(b)).toBe('- te|nt')
-  point(a, 'We')
-  expect(await drawnOn(b)).toBe('We| leave on Monday.')
-  ends.get(a.id).presence.onConnectionChange(b.id, true)
-  await drawnOn(b)
-  const carried = carriedPresenceRequest
-  const plain = presenceRequest
-  expect(sent.map(({ name }) => name)).toEqual([carried, plain, plain, carried, plain])
 })
 
 test('carried presence with too many cursors or a malformed hash is rejected', async () => {

@@ -1,6 +1,6 @@
 /** Found by `npm run sim -- carrying`, in seed 805509873 of 0.4.0. */
 import { expect, test } from 'vitest'
-import { Stage, withoutBundles } from './stage.ts'
+import { Stage } from './stage.ts'
 import { reviewsOf } from './ways.ts'
 
 test.each([0, 1])(
@@ -8,7 +8,6 @@ test.each([0, 1])(
   async (more) => {
     const { stage, a, home } = await Stage.withNote(
       'Take 5 mg\n\n## List\n\n- milk\n',
-      withoutBundles,
     )
     await stage.write(a, (text) => text.replace('5', '15'))
     await stage.pass(1)
@@ -23,8 +22,8 @@ test.each([0, 1])(
     }
     stage.isMailHeld = true
     await stage.lead(a)
+    stage.commitFirstOf(a)
     a.stop()
-    stage.log.append(stage.mail[0])
     expect(stage.note.body).toMatch(/^Take 50 mg\nTake 15 mg\n\n## \w+\n\n- milk\n$/)
     expect(reviewsOf(stage.note)).toEqual([{ first: 'Take 50 mg', second: 'Take 15 mg' }])
   },

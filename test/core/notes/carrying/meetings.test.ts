@@ -10,7 +10,7 @@ import { templateMark } from '../../../../src-main/logic/edits/template-creation
 import { encodeCommand } from '../../../../src-main/logic/replicated/command-codec.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
-import { blank, id, now, parcelsOf, Stage, withoutBundles } from './stage.ts'
+import { blank, id, now, parcelsOf, Stage } from './stage.ts'
 
 const list = '# Trip\n\n- tent\n\nWe leave on Monday.\n'
 const add = (line: string) => (text: string) => `${text}${line}\n`
@@ -40,15 +40,15 @@ test('two devices write in turn, and either one commits each edit once, under it
   expect([a.documents.pending(id), b.documents.pending(id)]).toEqual([null, null])
 })
 
-test('a device that is alone, or with an older release, seals nothing', async () => {
+test('a device that is alone, or whose peer takes no parcels, seals nothing', async () => {
   const { stage, a, b } = await Stage.withNote(list)
   b.stop()
-  const old = await stage.start('2', b.disk.copy(), b.applied, true)
+  const other = await stage.start('2', b.disk.copy(), b.applied, false)
   await stage.write(a, add('One.'))
   await stage.meet(a)
-  await stage.meet(a, old)
-  expect([parcelsOf(a), old.textOf(id)]).toEqual([[], list])
-  expect(stage.requests.map(({ body }) => body)).toEqual([[]])
+  await stage.meet(a, other)
+  expect([parcelsOf(a), other.textOf(id)]).toEqual([[], list])
+  expect(new Set(stage.requests.map(({ body }) => JSON.stringify(body)))).toEqual(new Set(['[]']))
 })
 
 test('a parcel is sent together with the parcels that it is based on [G5]', async () => {
@@ -78,17 +78,17 @@ test('parcels are accepted only by a device that has the same committed note [G5
 })
 
 test('typing on top of parcels waits for them, and survives changes below it [G6]', async () => {
-  const { stage, a, b, home } = await Stage.withNote(list, withoutBundles)
+  const { stage, a, b, home } = await Stage.withNote(list)
   await stage.write(b, add('One.'))
   await stage.meet(a, b)
-  await stage.write(a, swap('One.', 'One. Two.'))
   await stage.write(home, swap('# Trip', '# Our long trip'))
   await stage.pass(2)
   stage.isMailHeld = true
   await stage.lead(a)
+  await stage.write(a, swap('One.', 'One. Two.'))
   await stage.write(a, swap('tent', 'tent '))
-  await stage.pass(6)
   await stage.write(a, swap('tent ', 'tent'))
+  await stage.pass(1, 1)
   expect(new Set(stage.mail.map(String)).size).toBe(1)
   expect(a.screens.get(id)).toBe(`${list.replace('Trip', 'Our long trip')}One. Two.\n`)
   stage.isMailHeld = false
@@ -172,20 +172,23 @@ test('commands in an offline leader’s log keep their seqs, and are never appli
 })
 
 test.each([
-  ['at once', withoutBundles],
-  ['by its last command in a bundle', undefined],
+  ['at once if it is committed singly', true],
+  ['by its last command in a bundle', false],
 ])(
   'a run that conflicts is reported %s, and ends with one review of all of it',
-  async (_, reads) => {
-    const { stage, a, b, home } = await Stage.withNote(list, reads)
+  async (_, isSingly) => {
+    const { stage, a, b, home } = await Stage.withNote(list)
     await stage.write(home, swap('Monday', 'Friday'))
     for (const day of ['Sun', 'Sunday', 'Sunday morning']) {
       await stage.write(a, (text) => text.replace(/on .*\./, `on ${day}.`))
       await stage.meet(a, b)
     }
+    b.learn(stage.log.length)
+    await stage.pass(1)
+    if (isSingly) stage.commitFirstOf(b)
     await stage.lead(b)
     const [, , first] = stage.log.historyOf(id, Number.POSITIVE_INFINITY)
-    expect('receipt' in first).toBe(reads === withoutBundles)
+    expect('receipt' in first).toBe(isSingly)
     const { body, conflicts } = stage.note
     expect(body).toBe('# Trip\n\n- tent\n\nWe leave on Friday.\nWe leave on Sunday morning.\n')
     expect(conflicts).toMatchObject([{ client: '1', base: 1, over: [2, 2], rev: 5 }])

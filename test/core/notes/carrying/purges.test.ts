@@ -6,7 +6,7 @@ import { encodeRename } from '../../../../src-main/logic/replicated/command-code
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
 import type { Device } from '../../../sim/carrying/device.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
-import { blank, id, now, Stage } from './stage.ts'
+import { blank, id, now, parcelsOf, Stage } from './stage.ts'
 
 const plan = '# Trip\n\nThe safe opens with 4711.\n'
 const add = (line: string) => (text: string) => `${text}${line}\n`
@@ -17,8 +17,8 @@ const file = (device: Device, value: string) =>
   device.writes.editMetadata(id, { kind: 'set', field: 'notebook', value }, now)
 
 /** `a` and `b` have written in turn, and hold each other's edits. The note is in the notebook Travel. */
-async function trip(reads?: number) {
-  const { stage, a, b, home } = await Stage.withNote(plan, reads)
+async function trip(purgeFormat?: number) {
+  const { stage, a, b, home } = await Stage.withNote(plan, purgeFormat)
   await file(home, 'Travel')
   await stage.lead(home, a, b)
   a.setHasLeader(false)
@@ -31,8 +31,8 @@ async function trip(reads?: number) {
 }
 
 /** The group has applied `a`'s edit, and `a` lost its leader before it heard so. */
-async function unconfirmed(reads?: number) {
-  const { stage, a, home } = await Stage.withNote(plan, reads)
+async function unconfirmed(purgeFormat?: number) {
+  const { stage, a, home } = await Stage.withNote(plan, purgeFormat)
   a.setHasLeader(true)
   await stage.write(a, add('One.'))
   a.setHasLeader(false)
@@ -245,27 +245,31 @@ test('a device that is stopped as the purge arrives rescues nothing at its start
   }
 })
 
-test('beside an older member, committed edits are not rescued after a return by log, but are after a return by snapshot', async () => {
+test('after a purge of format 2, committed edits are not rescued after a return by log, but are after a return by snapshot', async () => {
   for (const [way, rescues] of [
     ['by log', 0],
     ['by snapshot', 1],
   ] as const) {
-    const ordinary = await unconfirmed(3)
+    const ordinary = await unconfirmed(2)
     await ordinary.stage.purge(ordinary.home)
     await returns[way](ordinary.stage, ordinary.a)
-    const { stage, a, b, home } = await trip(3)
-    await stage.lead(a)
+    const { stage, a, b, home } = await trip(2)
+    while (parcelsOf(a).length > 0) {
+      stage.commitFirstOf(a)
+      a.learn(stage.log.length)
+      await stage.pass(1)
+    }
     await stage.purge(home)
     await returns[way](stage, b)
     expect([notesOf(ordinary.stage).length, notesOf(stage).length]).toEqual([rescues, rescues])
-    expect(stage.log.state.format).toBe(2)
+    expect(stage.log.state.purged.get(id)?.seqs).toBeUndefined()
   }
 })
 
-test.each([2, 3, 4])(
+test.each([2, 4])(
   'y trashes a note and x empties Trash on the trip, in format %i [G12]',
-  async (reads) => {
-    const { stage, a, b } = await trip(reads)
+  async (purgeFormat) => {
+    const { stage, a, b } = await trip(purgeFormat)
     await trash(b)
     await stage.meet(a, b)
     await stage.purge(a)

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { resolve } from '../../../../src-main/logic/edits/resolving.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
-import { id, parcelsOf, Stage, withoutBundles } from './stage.ts'
+import { id, parcelsOf, Stage } from './stage.ts'
 import { reviewsOf } from './ways.ts'
 
 const list = '- [ ] tea\n'
@@ -91,7 +91,7 @@ test('a task that both ticked is unticked by a device that has seen both ticks',
 })
 
 test('holders agree when the leader is lost in the middle of a run', async () => {
-  const { stage, a, b, home } = await Stage.withNote('Take 5 mg\n', withoutBundles)
+  const { stage, a, b, home } = await Stage.withNote('Take 5 mg\n')
   await stage.write(home, swap('5', '50'))
   for (const change of [swap('5', '15'), swap('15', '5')]) {
     await stage.write(a, change)
@@ -100,7 +100,8 @@ test('holders agree when the leader is lost in the middle of a run', async () =>
   stage.isMailHeld = true
   await stage.lead(a)
   a.setHasLeader(false)
-  stage.log.append(stage.mail.splice(0)[0])
+  stage.mail = []
+  stage.commitFirstOf(a)
   a.learn(stage.log.length)
   stage.isMailHeld = false
   await stage.meet(a, b)

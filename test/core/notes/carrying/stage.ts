@@ -1,3 +1,5 @@
+import { takeProposals } from '../../../../src-main/logic/edits/sending.ts'
+import { encodeCommand } from '../../../../src-main/logic/replicated/command-codec.ts'
 import { loadedNote } from '../../../../src-main/logic/replicated/state.ts'
 import { fail } from '../../../../src-shared/basics/outcome.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
@@ -8,8 +10,6 @@ import { LyingDisk } from '../../../support/lying-disk.ts'
 export const id = '1'.repeat(32)
 export const blank = { title: null, tags: [], fields: {}, origin: null }
 export const now = { ms: 0 }
-/** The format of a group in which versions are committed one by one. */
-export const withoutBundles = 5
 
 /** Scripts meetings of the simulator's devices. Devices 1, 2 and 3 are members; `home` has a leader from the start. */
 export class Stage {
@@ -35,10 +35,10 @@ export class Stage {
     failed: (error) => this.failures.push(error),
   }
 
-  /** All have the note, and only `home` has a leader. `reads`: the newest format of the members. */
-  static async withNote(body: string, reads?: number, fields = {}) {
+  /** All have the note, and only `home` has a leader. `purgeFormat`: see `GroupLog`. */
+  static async withNote(body: string, purgeFormat = 4, fields = {}) {
     const stage = new Stage()
-    stage.log.reads = reads ?? stage.log.reads
+    stage.log.purgeFormat = purgeFormat
     for (const each of ['1', '2', '3']) stage.log.append({ added: [each], removed: [] })
     const [a, b, home] = await Promise.all(['1', '2', '3'].map((each) => stage.start(each)))
     await home.writes.create({ ...blank, body, fields }, now, id)
@@ -48,8 +48,8 @@ export class Stage {
     return { stage, a, b, home }
   }
 
-  async start(name: string, disk = new LyingDisk(), known = this.log.length, isOld = false) {
-    const device = await Device.start(name, disk, this.#world, { known, isOld })
+  async start(name: string, disk = new LyingDisk(), known = this.log.length, carries = true) {
+    const device = await Device.start(name, disk, this.#world, { known, carries })
     this.devices.set(name, device)
     return device
   }
@@ -85,6 +85,13 @@ export class Stage {
     const pushed = device.documents.push({ id: noteId, version, steps, isRestoration }, 'window')
     if (!pushed.ok) throw new Error(JSON.stringify(pushed.error))
     await device.documents.whenDurable(noteId)
+  }
+
+  /** Commits the device's first pending command without a bundle, as 0.8.0 does while its group lists an older member. */
+  commitFirstOf(device: Device): void {
+    const document = device.documents.get(id)
+    const [first] = takeProposals({ ...document, proposedSeq: 0 }, document.pending).commands
+    for (const entry of encodeCommand(first).value) this.log.append(entry)
   }
 
   async purge(device: Device, noteId = id): Promise<void> {

@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest'
 import { NotesApi } from '../../../../src-main/app/api/notes-api.ts'
-import {
-  backlogPauseMs,
-  backlogWaitMsMax,
-} from '../../../../src-main/core/notes/documents/log-follower.ts'
 import { NotesView } from '../../../../src-main/core/notes/reading/notes-view.ts'
 import { LateTexts } from '../../../../src-main/core/notes/renaming/late-texts.ts'
 import { advance } from '../../../../src-main/logic/edits/advance.ts'
@@ -36,14 +32,27 @@ async function apart() {
     value(await desk.writes.putText(id, { body: change(textOf(desk)), baseRev: null }, { ms: 0 }))
     await pass(pauseMs)
   }
+  /** The laptop's edit is committed, and the desktop has heard of one more entry, for which its merge waits. */
+  const commitWithMoreInSight = async () => {
+    setHasLeader(true)
+    await turns()
+    desktop.sent.length = 0
+    desktop.commitInSight = log.entries.length + laptop.sent.length + 1
+    await round()
+  }
+  /** That entry arrives, and all that follows from it is committed. */
+  const catchUp = async () => {
+    log.add(new Uint8Array())
+    for (let count = 0; count < 8; count++) await round()
+  }
   /** The log takes what both have proposed, the laptop's first. */
-  const round = async (ms: number) => {
+  const round = async (ms = 100) => {
     for (const desk of both) for (const entry of desk.sent.splice(0)) log.add(entry)
     for (const desk of both) await desk.learn(log)
     await pass(ms)
   }
   setHasLeader(false)
-  return { laptop, desktop, id, setHasLeader, write, round, textOf, committed }
+  return { laptop, desktop, id, setHasLeader, write, round, textOf, committed, commitWithMoreInSight, catchUp }
 }
 
 test('[D10] an offline edit is not merged with a slip that the other device took back', async () => {
@@ -53,29 +62,12 @@ test('[D10] an offline edit is not merged with a slip that the other device took
   await write(laptop, () => `${base}\nBring the keys.\n`)
   await write(desktop, (text) => text.replace('six', 'ten'))
   setHasLeader(true)
-  await round(backlogPauseMs / 4)
-  expect(committed().body).toMatch(/^x+$/)
-  expect(textOf(desktop)).toBe(base.replace('six', 'ten'))
-  for (let count = 0; count < 16; count++) await round(backlogPauseMs / 4)
+  for (let count = 0; count < 4; count++) {
+    await round()
+    expect(textOf(desktop)).not.toContain('xx')
+  }
   const body = `${base.replace('six', 'ten')}\nBring the keys.\n`
   expect(committed()).toMatchObject({ body, rev: 10, conflicts: [] })
-})
-
-test('offline edits wait for a pause in the other device’s changes for at most `backlogWaitMsMax`', async () => {
-  const { laptop, desktop, setHasLeader, write, round, textOf } = await apart()
-  await write(laptop, (text) => `Today\n\n${text}`)
-  await write(desktop, (text) => text.replace('six', 'ten'))
-  setHasLeader(true)
-  const type = async (ms: number) => {
-    for (let passed = 0; passed < ms; passed += backlogPauseMs / 2) {
-      await round(0)
-      await write(laptop, (text) => `!${text}`, backlogPauseMs / 2)
-    }
-  }
-  await type(backlogWaitMsMax - backlogPauseMs)
-  expect(textOf(desktop)).not.toContain('Today')
-  await type(backlogPauseMs)
-  expect(textOf(desktop)).toMatch(/Today.*at ten/s)
 })
 
 test('typing on other lines does not restart the merge of many versions', async () => {
@@ -88,7 +80,8 @@ test('typing on other lines does not restart the merge of many versions', async 
       finishers.push(() => resolve(advance(document, note, received, offlineUpTo)))
     })
   setHasLeader(true)
-  await round(backlogPauseMs)
+  await turns()
+  await round()
   for (const key of 'More') await write(desktop, (text) => text + key, 10)
   const typed = textOf(desktop)
   finishers[0]()
@@ -121,33 +114,32 @@ function readerOn({ machine, documents, clock }: Desk) {
   return async (id: string, linearizable: boolean) => value(await api.read(id, { linearizable }))
 }
 
-/** The laptop's edit is committed, and the desktop waits for more of them before it merges its own. */
+/** The laptop's edit is committed, and the desktop waits for more of the log before it merges its own. */
 async function whileWaiting() {
   const story = await apart()
   await story.write(story.laptop, (text) => `Today\n\n${text}`)
   await story.write(story.desktop, (text) => text.replace('six', 'ten'))
-  story.setHasLeader(true)
-  await story.round(backlogPauseMs / 4)
+  await story.commitWithMoreInSight()
   expect(story.committed().body).toBe(`Today\n\n${base}`)
   expect(story.textOf(story.desktop)).not.toContain('Today')
   return { ...story, read: readerOn(story.desktop) }
 }
 
 test('a script that reads and writes while a merge waits doubles nothing', async () => {
-  const { desktop, id, read, round, committed } = await whileWaiting()
+  const { desktop, id, read, catchUp, committed } = await whileWaiting()
   const { body, summary } = await read(id, false)
   const edit = { body: body.replace('water', 'soil'), baseRev: summary.rev }
   value(await desktop.writes.putText(id, edit, { ms: 0 }))
-  for (let count = 0; count < 8; count++) await round(backlogPauseMs / 2)
+  await catchUp()
   expect([summary.rev, body]).toEqual([1, base])
   expect(committed().body).toBe('Today\n\nRoses need soil.\n\nWe meet at ten.\n')
 })
 
 test('a linearizable read waits for that merge, and has the committed change', async () => {
-  const { id, read, round } = await whileWaiting()
+  const { id, read, catchUp } = await whileWaiting()
   const reading = read(id, true)
   await turns()
-  await round(backlogPauseMs)
+  await catchUp()
   expect(await reading).toMatchObject({
     summary: { rev: 2 },
     body: `Today\n\n${base}`,
@@ -160,21 +152,20 @@ test('such a read ends if the note is deleted permanently meanwhile', async () =
   const refused = expect(read(id, true)).rejects.toThrow('not-found')
   await turns()
   value(await laptop.writes.editMetadata(id, { kind: 'purge' }, { ms: 0 }))
-  for (let count = 0; count < 8; count++) await round(backlogPauseMs / 4)
+  for (let count = 0; count < 8; count++) await round()
   await refused
 })
 
 test('such a read ends if the device stops meanwhile', async () => {
-  const { desktop, id, read, round } = await whileWaiting()
+  const { desktop, id, read } = await whileWaiting()
   const reading = read(id, true).then(() => 'answered', String)
   await turns()
-  desktop.proposer.stop()
-  await round(backlogPauseMs)
+  desktop.documents.log.stop()
   expect(await reading).toContain('unavailable')
 })
 
 test('a tag rename reaches the other device’s words that still wait to be merged', async () => {
-  const { laptop, desktop, setHasLeader, write, round, textOf, committed } = await apart()
+  const { laptop, desktop, write, textOf, committed, commitWithMoreInSight, catchUp } = await apart()
   await write(laptop, (text) => `Paint the door #home\n\n${text}`)
   await write(desktop, (text) => text.replace('six', 'ten'))
   const { machine, documents, writes } = desktop
@@ -182,8 +173,7 @@ test('a tag rename reaches the other device’s words that still wait to be merg
   const state = () => ({ ...machine.state, renames })
   const lateTexts = new LateTexts({ selfId: '2', documents, writes, state })
   lateTexts.recordRename('a', machine.index)
-  setHasLeader(true)
-  await round(backlogPauseMs / 4)
+  await commitWithMoreInSight()
   expect(committed().body).toContain('#home')
   expect(textOf(desktop)).not.toContain('#home')
 
@@ -196,6 +186,6 @@ test('a tag rename reaches the other device’s words that still wait to be merg
     to: 'house',
   })
   lateTexts.check()
-  for (let count = 0; count < 16; count++) await round(backlogPauseMs / 4)
+  await catchUp()
   expect(committed().body).toBe(`Paint the door #house\n\n${base.replace('six', 'ten')}`)
 })

@@ -1,4 +1,4 @@
-/** [D13] on two devices of a group that reads bundles, with a log that the test fills by hand. */
+/** [D13] on two devices, with a log that the test fills by hand. */
 import { expect, test } from 'vitest'
 import { provenMs } from '../../../../src-main/core/notes/documents/group-contact.ts'
 import { resendMs, resendMsMax } from '../../../../src-main/core/notes/documents/proposer.ts'
@@ -221,11 +221,24 @@ test('two notes whose bundles each take three turns do not replace each other’
 }, 120_000)
 
 test.each([
-  ['beside an earlier release', [bundleFormat, bundleFormat - 1]],
+  ['beside a member that has announced format 1', [bundleFormat, 1]],
+  ['beside a member that has announced no format', [bundleFormat, undefined]],
   ['on a device that is alone', [bundleFormat]],
-])('%s, the group keeps its format', async (_, reads) => {
+])('%s, waiting versions go as a bundle too', async (_, reads) => {
   const { laptop, setHasLeader, commit, committed } = await afterSlip(reads)
   await setHasLeader(true)
-  while (laptop.sent.length > 0) await commit(laptop.sent.splice(0))
-  expect([committed().rev, laptop.machine.state.format]).toEqual([3, 1])
+  await commit(laptop.sent.slice(0, -1))
+  expect(committed().rev).toBe(1)
+  await commit(laptop.sent.slice(-1))
+  expect([committed().rev, laptop.machine.state.format]).toEqual([3, bundleFormat])
+})
+
+test('on a device that is alone, a keystroke is one entry of format 1, and waits for no majority', async () => {
+  const { laptop, write, commit } = await pair([bundleFormat])
+  laptop.isInReach = false
+  for (const body of ['x', 'xy', 'xyz']) {
+    await write(laptop, body)
+    expect(laptop.sent.map(([format]) => format)).toEqual([1])
+    await commit(laptop.sent.splice(0))
+  }
 })

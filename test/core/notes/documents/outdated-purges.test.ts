@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { KeptNotes, keptNotesMax } from '../../../../src-main/core/notes/documents/kept-notes.ts'
 import { ProposalGate } from '../../../../src-main/core/notes/documents/proposal-gate.ts'
-import { switchToFormat } from '../../../../src-main/logic/replicated/state.ts'
 import { Desk, deskWithNote, turns } from '../../../app/support/desk.ts'
 import { errorOf, value } from '../../../app/support/devices.ts'
 import { LyingDisk } from '../../../support/lying-disk.ts'
@@ -20,7 +19,6 @@ async function behind() {
 
 test('a purge in flight when the note changes is rejected, and the caller is notified', async () => {
   const { desk, log, id } = await behind()
-  switchToFormat(desk.machine.state, 2)
   const purging = desk.writes.editMetadata(id, { kind: 'purge' }, { ms: 1_000 })
   await turns()
   await desk.commit(log)
@@ -59,11 +57,11 @@ test('a purge from the outbox is withdrawn when a start finds the note changed',
   expect([again.notPurged, again.machine.state.notes.has(id)]).toEqual([[id], true])
 })
 
-test('beside an older member, every proposal of a purge waits until the device has caught up', async () => {
+test('every proposal of a move waits until the device has caught up', async () => {
   const { desk, id } = await deskWithNote('Chapter')
   const { state } = desk.machine
   state.members = new Map(
-    [1, 2].map((reads) => [`${reads}`, { id: `${reads}`, removedAt: null, reads }]),
+    ['1', '2'].map((member) => [member, { id: member, removedAt: null }]),
   )
   const responses = [false, true]
   const gate = new ProposalGate({
@@ -72,16 +70,28 @@ test('beside an older member, every proposal of a purge waits until the device h
     catchUp: async () => responses.shift(),
     isRenaming: () => false,
   })
-  const purge = { kind: 'note.purge', seen: 1 }
+  const move = { kind: 'note.set', field: 'notebook', value: 'Job', replaces: 'Work' }
   const retried = []
   const admits = () =>
-    gate.admits({ noteId: id, note: state.notes.get(id) }, [purge], () => retried.push(admits()))
+    gate.admits({ noteId: id, note: state.notes.get(id) }, [move], () => retried.push(admits()))
   for (const expected of [[], [true], [true]]) {
     expect(admits()).toBe(false)
     await turns()
     expect(retried).toEqual(expected)
   }
-  expect(gate.seenOf(purge)).toBe(null)
+})
+
+test('a purge is proposed in format 4, whatever the members have announced', async () => {
+  const { desk, log, id } = await deskWithNote('Chapter')
+  const { state } = desk.machine
+  state.members = new Map([
+    ['1', { id: '1', removedAt: null, reads: 1 }],
+    ['2', { id: '2', removedAt: null }],
+  ])
+  value(await desk.writes.editMetadata(id, { kind: 'purge' }, now))
+  await turns()
+  await desk.commit(log)
+  expect([state.format, Object.keys(state.purged.get(id).seqs)]).toEqual([4, ['1']])
 })
 
 test('the notice lists the newest notes that were not purged, also after a restart', async () => {

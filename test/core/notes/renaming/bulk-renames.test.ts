@@ -19,7 +19,7 @@ const visibleNotes = async (device) =>
     (await device.notes.all()).map(({ title, notebook, tags }) => [title, [notebook, ...tags]]),
   )
 
-test('a lone device renames into a child, to another case, and in the trash, and stays in format 1', async () => {
+test('a lone device renames into a child, to another case, and in the trash, each by one entry', async () => {
   const device = await house.start('Alone')
   const { id } = applied(
     await device.notes.create({ body: 'One', notebook: 'Cafe\u0301', tags: ['p', 'p/x'] }, wait),
@@ -31,7 +31,7 @@ test('a lone device renames into a child, to another case, and in the trash, and
   expect(await visibleNotes(device)).toEqual({ One: ['Food', 'p/x', 'p/x/x'] })
   value(await rename(device, 'tag', 'p/x', 'p'))
   expect(await visibleNotes(device)).toEqual({ One: ['Food', 'p', 'p/x'] })
-  expect((await device.status()).details).toContainEqual({ label: 'Format in use', value: '1' })
+  expect((await device.member()).machine.state.renames).toHaveLength(4)
 })
 
 test('a start completes a rename that was stored and had moved no note yet', async () => {

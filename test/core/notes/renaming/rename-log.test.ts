@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { jobOf } from '../../../../src-main/core/notes/renaming/rename-job.ts'
-import { finishedJobsMax, RenameLog } from '../../../../src-main/core/notes/renaming/rename-log.ts'
+import { RenameLog } from '../../../../src-main/core/notes/renaming/rename-log.ts'
 import { LyingDisk, luck } from '../../../support/lying-disk.ts'
 import { seededRandom } from '../../../support/seeded-random.ts'
 
@@ -69,13 +69,12 @@ test('a migration that the disk refuses is finished before any job ends', async 
   expect((await open(disk)).jobs).toMatchObject(migrated.slice(0, -1))
 })
 
-test('the latest `finishedJobsMax` finished jobs stay, beside the unfinished ones', async () => {
+test('a finished job stays only if its rename has no entry in the log', async () => {
   const log = await open(new LyingDisk())
   const add = (id, stage) =>
     log.update(id, () => ({ ...jobOf(request(id), 'done'), entry: entry(id, stage) }))
   await add('unsent', 'waiting')
-  const ids = Array.from({ length: finishedJobsMax + 1 }, (_, at) => String(at))
-  for (const id of ids) await add(id, 'moved')
+  for (const stage of ['watching', 'moved']) await add(stage, stage)
   await add('replicated', 'committed')
-  expect(log.jobs.map(({ id }) => id)).toEqual(['unsent', ...ids.slice(1)])
+  expect(log.jobs.map(({ id }) => id)).toEqual(['unsent', 'watching', 'moved'])
 })
