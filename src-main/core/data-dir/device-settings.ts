@@ -48,14 +48,8 @@ export const settingsFile: JsonFile<DeviceSettings> = {
   path: 'settings.json',
   version: 3,
   schema,
+  // Version 2 adds the languages, and 3 the public address.
   migrations: { 1: schema, 2: schema },
-  // Version 2 adds the languages, and 3 the public address. The lowest version that holds the settings is written.
-  encode: ({ pictureLanguages = [], publicAddress, ...first }) => {
-    const hasLanguages = pictureLanguages.length > 0
-    const second = hasLanguages ? { ...first, pictureLanguages } : first
-    if (publicAddress !== undefined) return { ...second, publicAddress }
-    return { ...second, version: hasLanguages ? 2 : 1 }
-  },
   stringify: formatIndented,
 }
 

@@ -21,14 +21,12 @@ export type Ancestor = Readonly<z.infer<typeof ancestorSchema>>
 /** The group that this one was recovered from. */
 export type Parent = Readonly<z.infer<typeof parentSchema>>
 
-/** Stored with the identity, so that both move together. Version 2 adds `earlier`, and is written only if there are any. */
+/** Stored with the identity, so that both move together. Version 2 adds `earlier`. */
 export const parentFile: JsonFile<Parent> = {
   path: 'identity/parent.json',
   version: 2,
   schema: parentSchema,
   migrations: { 1: parentSchema },
-  encode: ({ earlier, ...parent }) =>
-    earlier.length === 0 ? { version: 1, ...parent } : { ...parent, earlier },
   stringify: oneLine,
 }
 

@@ -78,7 +78,7 @@ const fileSchema = z.object({
   source: z.string().max(pathLengthMax),
   /** The file's path in its source, which may differ from its path in the export. */
   name: z.string().min(1).max(pathLengthMax),
-  /** Its former paths in that source, if a link in the export still uses one. Earlier releases ignore them. */
+  /** Its former paths in that source, if a link in the export still uses one. */
   formerPaths: z.array(z.string().max(pathLengthMax)).optional(),
   /** The exporting device did not have the bytes, so the file is not in the export. */
   isMissing: z.boolean().optional(),
@@ -128,10 +128,7 @@ export function manifestOf(
   notes: readonly ManifestEntry[],
   files: readonly ManifestFile[],
 ): Uint8Array {
-  // The lowest version that holds it, so that earlier releases read a device's export.
-  const all = [...notes, ...files]
-  const quire = all.some(({ copy }) => copy) ? 3 : all.some(hasBase) ? 2 : 1
-  return encodeJsonFile(manifestFile, { quire, notes, ...(files.length === 0 ? {} : { files }) })
+  return encodeJsonFile(manifestFile, { notes, ...(files.length === 0 ? {} : { files }) })
 }
 
 export const newerManifest = message(

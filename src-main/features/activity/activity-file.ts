@@ -25,8 +25,9 @@ import type { StoredEvent } from './event-list.ts'
 
 const fileName = 'events.log'
 export const activityFile = `${activityDir}/${fileName}`
-/** In every line, so that no damage can hide it. Few lines need version 2 or 3, so most files stay open to 0.6.0. */
-const versions: readonly unknown[] = [1, 2, 3]
+/** In every line, so that no damage can hide it. */
+const version = 3
+const versions: readonly unknown[] = [1, 2, version]
 /** A file that would get more lines is rewritten with the present events only. */
 export const linesMax = 2 * activityEventsMax
 /** More than `linesMax` of the longest lines take. Of a larger file, only the end is read. */
@@ -144,13 +145,8 @@ async function sizeOf(disk: Disk): Promise<number> {
 }
 
 function encode(events: readonly StoredEvent[]): Uint8Array {
-  const lines = events.map((event) => JSON.stringify({ version: versionOf(event), ...event }))
+  const lines = events.map((event) => JSON.stringify({ version, ...event }))
   return Buffer.from(lines.map((json) => `${checksum(json)} ${json}\n`).join(''))
-}
-
-function versionOf({ fileId, kind }: StoredEvent): number {
-  if (kind === 'link-changed') return 3
-  return fileId === undefined && kind !== 'kept-both' && kind !== 'revived' ? 1 : 2
 }
 
 function checksum(json: string): string {

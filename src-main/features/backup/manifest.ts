@@ -11,8 +11,6 @@ import { BackupError, checksumError, newerBackup } from './errors.ts'
 export const manifestFile = 'manifest.json'
 export const encryptedManifestFile = 'manifest.age'
 export const backupVersion = 3
-/** A backup without parcels keeps this version, so that the release before can restore it. */
-export const versionWithoutParcels = 2
 /** Beside the backups of one device: each attachment once. */
 export const poolDir = 'files'
 
@@ -23,7 +21,7 @@ export const poolName = /^[0-9a-f]{64}(\.age)?$/
 
 const common = z.object({
   format: z.literal('quire-backup'),
-  version: z.literal([1, versionWithoutParcels, backupVersion]),
+  version: z.literal([1, 2, backupVersion]),
   createdAt: z.iso.datetime(),
   clusterId: z.string(),
 })
@@ -37,7 +35,7 @@ export const manifestSchema = common.extend({
   term: count,
   notes: count,
   trashed: count,
-  /** The canvases and view specs that are notes, outside Trash. Releases up to 0.6.0 neither write nor read it. */
+  /** The canvases and view specs that are notes, outside Trash. Absent in a backup of 0.6.0 or earlier. */
   dataNotes: count.optional(),
   /** Of the data; and of the notes and the histories as the device held them. */
   hashes: z.object({ data: hash, notes: hash, history: hash }),

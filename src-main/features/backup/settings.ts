@@ -35,9 +35,8 @@ export const settingsFile: JsonFile<BackupSettings> = {
   path: backupSettingsFile,
   version: 2,
   schema,
+  // Version 2 adds the encryption.
   migrations: { 1: schema },
-  // Version 2 is written only while backups are encrypted: a release that would write plain ones cannot read it.
-  encode: (settings) => ({ ...settings, version: settings.isEncrypted ? 2 : 1 }),
   stringify: formatIndented,
 }
 

@@ -33,7 +33,6 @@ import {
   manifestFile,
   poolDir,
   SetHash,
-  versionWithoutParcels,
 } from './manifest.ts'
 import { contentHashOf, type IndexEntry, indexFileOf } from './record-index.ts'
 import { type DataRecord, encodeRecord } from './records.ts'
@@ -103,9 +102,7 @@ export async function writeBackup(
   const pieces = cipher && (await writeEncryptedData(disk, name, parts(), { cipher, pieceBytes }))
   if (cipher === null) await writePlainData(disk, name, parts())
   const { clusterId, index, term, notes, trashed, dataNotes } = input
-  const hasParcels = input.pending.some(({ carried }) => carried !== undefined)
-  const version = hasParcels ? backupVersion : versionWithoutParcels
-  const front = { format: 'quire-backup', version } as const
+  const front = { format: 'quire-backup', version: backupVersion } as const
   const manifest: Manifest = {
     ...front,
     ...about,

@@ -16,8 +16,6 @@ import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
  */
 
 export const formatVersion = 6
-/** A file without merges is written as this version, so that the releases since 0.5.0 still open it. */
-export const versionWithoutMerges = 5
 export const headerBytes = 24
 export const frameHeaderBytes = 16
 /** Fits a note of maximum size with every unit escaped, both as base text and as body, plus a margin. */
@@ -35,11 +33,11 @@ export interface Header {
   readonly before: LogState
 }
 
-export function encodeHeader(generation: number, before: LogState, version: number): Uint8Array {
+export function encodeHeader(generation: number, before: LogState): Uint8Array {
   const bytes = new Uint8Array(headerBytes)
   const view = new DataView(bytes.buffer)
   bytes.set(magic)
-  view.setUint32(8, version, true)
+  view.setUint32(8, formatVersion, true)
   view.setUint32(12, generation, true)
   view.setUint32(16, logStates.indexOf(before), true)
   view.setUint32(20, crc32(bytes.subarray(0, 20)), true)

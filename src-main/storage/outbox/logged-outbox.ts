@@ -9,7 +9,7 @@ import type { BaseChange, PendingNote } from '../../logic/edits/pending.ts'
 import { noOffload, type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
-import { formatVersion, payloadBytesMax, versionWithoutMerges } from './frame.ts'
+import { payloadBytesMax } from './frame.ts'
 import { KnownNotes } from './known-notes.ts'
 import { type FoundLogs, OutboxWriter } from './outbox-writer.ts'
 import {
@@ -246,7 +246,7 @@ export class LoggedOutbox {
       return update === null ? [] : [{ pending, update }]
     })
     if (updates.length === 0) return
-    if (this.#isCompactionDue(batch) && (await this.#compact(batch))) return
+    if (this.#isCompactionDue() && (await this.#compact(batch))) return
     const bytes = await Promise.all(updates.map(({ update }) => this.#encode(update)))
     for (const { update } of updates) if (hasContent(update)) this.#logged.add(update.noteId)
     const sequence = await this.#writer.append(bytes)
@@ -256,11 +256,10 @@ export class LoggedOutbox {
     }
   }
 
-  #isCompactionDue(batch: readonly PendingNote[]): boolean {
-    const { isAppendable, size, sizeAtSwitch, version } = this.#writer
+  #isCompactionDue(): boolean {
+    const { isAppendable, size, sizeAtSwitch } = this.#writer
     if (!isAppendable) return true
     if (size < this.#compactAtBytes) return false
-    if (version < versionFor(batch)) return true
     const garbage = size - this.#garbageBytesMax
     return garbage > 2 * sizeAtSwitch || garbage > bytesPerUnitMax * this.#known.length
   }
@@ -271,7 +270,6 @@ export class LoggedOutbox {
     for (const pending of [...this.#known.all, ...batch]) next.put(pending, 0)
     try {
       await this.#writer.switchTo(
-        versionFor(next.pending),
         this.#encodeInFull(next.all, this.#committed),
         ({ pending }, sequence) => next.put(pending, sequence),
       )
@@ -303,10 +301,6 @@ export class LoggedOutbox {
     assert(bytes.length + 2 <= payloadBytesMax, 'what is pending of one note fits one frame')
     return bytes
   }
-}
-
-function versionFor(notes: readonly PendingNote[]): number {
-  return notes.some(({ merges }) => merges !== undefined) ? formatVersion : versionWithoutMerges
 }
 
 function holdsEarlierText({ commands, merges, carried }: PendingNote): boolean {

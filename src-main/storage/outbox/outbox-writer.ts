@@ -44,7 +44,6 @@ export class OutboxWriter {
   /** The highest generation ever started. After a failed switch it is above that of the current file. */
   #highestGeneration: number
   #generation = 0
-  #version = 0
   /** False: the next write must make a new file. */
   #isAppendable = false
   #size: number
@@ -68,11 +67,6 @@ export class OutboxWriter {
   /** A replaced or half-written file still waits to be deleted. */
   get hasLeftovers(): boolean {
     return this.#leftovers.some(({ state }) => state === 'sound')
-  }
-
-  /** Of the file that this run has written. */
-  get version(): number {
-    return this.#version
   }
 
   get size(): number {
@@ -104,7 +98,6 @@ export class OutboxWriter {
    * current until the rename is durable.
    */
   async switchTo<T extends { readonly bytes: Uint8Array }>(
-    version: number,
     updates: AsyncIterable<T>,
     onWritten: (update: T, sequence: number) => void,
   ): Promise<void> {
@@ -115,13 +108,11 @@ export class OutboxWriter {
     const generation = this.#highestGeneration
     const name = `${this.#dir}/${logNameOf(generation)}`
     const temporary = `${name}.tmp`
-    const file = { temporary, generation, version }
-    const { size, sequence } = await this.#writeNew(file, updates, onWritten)
+    const { size, sequence } = await this.#writeNew(temporary, generation, updates, onWritten)
     await this.#rename(temporary, name)
     const before = this.#current
     this.#current = { name, state: 'sound' }
     this.#generation = generation
-    this.#version = version
     if (before !== null) this.#leftovers = [...this.#leftovers, before]
     this.#isAppendable = true
     this.#size = size
@@ -131,7 +122,8 @@ export class OutboxWriter {
   }
 
   async #writeNew<T extends { readonly bytes: Uint8Array }>(
-    { temporary, generation, version }: { temporary: string; generation: number; version: number },
+    temporary: string,
+    generation: number,
     updates: AsyncIterable<T>,
     onWritten: (update: T, sequence: number) => void,
   ): Promise<{ size: number; sequence: number }> {
@@ -139,7 +131,7 @@ export class OutboxWriter {
     let size = headerBytes
     let sequence = 0
     try {
-      await writeAll(this.#disk, temporary, 0, encodeHeader(generation, before, version))
+      await writeAll(this.#disk, temporary, 0, encodeHeader(generation, before))
       for await (const group of groupIntoFrames(updates)) {
         sequence += 1
         const bytes = group.map((update) => update.bytes)

@@ -9,7 +9,6 @@
  *   4  `carried`: the note's parcels.
  *   5  `covers` in a purge. One without it has seen no parcel (covering.ts).
  *   6  `merges`: the inputs of the merges whose results are pending (stored-merges.ts). Without them, the commands count as written.
- *      Only a log that holds a merge has this version.
  */
 import type { Parcel } from '../../logic/edits/parcels/parcel.ts'
 import { withLoadedNames, withStoredNames } from '../../logic/edits/stored-names.ts'

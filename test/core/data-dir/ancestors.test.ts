@@ -4,13 +4,13 @@ import { readCompletedParent } from '../../../src-main/core/data-dir/former-grou
 import {
   ancestorsOf,
   parentFile,
-  writeParent,
 } from '../../../src-main/core/data-dir/parent-file.ts'
 import { createIdentity, soloIdentity } from '../../../src-main/network/identity/identity.ts'
 import { invitedAncestorsMax } from '../../../src-main/network/identity/pairing.ts'
 import { decodePairing, encodePairing } from '../../../src-main/network/identity/pairing-message.ts'
 import { fileVault } from '../../../src-main/network/identity/vault.ts'
 import { diskUnder } from '../../../src-main/storage/disk/disk-under.ts'
+import { replaceFile } from '../../../src-main/storage/disk/durable.ts'
 import { member } from '../../network/transport/examples.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
@@ -22,18 +22,21 @@ const [first, second, third] = ['a', 'b', 'c'].map((letter, number) => ({
 }))
 const fixture = readFileSync(new URL('./parent-2.fixture', import.meta.url), 'utf8')
 
+const writeFirstVersion = (disk, parent) =>
+  replaceFile(disk, parentFile.path, Buffer.from(JSON.stringify({ version: 1, ...parent, at })))
+
 /** As 0.6.0 leaves it after three recoveries: each group names its parent. */
 async function recoveredThrice(): Promise<LyingDisk> {
   const disk = new LyingDisk()
   await disk.makeDir('identity')
-  await writeParent(disk, [third], at)
+  await writeFirstVersion(disk, third)
   const archives = [[second, first], [third, second], [first]]
-  for (const [number, [{ clusterId }, ...parents]] of archives.entries()) {
+  for (const [number, [{ clusterId }, parent]] of archives.entries()) {
     await disk.makeDir(`old/${number}`)
     const archive = diskUnder(disk, `old/${number}`)
     const identity = { ...soloIdentity(seededRandom(number), 'Desk'), clusterId }
     await createIdentity(archive, fileVault, identity)
-    await writeParent(archive, parents, at)
+    if (parent !== undefined) await writeFirstVersion(archive, parent)
   }
   return disk
 }

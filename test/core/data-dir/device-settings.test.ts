@@ -28,15 +28,13 @@ test('saved settings are read back, also after a crash', async () => {
   expect(await readSettings(after)).toEqual({ ok: true, value: settings })
 })
 
-test('version 2 is written only while pictures are read, and is read back', async () => {
+test('the settings are written as version 3, whatever they hold', async () => {
   const disk = new LyingDisk()
-  const stored = () => JSON.parse(String(disk.files().get(settingsFile.path)))
-  await writeSettings(disk, { ...settings, pictureLanguages: [] })
-  expect(stored()).toEqual({ version: 1, ...settings })
-  const reading = { ...settings, pictureLanguages: ['eng', 'deu'] }
-  await writeSettings(disk, reading)
-  expect(stored()).toEqual({ version: 2, ...reading })
-  expect(await readSettings(disk)).toEqual({ ok: true, value: reading })
+  for (const each of [settings, { ...settings, pictureLanguages: ['eng', 'deu'] }]) {
+    await writeSettings(disk, each)
+    expect(JSON.parse(String(disk.files().get(settingsFile.path)))).toEqual({ version: 3, ...each })
+    expect(await readSettings(disk)).toEqual({ ok: true, value: each })
+  }
 })
 
 test('a newer or damaged settings file is rejected with an error that names it', async () => {

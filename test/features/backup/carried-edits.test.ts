@@ -28,7 +28,7 @@ test('a restored device has the carried edits, and their author does not commit 
   expect(await settledNotes(laptop)).toEqual(carriedNotes)
 
   const without = value(await backupsOn(restored).create(disk))
-  expect((await readFront(without.path)).version).toBe(2)
+  expect((await readFront(without.path)).version).toBe(3)
   const other = await house.start('Other')
   value(await other.backup.restore(path, [fresh], { wait }))
   expect(await textOf(other, fresh)).toBe(route)

@@ -1,4 +1,4 @@
-/** Earlier releases read the small JSON files, so each is written exactly as they wrote it. */
+/** A version of a small JSON file keeps its bytes, and an earlier version keeps its fields when it is written as the newest. */
 import { readFileSync } from 'node:fs'
 import { crc32 } from 'node:zlib'
 import { expect, test } from 'vitest'
@@ -41,7 +41,7 @@ function rewritten(file: JsonFile<unknown>, text: string): string {
 const { Laptop, folders } = readFixture('7250330')
 const released = { ...folders.device.files, ...Laptop.files }
 
-test.each([settingsFile, hintsFile, hoursFile, confirmedFile, unsentMarkFile, mirrorFile])(
+test.each([hintsFile, hoursFile, confirmedFile, unsentMarkFile, mirrorFile])(
   '$path is written as 0.4.0 wrote it',
   (file) => {
     const text = Buffer.from(released[file.path], 'base64').toString()
@@ -59,25 +59,16 @@ test('met.json of 0.4.0 keeps its peers in version 2, which has these bytes', ()
   expect(rewritten(peerRecordsFile, stored)).toBe(stored)
 })
 
-test('backups.json keeps its fields, and has version 2 only while backups are encrypted', () => {
-  const stored = JSON.parse(Buffer.from(released[backupsFile.path], 'base64').toString())
-  for (const fields of [stored, { ...stored, isEncrypted: true, version: 2 }]) {
-    expect(JSON.parse(rewritten(backupsFile, JSON.stringify(fields)))).toEqual(fields)
-  }
-})
-
 test.each([
-  [1, {}],
-  [2, { pictureLanguages: ['eng'] }],
-  [3, { publicAddress: 'home.example.net:4711' }],
-  [3, { pictureLanguages: ['eng'], publicAddress: 'home.example.net:4711' }],
-])('settings.json has version %i with %j', (version, added) => {
-  const stored = JSON.parse(Buffer.from(released[settingsFile.path], 'base64').toString())
-  const written = JSON.parse(
-    rewritten(settingsFile, JSON.stringify({ ...stored, ...added, version: 3 })),
-  )
-  expect(written).toEqual({ ...stored, ...added, version })
-  expect(JSON.parse(rewritten(settingsFile, JSON.stringify(written)))).toEqual(written)
+  [backupsFile, { version: 1 }],
+  [backupsFile, { version: 2, isEncrypted: true }],
+  [settingsFile, { version: 1 }],
+  [settingsFile, { version: 2, pictureLanguages: ['eng'] }],
+  [settingsFile, { version: 3, pictureLanguages: ['eng'], publicAddress: 'home.example.net:4711' }],
+])('$0.path with $1 keeps its fields in the newest version', (file, added) => {
+  const stored = { ...JSON.parse(Buffer.from(released[file.path], 'base64').toString()), ...added }
+  const written = JSON.parse(rewritten(file, JSON.stringify(stored)))
+  expect(written).toEqual({ ...stored, version: file.version })
 })
 
 const carried = new URL('../../core/attachments/carried/carried-1.fixture', import.meta.url)
@@ -99,7 +90,7 @@ test.each(
       '{"version":1,"reports":{"2":{"boot":3,"serial":1,"applied":40,"waiting":2},"3":{"boot":0,"serial":1,"applied":null,"waiting":0,"isOlder":true}}}',
     ],
     [samplesFile, '{"version":1,"samples":[[7,2,null],[8,3,0]],"crc32":3768037418}'],
-    [parentFile, `{"version":1,"clusterId":"c","index":7,"at":"${at}"}\n`],
+    [parentFile, `{"version":2,"clusterId":"c","index":7,"at":"${at}","earlier":[]}\n`],
     [
       upgradeNoticeFile,
       '{"version":1,"others":["Desktop"],"isDamaged":false,"lacksVersions":true}',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
-import { decodeHeader } from '../../../src-main/storage/outbox/frame.ts'
+import { decodeHeader, headerBytes } from '../../../src-main/storage/outbox/frame.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { dir, noteId, opened, pendingNote, reopened, typed } from './examples.ts'
 
@@ -14,7 +14,7 @@ const header = { client: '7', seq: 2, at: '2026-01-01T00:00:00.000Z' }
 const purge = { kind: 'note.purge', noteId: a, ...header } as const
 const move = { kind: 'note.tags', noteId: b, ...header, add: ['new'], remove: ['old'] } as const
 
-/** The first merge starts a new file. */
+/** A file's name has the generation of its header. */
 function fileOf(version: number): string {
   return `${dir}/000000000${version < 6 ? 1 : 2}.log`
 }
@@ -57,20 +57,24 @@ async function diskWith(file: string, bytes: Uint8Array): Promise<WatchedDisk> {
   return disk
 }
 
-test.each([
-  ['conditional commands and parcels', 5],
-  ['a merge', 6],
-])('a log with %s is written as exactly the bytes of version %i', async (_, version) => {
+test('a log is written as exactly the bytes of version 6', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
   outbox.recordApplied(committed)
-  for (const state of states(version)) await outbox.put(state)
-  const written = Buffer.from(disk.get(fileOf(version)))
-  expect(written.toString('latin1')).toBe(fixture(version).toString('latin1'))
+  for (const state of states(5)) await outbox.put(state)
+  const written = Buffer.from(disk.get(fileOf(5)))
+  expect(written.subarray(headerBytes)).toEqual(fixture(5).subarray(headerBytes))
+  expect(decodeHeader(written)?.version).toBe(6)
+
+  // The fixture with the merges is a log that was compacted at the first of them.
+  const later = await diskWith(fileOf(5), written)
+  const restarted = await opened(later)
+  for (const state of states(6).slice(states(5).length)) await restarted.outbox.put(state)
+  expect(Buffer.from(later.get(fileOf(6))).toString('latin1')).toBe(fixture(6).toString('latin1'))
 })
 
 test.each([2, 3, 4, 5, 6])(
-  'a log of version %i opens unchanged, and the first write makes it version 5 unless it has a merge',
+  'a log of version %i opens unchanged, and the first write makes it version 6',
   async (version) => {
     const file = fileOf(version)
     const disk = await diskWith(file, fixture(version))
@@ -87,7 +91,7 @@ test.each([2, 3, 4, 5, 6])(
     const added = pendingNote(noteId(3))
     await first.outbox.put(added)
     const versions = disk.fileNames().map((name) => decodeHeader(disk.get(name))?.version)
-    expect(versions).toEqual([Math.max(5, version)])
+    expect(versions).toEqual([6])
     const second = await reopened(first.outbox, disk)
     expect([second.pending, second.committed]).toEqual([[purged, moved, added], committed])
   },
