@@ -58,6 +58,28 @@ test('a start completes a rename that was stored and had moved no note yet', asy
   expect(await visibleNotes(device)).toEqual({ One: ['Job/Roof'] })
 })
 
+test.each(['watching', 'moved'])(
+  'a rename that an earlier release has left %s is not made again, and History still names it',
+  async (stage) => {
+    const dir = await house.newDir()
+    const before = await house.start('Alone', dir)
+    const change = { what: 'notebook', from: 'Work', to: 'Job' }
+    // The old name was used again afterward, on purpose.
+    const { id } = applied(await before.notes.create({ body: 'One', notebook: 'Work' }, wait))
+    const { createdAt: at } = (await before.member()).machine.state.notes.get(id)
+    await house.stop(before)
+    const progress = { seen: 0, checked: 0, visibleAt: 1, knownSince: { 7: at } }
+    const items = [{ id: '0123456789abcdef', ...change, at, stage, ...progress }]
+    await mkdir(join(dir, 'names'), { recursive: true })
+    await writeFile(join(dir, 'names/renames.json'), JSON.stringify({ version: 1, items }))
+    const device = await house.start('Alone', dir)
+    expect(JSON.stringify(await run(device, 'past/bursts', null))).toContain(JSON.stringify(change))
+    value(await rename(device, 'tag', 'a', 'b'))
+    expect(await visibleNotes(device)).toEqual({ One: ['Work'] })
+    expect((await device.member()).machine.state.renames).toMatchObject([{ what: 'tag' }])
+  },
+)
+
 test('renames made offline apply in order, up to their limit, and history follows them', async () => {
   const dir = await house.newDir()
   const a = await house.start('A')
