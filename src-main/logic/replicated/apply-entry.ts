@@ -20,6 +20,7 @@ import {
   bundleFormat,
   type CommandPart,
   type Decoded,
+  dataNotesFormat,
   decodeEntry,
   decodeLongForm,
   type EntryError,
@@ -88,7 +89,7 @@ export function applyEntry(
   const applied = applyDecoded(state, decoded.value, at, assembled)
   if (decoded.value.seen !== undefined && applied.kind !== 'evicted') switchToFormat(state, 2)
   if (decoded.value.kind === 'replace') switchToFormat(state, 3)
-  if (decoded.value.kind === 'data-notes') switchToFormat(state, 5)
+  if (decoded.value.kind === 'data-notes') switchToFormat(state, dataNotesFormat)
   if (decoded.value.kind === 'bundle-part') switchToFormat(state, bundleFormat)
   return applied
 }

@@ -41,6 +41,7 @@ import { replaceFrom, replaceToTuple } from './files/codec.ts'
 
 /** The newest format that this app reads. Every member announces its own in the log (see "Formats" in README.md). */
 export const commandVersion = 6
+export const dataNotesFormat = 5
 export const bundleFormat = 6
 
 /** A slice of a long command. Parts of one series are slices of the same bytes, whoever proposed them and however often. */
@@ -120,7 +121,7 @@ export function encodeReplace(command: ReplaceFile): Uint8Array {
 
 /** Switches the group to format 5, in which canvases and view specs are notes. */
 export function dataNotesEntry(): Uint8Array {
-  return concatBytes([Uint8Array.of(5), writeJson(dataNotesMark)])
+  return concatBytes([Uint8Array.of(dataNotesFormat), writeJson(dataNotesMark)])
 }
 
 export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
@@ -132,7 +133,7 @@ export function decodeEntry(bytes: Uint8Array): Outcome<Decoded, EntryError> {
     const command = replaceFrom(readJson(bytes.subarray(1)))
     return command === null ? failMalformed('not a replacement') : ok({ kind: 'replace', command })
   }
-  if (version === 5)
+  if (version === dataNotesFormat)
     return readJson(bytes.subarray(1)) === dataNotesMark
       ? ok({ kind: 'data-notes' })
       : failMalformed('not a switch')

@@ -1,10 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { readCompletedParent } from '../../../src-main/core/data-dir/former-groups.ts'
-import {
-  ancestorsOf,
-  parentFile,
-} from '../../../src-main/core/data-dir/parent-file.ts'
+import { ancestorsOf, parentFile } from '../../../src-main/core/data-dir/parent-file.ts'
 import { createIdentity, soloIdentity } from '../../../src-main/network/identity/identity.ts'
 import { invitedAncestorsMax } from '../../../src-main/network/identity/pairing.ts'
 import { decodePairing, encodePairing } from '../../../src-main/network/identity/pairing-message.ts'

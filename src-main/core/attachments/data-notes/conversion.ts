@@ -22,8 +22,7 @@ import {
   originalPathOf,
   type Replacement,
 } from '../../../../src-shared/files/replacing.ts'
-import { dataNotesEntry } from '../../../logic/replicated/command-codec.ts'
-import { dataNotesFormat } from '../../../logic/replicated/format.ts'
+import { dataNotesEntry, dataNotesFormat } from '../../../logic/replicated/command-codec.ts'
 import type { ApiError } from '../../requests/errors.ts'
 import type { AttachmentsPorts } from '../attachments-ports.ts'
 import { namesPerCommand } from '../pending/ports.ts'

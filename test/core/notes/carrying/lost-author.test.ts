@@ -6,9 +6,7 @@ import { reviewsOf } from './ways.ts'
 test.each([0, 1])(
   'without bundles, a conflict is listed although its device is lost before a later edit arrives; %i more remote edits',
   async (more) => {
-    const { stage, a, home } = await Stage.withNote(
-      'Take 5 mg\n\n## List\n\n- milk\n',
-    )
+    const { stage, a, home } = await Stage.withNote('Take 5 mg\n\n## List\n\n- milk\n')
     await stage.write(a, (text) => text.replace('5', '15'))
     await stage.pass(1)
     await stage.write(a, (text) => `${text}- tea\n`)

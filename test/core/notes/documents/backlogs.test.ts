@@ -52,7 +52,18 @@ async function apart() {
     await pass(ms)
   }
   setHasLeader(false)
-  return { laptop, desktop, id, setHasLeader, write, round, textOf, committed, commitWithMoreInSight, catchUp }
+  return {
+    laptop,
+    desktop,
+    id,
+    setHasLeader,
+    write,
+    round,
+    textOf,
+    committed,
+    commitWithMoreInSight,
+    catchUp,
+  }
 }
 
 test('[D10] an offline edit is not merged with a slip that the other device took back', async () => {
@@ -165,7 +176,8 @@ test('such a read ends if the device stops meanwhile', async () => {
 })
 
 test('a tag rename reaches the other device’s words that still wait to be merged', async () => {
-  const { laptop, desktop, write, textOf, committed, commitWithMoreInSight, catchUp } = await apart()
+  const { laptop, desktop, write, textOf, committed, commitWithMoreInSight, catchUp } =
+    await apart()
   await write(laptop, (text) => `Paint the door #home\n\n${text}`)
   await write(desktop, (text) => text.replace('six', 'ten'))
   const { machine, documents, writes } = desktop

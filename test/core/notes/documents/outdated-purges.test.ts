@@ -60,9 +60,7 @@ test('a purge from the outbox is withdrawn when a start finds the note changed',
 test('every proposal of a move waits until the device has caught up', async () => {
   const { desk, id } = await deskWithNote('Chapter')
   const { state } = desk.machine
-  state.members = new Map(
-    ['1', '2'].map((member) => [member, { id: member, removedAt: null }]),
-  )
+  state.members = new Map(['1', '2'].map((member) => [member, { id: member, removedAt: null }]))
   const responses = [false, true]
   const gate = new ProposalGate({
     isContactProven: () => true,
