@@ -20,6 +20,7 @@ const copyKind = z.enum([
   'before-repair',
   'damaged-log',
   'damaged-notes',
+  'damaged-history',
   'damaged-attachments',
   'damaged-edits',
   'interrupted-edits',

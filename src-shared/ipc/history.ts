@@ -1,6 +1,7 @@
 /** A note's versions, and the merges that wait for a review. */
 
 import { z } from 'zod'
+import type { Translatable } from '../i18n/fields.ts'
 import { dataKindSchema } from './note-schemas.ts'
 import { int, object, type Public, string, stringOrNull, strings } from './public-schema.ts'
 
@@ -50,13 +51,15 @@ export interface EditExtent {
   readonly gap: number
 }
 
-export interface HistoryPage {
+export interface HistoryPage extends Translatable<'loss'> {
   /** Newest first. */
   readonly versions: readonly NoteVersion[]
   /** Null: this was the last page. */
   readonly cursor: string | null
-  /** False: some versions are still only on other devices. */
+  /** False: this device lacks some versions. */
   readonly isComplete: boolean
+  /** Present if no other device has them either. It names the backups. */
+  readonly loss?: string
   readonly kept: RetainedHistory
 }
 

@@ -513,6 +513,8 @@ const sweep = [
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',
   'features/upgrade/pending-files.test.ts',
+  'features/history/damaged.test.ts',
+  'storage/history-files/damage.test.ts',
   'features/attachment-text/cache.test.ts',
   'features/attachment-text/library.test.ts',
   'features/attachment-text/pictures.test.ts',

@@ -20,7 +20,6 @@ import { fileVault } from '../../network/identity/vault.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { readSmallFile } from '../../storage/disk/durable.ts'
 import { type JsonFileError, memberOf, readJsonFile } from '../../storage/disk/json-file.ts'
-import { NewerHistory, readHistory } from '../../storage/history-files/history-file.ts'
 import { type OutboxError, openOutbox } from '../../storage/outbox/outbox.ts'
 import { listLogs } from '../../storage/outbox/outbox-files.ts'
 import { commandCount } from '../../storage/outbox/update.ts'
@@ -34,6 +33,7 @@ import {
   note,
   repairable,
 } from '../../storage/wal/examine.ts'
+import { checkHistories } from './history-findings.ts'
 import { type Newer, newerFiles } from './newer-files.ts'
 import { newerSnapshot } from './newer-snapshot.ts'
 import { pausingFiles } from './paused-features.ts'
@@ -194,27 +194,16 @@ async function notesFindings(disk: Disk): Promise<JournalFinding[]> {
 const rebuilt = 'The next start keeps a copy and rebuilds it from the log and its snapshot.'
 const interrupted = 'It belongs to a step that was interrupted. The next start removes it.'
 
-/** A crash leaves a valid prefix. The rest is repairable: the log or another device supplies those versions again. */
 async function historyFindings(disk: Disk): Promise<JournalFinding[]> {
-  const findings: JournalFinding[] = []
-  for (const name of await disk.names('history')) {
-    const file = `history/${name}`
-    if (name.endsWith('.tmp')) findings.push(repairable(file, interrupted))
-    if (!/\.(hist|part)$/.test(name)) continue
-    try {
-      const { isTorn, size } = await readHistory(disk, [file], () => undefined)
-      if (isTorn) findings.push({ ...repairable(file, versionsBehind), offset: size })
-    } catch (cause) {
-      if (!(cause instanceof NewerHistory)) throw cause
-      const message = 'It was written by a newer version of Quire.'
-      findings.push(damageFinding(file, message, updateAdvice))
-    }
-  }
-  return findings
+  const unfinished = (await disk.names('history')).filter((name) => name.endsWith('.tmp'))
+  const { findings, newer } = await checkHistories(disk)
+  const isNewer = 'It was written by a newer version of Quire.'
+  return [
+    ...unfinished.map((name) => repairable(`history/${name}`, interrupted)),
+    ...findings,
+    ...newer.map((file) => damageFinding(file, isNewer, updateAdvice)),
+  ]
 }
-
-const versionsBehind =
-  'The file is unreadable from this offset on. The notes are not affected; the versions are restored from the log or from another device.'
 
 async function settingsFindings(disk: Disk): Promise<JournalFinding[]> {
   const read = await readSettings(disk)

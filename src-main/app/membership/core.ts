@@ -1,3 +1,5 @@
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { noGuests } from '../../core/cluster/guest-peers.ts'
 import type { DiskWriter } from '../../core/cluster/health.ts'
 import { LocalMember } from '../../core/cluster/local-member.ts'
@@ -7,15 +9,32 @@ import { tickMs } from '../../core/cluster/timing/raft-settings.ts'
 import type { Recovery } from '../../core/data-dir/recover.ts'
 import { GroupContact } from '../../core/notes/documents/group-contact.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
+import { replayLog } from '../../core/state/replayed-log.ts'
 import { authorIn } from '../../logic/edits/parcels/authors.ts'
 import { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { TransientFailure } from '../../storage/disk/disk.ts'
 import { Room } from '../../storage/disk/room.ts'
 import { History } from '../../storage/history-files/history.ts'
+import type { WaitingStep } from '../../storage/history-files/waiting-steps.ts'
 import type { MemberOptions } from './membership-options.ts'
 
 /** The parts of a membership that depend on no other part. */
 export type Core = Readonly<ReturnType<typeof createCore>>
+
+const replaySliceMs = 8
+
+async function loggedSteps(
+  { disk, clock, log }: MemberOptions,
+  id: NoteId,
+): Promise<readonly WaitingStep[]> {
+  try {
+    const slice = timeSlices(clock, replaySliceMs, () => sleep(clock))
+    return (await replayLog(disk, slice)).tail.waitingSteps(id)
+  } catch (error) {
+    log.warn(`history: cannot read the log for a damaged file: ${String(error)}`)
+    return []
+  }
+}
 
 export function createCore(options: MemberOptions, machine: StateMachine, files: Recovery) {
   const { identity, disk, clock, log, offload, events } = options
@@ -41,6 +60,7 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
       dir: 'history',
       authorOf: (stamp) => authorIn(machine.state.members)(stamp),
       syncMs: options.limits?.saveMs,
+      loggedSteps: (id) => loggedSteps(options, id),
       failed: (error) => log.error(`history: ${String(error)}; it is fetched from another device`),
     }),
     room: new Room({

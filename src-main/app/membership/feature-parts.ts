@@ -30,10 +30,21 @@ import { catchUpTicks, type NoteParts } from './note-parts.ts'
 /** What is built on the notes: the list and search, versions, attachments and links. */
 export type FeatureParts = Readonly<ReturnType<typeof createFeatureParts>>
 
-export function createFeatureParts(parts: NoteParts) {
+export function createFeatureParts(
+  parts: NoteParts,
+  backupFolders = async (): Promise<readonly string[]> => [],
+) {
   const { machine, documents, texts, history, replication, peers, roster, byIndex } = parts
   const { disk, clock, log, offload, events } = parts.options
-  const fetcher = new HistoryFetcher({ history, clock, log, peers, room: parts.room })
+  const fetcher = new HistoryFetcher({
+    history,
+    clock,
+    log,
+    peers,
+    room: parts.room,
+    otherIds: () => roster.memberIds().filter((id) => id !== parts.selfId),
+    backupFolders,
+  })
   const historyView = new HistoryView({
     note: (id) => texts.note(id),
     documents,

@@ -5,6 +5,7 @@ import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import type { Eraser } from '../../core/erasing/eraser.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import type { MachineEvents } from '../../core/state/machine.ts'
+import { readBackupSettings } from '../../features/backup/settings.ts'
 import type { NetworkEvents } from '../../network/transport/network.ts'
 import { createReports, type Reports } from '../api/status/status.ts'
 import { beginViews, type MemberParts, noteListeners, openAssembled } from './assembly.ts'
@@ -81,7 +82,8 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     outvoted: (by) => lifecycle.giveWay(by),
     fetchHistory: (id) => features.historyView.whole(id),
   })
-  const features: FeatureParts = createFeatureParts(noteParts)
+  const backupFolders = async () => (await readBackupSettings(options.disk)).folders
+  const features: FeatureParts = createFeatureParts(noteParts, backupFolders)
   const parts = { ...features, ...group, eraser: createEraser({ ...features, ...group }) }
   const views: NoteObserver = derivedViews(features)
   const leadership: Leadership = new Leadership(parts)

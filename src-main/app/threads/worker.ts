@@ -22,6 +22,7 @@ import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import { encodeNote } from '../../logic/replicated/snapshot-codec.ts'
 import { mentionsIn } from '../../logic/text/mentions.ts'
 import { encodeFrames } from '../../storage/history-files/frames.ts'
+import { salvageFrames } from '../../storage/history-files/salvage.ts'
 import { walkFrames } from '../../storage/history-files/walk.ts'
 import { encodeRecord } from '../../storage/store/record-file.ts'
 import { type Packed, pack, unpack } from './packing.ts'
@@ -57,6 +58,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   revertInTurn,
   textHash,
   walkFrames,
+  salvageFrames,
   writeJson,
 ]
 

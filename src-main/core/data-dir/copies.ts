@@ -5,6 +5,7 @@ import { identityFile } from '../../network/identity/identity.ts'
 import { damagedDir } from '../../storage/contents/content-file.ts'
 import type { Disk, DiskEntry } from '../../storage/disk/disk.ts'
 import { directoryOf, removeIfThere, syncFound } from '../../storage/disk/durable.ts'
+import { damagedDirIn } from '../../storage/history-files/history-file.ts'
 import { quarantineDir as notesQuarantine } from '../../storage/store/note-file.ts'
 import { quarantineDir as logQuarantine } from '../../storage/wal/repair.ts'
 import { inboxDir, intentFile, membershipDirs, oldDir } from './layout.ts'
@@ -27,6 +28,7 @@ const looseFiles: readonly (readonly [CopyKind, path: string, name: RegExp])[] =
   ['before-repair', `${oldDir}/differing-at-*.zip`, /^differing-at-\d+\.zip$/],
   ['damaged-log', `${logQuarantine}/*`, /[^/]$/],
   ['damaged-notes', `notes/${notesQuarantine}/*.json`, /-\d+\.json$/],
+  ['damaged-history', `${damagedDirIn('history')}/*`, /^[0-9a-f]{32}-.*[^/]$/],
   ['damaged-attachments', `${damagedDir}/*`, /^[0-9a-f]{64}$/],
   ['damaged-edits', 'outbox/*.log.damaged', /^\d+\.log\.damaged$/],
   ['interrupted-edits', 'outbox/*.log.torn', /^\d+\.log\.torn$/],

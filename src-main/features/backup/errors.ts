@@ -1,6 +1,7 @@
 import {
   causeOf,
   listOf,
+  quoteName,
   sentences,
   type Text,
   TextError,
@@ -31,26 +32,27 @@ export function checksumError(part: Text): BackupError {
   )
 }
 
+/** A message names this many missing parts, and counts the others. */
+const namedPartsMax = 5
+
 export class DamagedAttachment extends BackupError {
   readonly hash: string
   /** Relative to the set. */
   readonly file: string
 
-  constructor(hash: string, file: string) {
+  /** `names`: of the attachments with this content. */
+  constructor(hash: string, file: string, names: readonly string[]) {
     super(
       message(
         'backup.attachment-damaged',
         'The backup is damaged: the attachment {file} is missing or doesn’t match its checksum.',
-        { file },
+        { file: names.length === 0 ? file : listOf(names.map(quoteName), namedPartsMax) },
       ),
     )
     this.hash = hash
     this.file = file
   }
 }
-
-/** A message names this many missing parts, and counts the others. */
-const namedPartsMax = 5
 
 /** A partial restore would succeed, without `missing`. */
 export class PartlyDamaged extends BackupError {

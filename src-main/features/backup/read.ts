@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { addressOf } from '../../../src-shared/files/file.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { noteIn } from '../../logic/replicated/snapshot-codec.ts'
@@ -48,6 +49,15 @@ export function isIntact(backup: OpenedBackup, hash: string): Promise<boolean> {
   )
 }
 
+/** The names of the attachments that have this content. */
+export function namesOf(
+  { state, pendingFiles }: Pick<Salvaged, 'state' | 'pendingFiles'>,
+  hash: string,
+): readonly string[] {
+  const named = [...state.files.values()].filter((file) => file.state !== 'purged')
+  return [...named, ...pendingFiles].filter((file) => file.hash === hash).map(addressOf)
+}
+
 /** For a caller that does not accept a partial restore. `missing` has the attachments too. */
 export function refuseDamage(backup: OpenedBackup, missing: readonly MissingPart[]): void {
   if (backup.damage !== null || missing.length > 0) throw new PartlyDamaged(backup.damage, missing)
@@ -81,7 +91,8 @@ export async function withBackup<T>(
       content: (hash) => {
         const file = `${poolDir}/${names.get(hash) ?? hash}`
         const stored = chunksOf(set, file)
-        return verifyChunks(hash, file, cipher?.decryptChunks(stored) ?? stored)
+        const damaged = () => new DamagedAttachment(hash, file, namesOf(found, hash))
+        return verifyChunks(hash, cipher?.decryptChunks(stored) ?? stored, damaged)
       },
     })
   } finally {
@@ -127,8 +138,8 @@ async function* chunksFrom(read: ReadData): AsyncGenerator<Uint8Array> {
 /** A missing file, a bad sector and a chunk that does not decrypt count as damage, like a wrong hash. */
 async function* verifyChunks(
   hash: string,
-  file: string,
   chunks: AsyncIterable<Uint8Array>,
+  damaged: () => DamagedAttachment,
 ): AsyncGenerator<Uint8Array> {
   const running = createHash('sha256')
   try {
@@ -137,7 +148,7 @@ async function* verifyChunks(
       yield chunk
     }
   } catch {
-    throw new DamagedAttachment(hash, file)
+    throw damaged()
   }
-  if (running.digest('hex') !== hash) throw new DamagedAttachment(hash, file)
+  if (running.digest('hex') !== hash) throw damaged()
 }

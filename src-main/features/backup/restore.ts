@@ -3,7 +3,7 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { addressOf, fileKey } from '../../../src-shared/files/file.ts'
+import { fileKey } from '../../../src-shared/files/file.ts'
 import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
@@ -38,7 +38,7 @@ import { BackupError, DamagedAttachment } from './errors.ts'
 import { backupAt, backupsIn, infoOf, partialSuffix } from './folder.ts'
 import { isEncrypted } from './identity-file.ts'
 import { incompleteBackup } from './manifest.ts'
-import { type OpenedBackup, refuseDamage, withBackup } from './read.ts'
+import { namesOf, type OpenedBackup, refuseDamage, withBackup } from './read.ts'
 import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
 
 export type RestorePorts = FounderPorts
@@ -146,10 +146,8 @@ function attachmentsWith(
   backup: OpenedBackup,
   damaged: ReadonlySet<string>,
 ): readonly MissingPart[] {
-  const named = [...backup.state.files.values()].filter(({ state }) => state !== 'purged')
-  return [...named, ...backup.pendingFiles]
-    .filter(({ hash }) => damaged.has(hash))
-    .map((file) => ({ kind: 'attachment', name: addressOf(file) }))
+  const names = [...damaged].flatMap((hash) => namesOf(backup, hash))
+  return names.map((name) => ({ kind: 'attachment', name }))
 }
 
 /** Returns the pending edits, as they were written under the new device id. */

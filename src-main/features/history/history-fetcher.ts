@@ -7,11 +7,13 @@ import { z } from 'zod'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
+import type { Message } from '../../../src-shared/i18n/message.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { AnsweringPeers } from '../../core/cluster/answering-peers.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import type { Room } from '../../storage/disk/room.ts'
 import { fetchedBytesMax, type History } from '../../storage/history-files/history.ts'
+import { versionsLost } from './lost-versions.ts'
 
 export interface HistoryFetcherPorts {
   readonly history: History
@@ -19,6 +21,10 @@ export interface HistoryFetcherPorts {
   readonly log: Log
   readonly peers: Peers
   readonly room: Pick<Room, 'spare'>
+  /** The members of the group, without this device. */
+  otherIds(): readonly DeviceId[]
+  /** Where this device has backed up. */
+  backupFolders(): Promise<readonly string[]>
 }
 
 export const historyRequest = 'history/read'
@@ -47,11 +53,14 @@ export class HistoryFetcher {
   #isClosed = false
   /** The last scan found no peer that has what is missing. */
   #isStalled = false
+  /** By note: the members that said in its last fetch that they lack its whole history. */
+  readonly #lackedBy = new Map<NoteId, readonly DeviceId[]>()
 
   constructor(ports: HistoryFetcherPorts) {
     this.#ports = ports
     this.#answering = new AnsweringPeers(ports.peers, ports.clock)
     ports.peers.on(historyRequest, requestSchema, (request) => this.#respond(request))
+    ports.history.onGap(() => this.scheduleScan(snapshotScanMs))
   }
 
   /** Schedules the first scan. It comes early if this device has no history at all, as after joining. */
@@ -84,11 +93,24 @@ export class HistoryFetcher {
   async fetch(id: NoteId): Promise<boolean> {
     const bytesMax = await this.#ports.room.spare('own')
     if (bytesMax <= 0) return false
+    const lackedBy: DeviceId[] = []
     for await (const from of this.#answering.each()) {
       const bytes = await this.#read(from, id, bytesMax)
-      if (bytes !== null && (await this.#ports.history.adopt(id, bytes))) return true
+      if (bytes === 'lacking') lackedBy.push(from)
+      else if (bytes !== null && (await this.#ports.history.adopt(id, bytes))) {
+        this.#lackedBy.delete(id)
+        return true
+      }
     }
+    this.#lackedBy.set(id, lackedBy)
     return false
+  }
+
+  /** For a history that is incomplete after a fetch: says that the rest is lost. Null: another member may still have it. */
+  async lossOf(id: NoteId): Promise<Message | null> {
+    const { otherIds, backupFolders } = this.#ports
+    const isLost = otherIds().every((other) => this.#lackedBy.get(id)?.includes(other))
+    return isLost ? versionsLost(await backupFolders()) : null
   }
 
   #logFailure(error: unknown): void {
@@ -120,8 +142,12 @@ export class HistoryFetcher {
     }
   }
 
-  /** Downloads a history file in chunks. Resolves to null if the member lacks it, or its response is missing, invalid or too large. */
-  async #read(from: DeviceId, id: NoteId, bytesMax: number): Promise<Uint8Array | null> {
+  /** Downloads a history file in chunks. Resolves to null if the member's response is missing, invalid or too large. */
+  async #read(
+    from: DeviceId,
+    id: NoteId,
+    bytesMax: number,
+  ): Promise<Uint8Array | 'lacking' | null> {
     const chunks: Buffer[] = []
     for (let received = 0; ;) {
       const response = await this.#answering.request(
@@ -131,8 +157,9 @@ export class HistoryFetcher {
         chunkTimeoutMs,
       )
       const parsed = response.ok ? responseSchema.safeParse(response.value) : null
-      if (parsed?.success !== true || parsed.data === null || parsed.data.size > bytesMax)
-        return null
+      if (parsed?.success !== true) return null
+      if (parsed.data === null) return 'lacking'
+      if (parsed.data.size > bytesMax) return null
       const chunk = Buffer.from(parsed.data.bytes, 'base64')
       chunks.push(chunk)
       received += chunk.length

@@ -4,7 +4,7 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
-import { userError } from '../../../src-shared/i18n/fields.ts'
+import { textField, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type {
   ConflictExcerpt,
@@ -43,6 +43,7 @@ import {
 } from '../../storage/history-files/note-history.ts'
 import { carriedConflictsOf } from './carried-conflicts.ts'
 import type { HistoryFetcher } from './history-fetcher.ts'
+import { versionUnavailable } from './lost-versions.ts'
 import { walkSliceMs } from './past-texts.ts'
 import { withPendingVersions } from './pending-versions.ts'
 import { type ReviewedHistory, withMerges } from './recorded-merges.ts'
@@ -96,7 +97,7 @@ export interface HistoryViewPorts {
   note(id: NoteId): Promise<Note | undefined>
   readonly documents: Documents
   readonly history: History
-  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
+  readonly fetcher: Pick<HistoryFetcher, 'fetch' | 'lossOf'>
   readonly offload: Offload
   readonly clock: Pick<Clock, 'now' | 'after'>
   readonly isGuest: boolean
@@ -126,7 +127,9 @@ export class HistoryView {
     const hasMore = all.length > versions.length && last !== undefined
     const { isComplete } = history
     const cursor = hasMore ? String(last.rev) : null
-    return ok({ versions, cursor, isComplete, kept: retainedOf(history) })
+    const loss = isComplete ? null : await this.#ports.fetcher.lossOf(id)
+    const page = { versions, cursor, isComplete, kept: retainedOf(history) }
+    return ok(loss === null ? page : { ...page, ...textField('loss', loss) })
   }
 
   async version(
@@ -142,7 +145,8 @@ export class HistoryView {
     const version =
       found.value.known.get(rev)?.version ??
       this.#undated(found.value).find((each) => each.rev === rev)
-    if (text === null || version === undefined) return fail(versionUnavailable)
+    if (text === null || version === undefined)
+      return fail(await versionUnavailable(this.#ports.fetcher, id))
     const hashed = await this.#hashed(text, option)
     return hashed.ok ? ok({ ...version, text, ...hashed.value }) : hashed
   }
@@ -169,7 +173,8 @@ export class HistoryView {
     const history = found.value
     const before = textAt(history, from)
     const changes = changesBetween(history, from, to)
-    if (before === null || changes === null) return fail(versionUnavailable)
+    if (before === null || changes === null)
+      return fail(await versionUnavailable(this.#ports.fetcher, id))
     const hashed = await this.#hashed(spliceAll(before, changes), option)
     return hashed.ok ? ok({ from, to, history, before, changes, ...hashed.value }) : hashed
   }
@@ -388,12 +393,5 @@ const reviewFirst: ApiError = userError(
   message(
     'history.conflict-first',
     'A conflict in this note needs these versions. Review the conflict first.',
-  ),
-)
-export const versionUnavailable: ApiError = userError(
-  'not-now',
-  message(
-    'history.offline',
-    'This version is only on another device, which is offline. Try again when it is back.',
   ),
 )

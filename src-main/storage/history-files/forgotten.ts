@@ -17,11 +17,11 @@ import { after, beginning, type Walk } from './walk.ts'
 /** Enough bytes to hold a file's first frame, if that is a `start` or `gap` frame. */
 export const firstFrameBytes = 512
 
-/** Whether a file that starts with `bytes` holds no version before `historyStart`. An unreadable file holds none. */
+/** Whether a file that starts with `bytes` holds no version before `historyStart`. A damaged one may hold any. */
 export function beginsAt(bytes: Uint8Array, historyStart: HistoryStart): boolean {
-  if (versionIn(bytes) === null) return true
+  if (versionIn(bytes) === null) return false
   const read = readFrame(bytes, headerBytes)
-  if (read.kind !== 'frame') return read.kind === 'torn'
+  if (read.kind !== 'frame') return false
   const { frame } = read
   return frame.kind === 'start'
     ? frame.rev >= historyStart.rev - 1
@@ -59,7 +59,7 @@ export function without(
     if (next.rev >= historyStart.rev) {
       const rest = frames.slice(at + 1)
       if (frame.kind !== 'step' || !raisesRev(frame.command)) return [frame, ...rest]
-      const text = textAt(historyOf(note, [gapAt(walk), frame, ...rest]), historyStart.rev)
+      const text = textAt(historyOf(everyVersionOf(note), frames), historyStart.rev)
       if (text === null || textHash(text) !== historyStart.text) return [gapAt(next), ...rest]
       const later = rest.filter((each) => each.kind !== 'text' || each.rev !== historyStart.rev)
       return [...beginningWith(walk, frame, text), ...later]
@@ -67,6 +67,11 @@ export function without(
     walk = next
   }
   return []
+}
+
+/** The first kept text may have to be built up from older ones, if a gap follows it. */
+function everyVersionOf({ historyStart: _, ...note }: Note): Note {
+  return note
 }
 
 function gapAt({ rev, index, chain }: HistoryMark): HistoryFrame {

@@ -2,7 +2,7 @@ import { concatBytes } from '../../../src-shared/basics/bytes.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { noOffload, offloadFor } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'
-import { readIfThere } from '../disk/durable.ts'
+import { readIfThere, readWhole } from '../disk/durable.ts'
 import {
   encodeFrames,
   encodeHeader,
@@ -22,7 +22,7 @@ export const firstReadBytes = 16 * 1024
 export interface FileState {
   /** Null if the note has no file. */
   readonly name: string | null
-  /** Length of the valid prefix. The next write truncates the rest. */
+  /** Length of the valid prefix. The file is repaired before the next write if it has more. */
   readonly size: number
   readonly isTorn: boolean
   readonly walk: Walk
@@ -43,6 +43,11 @@ export function partName(dir: string, id: NoteId): string {
   return `${dir}/${id}.part`
 }
 
+/** The copies of damaged files, which stay until the user deletes them. */
+export function damagedDirIn(dir: string): string {
+  return `${dir}/aside`
+}
+
 export function noteIdIn(name: string): NoteId {
   return name.slice(0, name.lastIndexOf('.'))
 }
@@ -60,8 +65,9 @@ export async function readHistory(
   const head = await readIfThere(disk, name, 0, firstReadBytes)
   if (head === null) return readHistory(disk, others, onFrame, offload, isHashed)
   const version = versionIn(head)
-  if (version !== null && version > formatVersion) throw new NewerHistory(name)
-  if (version === null) return { name, size: 0, isTorn: true, walk: beginning }
+  const isNewer = version !== null && version > formatVersion
+  if (isNewer && !(await isVersionFlipped(disk, name, version))) throw new NewerHistory(name)
+  if (version === null || isNewer) return { name, size: 0, isTorn: true, walk: beginning }
   let bytes = head.subarray(headerBytes)
   let walk = beginning
   let size = headerBytes
@@ -77,6 +83,13 @@ export async function readHistory(
     requested = Math.max(chunkBytes, chunk.next)
     bytes = await disk.read(name, size, size + requested)
   }
+}
+
+/** No checksum covers the version. It is damaged if it is one bit off, and all frames are those of this version. */
+async function isVersionFlipped(disk: Disk, name: string, version: number): Promise<boolean> {
+  if (!Number.isInteger(Math.log2(version ^ formatVersion))) return false
+  const body = (await readWhole(disk, name)).subarray(headerBytes)
+  return body.length > 0 && walkFrames(beginning, body, false).length === body.length
 }
 
 export function encodeFile(frames: readonly HistoryFrame[]): Uint8Array {

@@ -1,14 +1,18 @@
 import { z } from 'zod'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import { concatBytes } from '../../../src-shared/basics/bytes.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
-import type { Offload } from '../../logic/scheduling/offload.ts'
+import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
+import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import type { Disk } from '../disk/disk.ts'
 import {
   ifThere,
   makeDurableDir,
   readIfThere,
+  readWhole,
   removeIfThere,
+  replaceFile,
   syncDirOrFail,
   syncOrFail,
   temporarySuffix,
@@ -17,9 +21,10 @@ import {
 } from '../disk/durable.ts'
 import { encodeJsonFile, type JsonFile, memberOf, readJsonFileOrNull } from '../disk/json-file.ts'
 import { beginsAt, firstFrameBytes } from './forgotten.ts'
-import { encodeHeader, frameBytesMax, type HistoryFrame } from './frames.ts'
+import { encodeHeader, type HistoryFrame, headerBytes } from './frames.ts'
 import {
   completeName,
+  damagedDirIn,
   encodeFile,
   type FileState,
   noFile,
@@ -27,6 +32,7 @@ import {
   partName,
   readHistory,
 } from './history-file.ts'
+import { type Salvaged, salvageFrames } from './salvage.ts'
 import type { Walk } from './walk.ts'
 
 /** `mark.json`: only a hint, written without fsync. It is trusted until a note's next command does not continue its file's chain. */
@@ -36,6 +42,9 @@ const markFiles: JsonFile<{ readonly index: number }> = {
   isCache: true,
   schema: z.object({ index: z.int().min(0) }),
 }
+
+/** Of a hash in a file's name. An encrypted folder hides exactly this many. */
+const hashDigits = 32
 
 /** Reads and writes the history directory, and caches the state of its files. One caller at a time. */
 export class HistoryFiles {
@@ -73,24 +82,39 @@ export class HistoryFiles {
     return this.#listed.has(id) ? this.#scan(id, () => undefined) : noFile
   }
 
-  /** The sound frames of the note's file, and the state after them. */
+  /** The intact frames of the note's file, also behind a damaged place, and the state after them. */
   async readAll(id: NoteId): Promise<{ frames: readonly HistoryFrame[]; walk: Walk }> {
     const frames: HistoryFrame[] = []
-    const { walk } = await this.#scan(id, (frame) => frames.push(frame))
-    return { frames, walk }
+    const state = await this.#scan(id, (frame) => frames.push(frame))
+    if (!state.isTorn) return { frames, walk: state.walk }
+    const { sound, later, walk } = await this.#salvage(id, state)
+    return { frames: [...sound, ...later], walk }
   }
 
   /** The same frames, without the hashing that the state needs. */
   async readFrames(id: NoteId): Promise<readonly HistoryFrame[]> {
     const frames: HistoryFrame[] = []
-    await readHistory(
+    const state = await readHistory(
       this.#disk,
       this.#namesOf(id),
       (frame) => frames.push(frame),
       this.#offload,
       false,
     )
-    return frames
+    if (!state.isTorn) return frames
+    const { sound, later } = await this.#salvage(id, state)
+    return [...sound, ...later]
+  }
+
+  /** For a file that is torn. */
+  async salvage(id: NoteId): Promise<Salvaged> {
+    return this.#salvage(id, await this.state(id))
+  }
+
+  async #salvage(id: NoteId, { name }: FileState): Promise<Salvaged> {
+    assert(name !== null, 'a torn file has a name')
+    const bytes = await readWhole(this.#disk, name)
+    return offloadFor(this.#offload, bytes.length).run(salvageFrames, id, bytes)
   }
 
   async #scan(id: NoteId, onFrame: (frame: HistoryFrame) => void): Promise<FileState> {
@@ -124,6 +148,7 @@ export class HistoryFiles {
     return new Set(names.filter((name) => name.endsWith('.hist')).map(noteIdIn))
   }
 
+  /** A torn file must be repaired first. */
   async append(
     id: NoteId,
     state: FileState,
@@ -139,7 +164,7 @@ export class HistoryFiles {
     this.#listed?.add(id)
     const name = (more.walk.isComplete ? completeName : partName)(this.#dir, id)
     const isNew = state.size === 0
-    if (state.isTorn && state.name !== null) await this.#cut(id, state.name, state.size)
+    assert(!state.isTorn, 'a torn file is repaired before it grows')
     if (state.name !== null && state.name !== name) await this.#disk.rename(state.name, name)
     const head = isNew ? encodeHeader() : new Uint8Array(0)
     this.#files.delete(id) // if the write fails, the file must be scanned again
@@ -152,6 +177,7 @@ export class HistoryFiles {
 
   /** Replaces the whole file atomically. */
   async replace(id: NoteId, frames: readonly HistoryFrame[]): Promise<void> {
+    await this.keepIfDamaged(id)
     await this.#makeDir()
     this.#listed?.add(id)
     const [complete, part] = this.#namesOf(id)
@@ -208,14 +234,36 @@ export class HistoryFiles {
     await writeAll(this.#disk, file.path, 0, encodeJsonFile(file, { index }))
   }
 
-  /** Truncates the file to its valid prefix. The rest is copied to aside/ for the user to inspect. */
-  async #cut(id: NoteId, name: string, size: number): Promise<void> {
-    const behind = await this.#disk.read(name, size, size + frameBytesMax)
-    if (behind.length > 0) {
-      await this.#disk.makeDir(`${this.#dir}/aside`)
-      await writeAll(this.#disk, `${this.#dir}/aside/${id}-${size}`, 0, behind)
-    }
+  /** Truncates a torn file if all behind its valid prefix is the beginning of `next`, which is about to be written again. */
+  async dropUnfinished(id: NoteId, next: Uint8Array): Promise<boolean> {
+    const state = await this.state(id)
+    const { name, size } = state
+    if (name === null) return false
+    const rest = await this.#disk.read(name, size, size + next.length + 1)
+    if (Buffer.compare(rest, next.subarray(0, rest.length)) !== 0) return false
     await this.#disk.truncate(name, size)
+    this.#files.set(id, { ...state, isTorn: false })
+    return true
+  }
+
+  /** [H21] Durable when it resolves. The copy is named by its bytes, so another attempt makes no second one. */
+  async keepIfDamaged(id: NoteId): Promise<void> {
+    const { name, isTorn } = await this.state(id)
+    if (name === null || !isTorn) return
+    const bytes = await readWhole(this.#disk, name)
+    if (bytes.length <= headerBytes) return
+    const hash = sha256Hex(bytes.toString('base64')).slice(0, hashDigits)
+    const dir = damagedDirIn(this.#dir)
+    const copy = `${dir}/${id}-${hash}`
+    await makeDurableDir(this.#disk, dir)
+    if ((await readIfThere(this.#disk, copy, 0, 0)) !== null) return syncDirOrFail(this.#disk, dir)
+    try {
+      await replaceFile(this.#disk, copy, bytes)
+    } catch (error) {
+      // Half a copy must not take the last room of a full disk.
+      await removeIfThere(this.#disk, copy + temporarySuffix).catch(() => undefined)
+      throw error
+    }
   }
 
   async #makeDir(): Promise<void> {

@@ -15,6 +15,8 @@ import { without } from './forgotten.ts'
 import { encodeFrames } from './frames.ts'
 import { NewerHistory } from './history-file.ts'
 import type { HistoryFiles } from './history-files.ts'
+import { repairFile } from './repair.ts'
+import type { LoggedSteps, Repair } from './salvage.ts'
 import { countWithin, following, lengthOf, type WaitingStep } from './waiting-steps.ts'
 
 /** Applied commands are written when none has come for this long, in ms, so that they are batched. */
@@ -42,6 +44,8 @@ export interface HistoryOptions {
   readonly syncMs?: number | undefined
   /** The device that wrote a command. Default: its client. */
   readonly authorOf?: AuthorOf
+  /** For repairing a damaged file. It must not reject. */
+  readonly loggedSteps?: LoggedSteps | undefined
   /** Called on a fatal error. Nothing more is written in this run. */
   failed(error: unknown): void
 }
@@ -85,6 +89,8 @@ export class HistoryWriter {
   #hasFailed = false
   /** The deadline of `close` has passed. */
   #isHurried = false
+  /** Called when a repair has left a gap. */
+  onGap: () => void = () => undefined
 
   constructor(files: HistoryFiles, options: HistoryOptions) {
     this.#files = files
@@ -202,6 +208,14 @@ export class HistoryWriter {
     return this.#lock.run(work)
   }
 
+  /** Call in turn. Repairs the note's file if it is damaged, with its queued steps. `goal` is the note's state after them. */
+  async repair(id: NoteId, goal: Repair['goal']): Promise<void> {
+    if (this.#isStopped) return
+    const steps = [...(this.#waiting.get(id)?.steps ?? [])]
+    const repair = { goal: steps.at(-1)?.after ?? goal, steps }
+    if (await repairFile(this.#files, id, repair, this.#options.loggedSteps)) this.onGap()
+  }
+
   async #writeAll(): Promise<void> {
     if (this.#isStopped) return // an earlier flush has failed; its emptied queue must not be marked as written
     try {
@@ -254,9 +268,14 @@ export class HistoryWriter {
     const offload = this.#options.offload ?? noOffload
     const count = countWithin(steps, turnLengthMax(offload))
     const isPart = count < steps.length
-    const state = await this.#files.state(id).catch(nullIfNewer)
+    let state = await this.#files.state(id).catch(nullIfNewer)
     // A newer app will find the gap, and fetch these steps from another device.
     if (state === null) return this.#dequeue(id)
+    if (state.isTorn) {
+      await this.repair(id, note)
+      state = await this.#files.state(id)
+      if (state.isTorn) return // dropped meanwhile
+    }
     const { frames, walk } = following(state.walk, steps.slice(0, count), note)
     const length = frames.reduce((sum, frame) => sum + lengthOf(frame), 0)
     const bytes = await offloadFor(offload, length).run(encodeFrames, frames)
@@ -275,6 +294,7 @@ export class HistoryWriter {
       // The release that wrote a newer file trims it at its next start.
       const read = await this.#files.readAll(id).catch(nullIfNewer)
       if (read !== null) {
+        await this.#files.keepIfDamaged(id)
         const left = without(read.frames, note, historyStart)
         await (left.length === 0 ? this.#files.remove(id) : this.#files.replace(id, left))
       }

@@ -10,7 +10,7 @@ import type {
 } from '../../../src-shared/notes/replicated/note.ts'
 import type { LogPosition } from '../../logic/replicated/chain.ts'
 import { noOffload } from '../../logic/scheduling/offload.ts'
-import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { type Disk, DiskFailed, nullIfDiskFailed } from '../disk/disk.ts'
 import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
 import { NewerHistory } from './history-file.ts'
 import { HistoryFiles } from './history-files.ts'
@@ -124,12 +124,26 @@ export class History {
     return (await this.frames(id)).flatMap((frame) => (frame.kind === 'step' ? frame.command : []))
   }
 
-  /** The note's file, as far as it is readable. */
+  /** Calls `listener` when a damaged file has been found to lack commands. */
+  onGap(listener: () => void): void {
+    this.#writer.onGap = listener
+  }
+
+  /** The note's file, as far as it is readable. A damaged one is repaired. */
   async frames(id: NoteId): Promise<readonly HistoryFrame[]> {
     await this.flush()
-    return this.#writer.inTurn(() =>
-      this.#files.readAll(id).then(({ frames }) => frames, noFramesIfUnreadable),
-    )
+    return this.#writer.inTurn(() => this.#readAndRepair(id).catch(noFramesIfUnreadable))
+  }
+
+  async #readAndRepair(id: NoteId): Promise<readonly HistoryFrame[]> {
+    const { frames } = await this.#files.readAll(id)
+    const { isTorn, walk } = await this.#files.state(id)
+    const known = this.#known.get(id)
+    // What follows the note's last command may be an interrupted write, which a start is about to repeat.
+    if (!isTorn || known === undefined || known.chain === walk.chain) return frames
+    // A disk that takes no repair can still be read.
+    await this.#writer.repair(id, known).catch(nullIfDiskFailed)
+    return (await this.#files.readAll(id)).frames
   }
 
   /** The same for several notes, whose files are read at the same time. It does not renew what the writer knows of them. */
@@ -148,6 +162,7 @@ export class History {
   ): Promise<{ readonly bytes: Uint8Array; readonly size: number } | null> {
     await this.flush()
     return this.#writer.inTurn(async () => {
+      if ((await this.#files.state(id)).isTorn) await this.#readAndRepair(id)
       const { name, size, walk } = await this.#files.state(id)
       if (this.#writer.isTrimming(id)) return null // the file still holds forgotten versions
       if (name === null || !walk.isComplete || size > fetchedBytesMax) return null

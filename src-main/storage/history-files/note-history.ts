@@ -80,9 +80,13 @@ export function historyOf(
   const authors = new Authors(authorOf)
   let rev = 0
   let isImported = false
+  /** The revisions behind which commands may be missing. */
+  const ends: number[] = []
   for (const frame of frames) {
-    if (frame.kind === 'gap' || frame.kind === 'start') rev = frame.rev
-    else if (frame.kind === 'text') texts.set(frame.rev, frame.body)
+    if (frame.kind === 'gap' || frame.kind === 'start') {
+      ends.push(rev)
+      rev = frame.rev
+    } else if (frame.kind === 'text') texts.set(frame.rev, frame.body)
     else {
       const author = authors.of(frame.command)
       addRecord(records, frame.command, { rev, index: frame.index, deviceId: author.deviceId })
@@ -106,7 +110,25 @@ export function historyOf(
     }
   }
   const history = { note, known, texts, isComplete: false, isImported, ...records, authorOf }
-  return historyWith(history, note)
+  return withTextsAt(historyWith(history, note), [...ends, rev])
+}
+
+/** A version before a gap cannot be undone from a later text, so it is built up from the last earlier one. */
+function withTextsAt(history: NoteHistory, revs: readonly number[]): NoteHistory {
+  if (history.isComplete) return history
+  const texts = new Map(history.texts)
+  for (const rev of revs) {
+    const text = hasTextAt(history, rev) ? null : textFromEarlier(history, rev)
+    if (text !== null) texts.set(rev, text)
+  }
+  return { ...history, texts }
+}
+
+function textFromEarlier(history: NoteHistory, rev: number): string | null {
+  const from = Math.max(0, ...[...history.texts.keys()].filter((each) => each < rev))
+  const text = history.texts.get(from)
+  const changes = changesBetween(history, from, rev)
+  return text === undefined || changes === null ? null : spliceAll(text, changes)
 }
 
 /** What a history tells of the commands that make no version. */

@@ -23,11 +23,11 @@ export function countWithin(steps: readonly WaitingStep[], lengthMax: number): n
   return over < 0 ? steps.length : Math.max(1, over)
 }
 
-/** Returns the frames to append for the steps that the file lacks, and the file's state after them. */
+/** Returns the frames to append for the steps that the file lacks, and the file's state after them. Without `note`, they have no full text. */
 export function following(
   start: Walk,
   steps: readonly WaitingStep[],
-  note: Note,
+  note: Note | null,
 ): { readonly frames: readonly HistoryFrame[]; readonly walk: Walk } {
   const frames: HistoryFrame[] = []
   let walk = start
@@ -44,7 +44,7 @@ export function following(
     add(each.step)
     if (walk.chain !== each.after.chain) add({ kind: 'gap', ...each.after })
   }
-  if (walk.changesSinceText >= checkpointChanges && walk.rev === note.rev) {
+  if (note !== null && walk.changesSinceText >= checkpointChanges && walk.rev === note.rev) {
     add({ kind: 'text', rev: note.rev, body: note.body })
   }
   return { frames, walk }

@@ -93,7 +93,7 @@ export function DeletedTextDialog({ query, onSearch, onShow, onClose }: DeletedT
           })}
         </ul>
         {progress?.isComplete === false ? (
-          <p>{t('Older versions are on devices that are offline.')}</p>
+          <p>{t('Some versions aren’t on this device, and weren’t searched.')}</p>
         ) : null}
       </div>
     </Dialog>

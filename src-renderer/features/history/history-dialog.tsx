@@ -51,7 +51,8 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const bridge = useBridge()
   const notices = useNotices()
   const { sessions } = useWorkspace()
-  const { versions, hasPending, isComplete, kept, cursor, problem, loadMore } = useVersions(note)
+  const { versions, hasPending, isComplete, loss, kept, cursor, problem, loadMore } =
+    useVersions(note)
   const currentRev = hasPending ? (versions?.[0]?.rev ?? null) : note.rev
   const versionGroups = useMemo(() => groupVersions(versions ?? []), [versions])
   const nameOf = (device: string): string | null =>
@@ -127,7 +128,9 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
               </Button>
             )}
             {isAllListed ? null : (
-              <p className="history-hint">{t('Older versions are on devices that are offline.')}</p>
+              <p className="history-hint">
+                {loss ?? t('Older versions are on devices that are offline.')}
+              </p>
             )}
           </div>
           <div className="history-text">
@@ -152,7 +155,9 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           {/* Only a member of the group can delete versions, and has them all. */}
           {bridge.shell === 'phone' ? null : (
             <>
-              <p className="history-retention">{retentionSentence(kept, hasPending)}</p>
+              <p className="history-retention">
+                {loss === null ? retentionSentence(kept, hasPending) : null}
+              </p>
               <Button
                 variant="quiet"
                 blocked={forgetDisabledReason(version, kept, readOnlyReason)}

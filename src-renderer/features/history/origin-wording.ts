@@ -21,7 +21,7 @@ export function deviceAndTime(
 export function originSentence({ kind, version, isCarried }: TextOrigin, nameOf: NameOf): string {
   if (isCarried) return t('Added while too few devices were online, and not safe yet')
   if (kind === 'pending') return t('Added on this device, and not synced yet')
-  if (version === null) return t('From an older version, which is on a device that is offline')
+  if (version === null) return t('From an older version, which isn’t on this device')
   const { device, time } = deviceAndTime(version, nameOf)
   if (kind === 'older') return t('Already there on {time}. Older versions were deleted.', { time })
   if (kind === 'imported') return t('Imported on {device}, {time}', { device, time })

@@ -3,7 +3,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query'
 import { useEffect, useMemo } from 'react'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { errorText } from '../../../src-shared/i18n/fields.ts'
+import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { NoteVersion, VersionWithText } from '../../../src-shared/ipc/history.ts'
@@ -47,10 +47,12 @@ export function useVersions({ id, rev, pending, updatedAt }: NoteSummary) {
   useEffect(() => {
     if (isDue) void refetch()
   }, [isDue, data, refetch])
-  const { cursor = null, isComplete = true, kept = null } = data?.pages.at(-1) ?? {}
+  const last = data?.pages.at(-1)
+  const { cursor = null, isComplete = true, kept = null } = last ?? {}
+  const loss = (last && fieldText(last, 'loss')) ?? null
   const loadMore = () => void fetchNextPage({ cancelRefetch: false })
   const problem = error?.message ?? null
-  return { versions, hasPending, cursor, isComplete, kept, problem, loadMore }
+  return { versions, hasPending, cursor, isComplete, loss, kept, problem, loadMore }
 }
 
 /** `listed` is a version of the list, at or next to `rev`. Its time changes when the numbers shift. */

@@ -151,15 +151,18 @@ test('a damaged note file is rebuilt, a damaged outbox is not', async () => {
   expect(await findingsOf(third)).toEqual({ verdict: 'repairable', files: [log] })
 })
 
-test('a history file with an unreadable end is reported as repairable, and affects no other finding', async () => {
+test('a history file with an unreadable end is repairable if the log has its versions, and else damaged', async () => {
   const disk = await used()
-  const name = `history/${noteId(1)}.hist`
+  const name = `history/${noteId(3)}.hist`
   disk.tamper(name, encodeHeader())
   expect((await findingsOf(disk)).verdict).toBe('sound')
   disk.tamper(name, Buffer.concat([encodeHeader(), bytes('half a frame')]))
   expect(await findingsOf(disk)).toEqual({ verdict: 'repairable', files: [name] })
   const { findings } = await checkUp(disk)
   expect(findings.find(({ file }) => file === name)?.offset).toBe(headerBytes)
+  const inSnapshot = disk.copy()
+  inSnapshot.tamper(`history/${noteId(1)}.hist`, Buffer.concat([encodeHeader(), bytes('half')]))
+  expect((await findingsOf(inSnapshot)).verdict).toBe('damaged')
   const newer = Buffer.from(encodeHeader())
   newer[headerBytes - 1] = formatVersion + 1
   disk.tamper(name, newer)

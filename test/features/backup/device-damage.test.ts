@@ -10,11 +10,11 @@ import { freeze } from '../../../src-main/logic/replicated/state.ts'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { systemClock } from '../../../src-main/storage/host/system-clock.ts'
 import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
-import { applied, Household, textOf, value, wait } from '../../app/support/devices.ts'
+import { applied, errorOf, Household, textOf, value, wait } from '../../app/support/devices.ts'
 import { at, EvictionBench } from '../../app/support/eviction.ts'
 import { backupsOn, versionsOf } from '../../app/support/operations.ts'
 import { noteId } from '../../storage/store/examples.ts'
-import { filesIn, fill, soup } from './support.ts'
+import { cheap, filesIn, fill, passphrase, soup } from './support.ts'
 
 let house = new Household()
 afterEach(async () => {
@@ -85,3 +85,17 @@ test('a text that no file has any more, and an attachment on a bad sector, are l
   })
   expect(bench.failures).toEqual([])
 })
+
+test.each([undefined, passphrase])(
+  'Verify names a damaged attachment by its name',
+  async (secret) => {
+    const device = await house.start('Laptop', undefined, cheap)
+    await fill(device)
+    const { path } = value(await backupsOn(device).create(await house.newDir(), secret))
+    const [stored] = filesIn(join(path, '../files'))
+    writeFileSync(stored, flipped(readFileSync(stored)))
+    expect(errorOf(await backupsOn(device).verify(path)).message).toBe(
+      'The backup is damaged: the attachment “pond.png” is missing or doesn’t match its checksum.',
+    )
+  },
+)

@@ -43,7 +43,17 @@ function members(histories: Record<string, ReturnType<typeof openHistory>>) {
         return response.ok ? response : fail({ kind: 'rejected', error: response.error })
       },
     })
-    const fetcher = new HistoryFetcher({ history, clock, log, peers, room })
+    const otherIds = () => [...all.keys()].filter((other) => other !== id)
+    const backupFolders = async () => ['/mnt/usb']
+    const fetcher = new HistoryFetcher({
+      history,
+      clock,
+      log,
+      peers,
+      room,
+      otherIds,
+      backupFolders,
+    })
     all.set(id, { fetcher, peers, history, advance: (ms) => clock.advance(ms) })
   }
   const member = (id: string): Member => all.get(id) as Member
@@ -56,6 +66,19 @@ function withHistory(body = 'one'): { author: Author; holder: ReturnType<typeof 
   for (let n = 0; n < 5; n++) author.edit(0, 0, `${n} `, holder.history)
   return { author, holder }
 }
+
+test('versions count as lost only when every other member has said that it lacks them', async () => {
+  const { author } = withHistory()
+  const lacking = () => openHistory(new LyingDisk(), [author.note])
+  const { member, offline } = members({ a: lacking(), b: lacking(), c: lacking() })
+  const { fetcher } = member('a')
+  offline.add('c')
+  await fetcher.fetch(noteId)
+  expect(await fetcher.lossOf(noteId)).toBeNull()
+  offline.clear()
+  await fetcher.fetch(noteId)
+  expect((await fetcher.lossOf(noteId))?.text).toContain('An earlier backup in /mnt/usb')
+})
 
 async function settle(): Promise<void> {
   for (let n = 0; n < 5; n++) await turns()

@@ -1,6 +1,7 @@
 import { applyNote } from '../../../src-main/logic/replicated/apply.ts'
 import { loadedNote, type NotesState, newState } from '../../../src-main/logic/replicated/state.ts'
 import { noOffload } from '../../../src-main/logic/scheduling/offload.ts'
+import type { Disk } from '../../../src-main/storage/disk/disk.ts'
 import { History } from '../../../src-main/storage/history-files/history.ts'
 import { completeName, readHistory } from '../../../src-main/storage/history-files/history-file.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
@@ -9,7 +10,6 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import { at, create, noteId, one } from '../../logic/replicated/commands.ts'
 import { ManualClock } from '../../network/transport/manual-clock.ts'
-import type { LyingDisk } from '../../support/lying-disk.ts'
 
 export { completeName, noteId, readHistory }
 
@@ -101,7 +101,7 @@ class TurningClock extends ManualClock {
   }
 }
 
-export function openHistory(disk: LyingDisk, notes: Iterable<Note> = [], offload = noOffload) {
+export function openHistory(disk: Disk, notes: Iterable<Note> = [], offload = noOffload) {
   const failures: unknown[] = []
   const clock = new TurningClock()
   const history = new History(disk, {

@@ -83,6 +83,10 @@ export const copyKinds: Readonly<Record<CopyKind, CopyFacts>> = {
     title: message('copy.damaged-notes', 'Unreadable files of notes'),
     mayBeOnlyCopy: false,
   },
+  'damaged-history': {
+    title: message('copy.damaged-history', 'Damaged version histories'),
+    mayBeOnlyCopy: true,
+  },
   'damaged-attachments': {
     title: message('copy.damaged-attachments', 'Damaged attachments'),
     mayBeOnlyCopy: true,

@@ -78,6 +78,8 @@ async function examine(disk: Disk, isRepair: boolean): Promise<CheckReport> {
     ({ severity, file }) => severity === 'repairable' && /^(wal|snap)\//.test(file),
   )
   if (isRepair && isInJournal) return repair(disk, report)
+  if (findings.every(({ severity, advice }) => severity === 'note' || advice !== null))
+    return report
   const advice = `The next start repairs it automatically${isInJournal ? ', or use --repair' : ''}.`
   return { ...report, lines: [...lines, advice] }
 }

@@ -87,6 +87,7 @@ export const historyOperations = [
       versions: z.array(noteVersion),
       cursor: stringOrNull,
       complete: boolean,
+      loss: string.optional(),
       retention: string,
       kept: retainedHistory,
     })),

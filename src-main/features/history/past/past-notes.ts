@@ -27,14 +27,15 @@ import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { isPurging } from '../../../logic/edits/document.ts'
 import { oldestShownRev } from '../forgotten-versions.ts'
 import type { HistoryFetcher } from '../history-fetcher.ts'
-import { versionDeleted, versionUnavailable } from '../history-view.ts'
+import { versionDeleted } from '../history-view.ts'
+import { versionUnavailable } from '../lost-versions.ts'
 import { type Collection, type TimelinePorts, Timelines, type When } from './timelines.ts'
 import { type FactsPorts, VersionFacts } from './version-facts.ts'
 
 export interface PastPorts extends TimelinePorts, FactsPorts {
   readonly documents: Pick<Documents, 'get' | 'pending' | 'withPending' | 'pendingCreations'>
   readonly texts: Pick<TextEviction, 'wholeIfReadable'>
-  readonly fetcher: Pick<HistoryFetcher, 'fetch'>
+  readonly fetcher: Pick<HistoryFetcher, 'fetch' | 'lossOf'>
   readonly view: Pick<NotesView, 'summary' | 'searchIndex'>
   /** Waits for what today's index needs to answer this query. */
   prepareSearch(query: string): Promise<unknown> | null
@@ -150,7 +151,8 @@ export class PastNotes {
     const [row] = await this.rowsOf([state])
     if (row === undefined) return fail(noSuchNote)
     if (row.history === 'deleted') return fail(versionDeleted)
-    return text === null ? fail(versionUnavailable) : ok({ moment, row, text })
+    if (text === null) return fail(await versionUnavailable(this.ports.fetcher, id))
+    return ok({ moment, row, text })
   }
 
   async #stateOf(

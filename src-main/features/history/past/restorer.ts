@@ -29,7 +29,8 @@ import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { isEditedByOthers } from '../current-text.ts'
 import { oldestShownRev } from '../forgotten-versions.ts'
-import { versionDeleted, versionUnavailable } from '../history-view.ts'
+import { versionDeleted } from '../history-view.ts'
+import { versionUnavailable } from '../lost-versions.ts'
 import {
   type ChangePorts,
   hasPendingText,
@@ -164,8 +165,9 @@ export class Restorer {
   ): Promise<NoteOutcome> {
     const error = missingPastError(change)
     if (error !== null) return fail(error)
+    if (target === null && change.kind === 'deleted') return fail(versionDeleted)
     if (target === null)
-      return fail(change.kind === 'deleted' ? versionDeleted : versionUnavailable)
+      return fail(await versionUnavailable(this.#ports.past().ports.fetcher, change.id))
     const { text } = target
     const replace = restorationEdit(this.#ports.offload, text ?? '')
     const editText: Edit = (document, at) => {

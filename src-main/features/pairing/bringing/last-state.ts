@@ -1,15 +1,12 @@
 /** Captures all that a device holds of its old group, for recovering that group or joining another [E10]. */
-import { assert } from '../../../../src-shared/basics/assert.ts'
 import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../../src-shared/files/file.ts'
 import type { Replacement } from '../../../../src-shared/files/replacing.ts'
-import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { Addition } from '../../../core/attachments/carried/addition.ts'
 import type { FileChange } from '../../../core/attachments/changes/change.ts'
 import type { RenameEntry } from '../../../core/notes/renaming/rename-job.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
-import { applyEntry } from '../../../logic/replicated/apply-entry.ts'
 import type { LogPosition } from '../../../logic/replicated/chain.ts'
 import { touchedAt } from '../../../logic/replicated/purging.ts'
 import {
@@ -66,7 +63,8 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
   const lastIndexes = new Map(Array.from(state.notes, ([id, note]) => [id, touchedAt(note)]))
   const tail = new LogTail(state.notes.values())
   const isWhole =
-    !machine.isWaiting && (!isToLogEnd || applyRest(state, tail, replica.logAfter(committedIndex)))
+    !machine.isWaiting &&
+    (!isToLogEnd || replica.logAfter(committedIndex).every((entry) => tail.apply(state, entry)))
   // Drop incomplete multi-entry commands: their remaining parts will never arrive.
   for (const client of [...state.series.keys()]) putSeries(state, client, null)
   return {
@@ -89,27 +87,6 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
       return [...applied, ...tail.steps(id)]
     },
   }
-}
-
-/** Skips configuration changes. Returns false at an entry from a newer version, because later entries may depend on it. */
-function applyRest(
-  state: NotesState,
-  tail: LogTail,
-  entries: ReturnType<Replica['logAfter']>,
-): boolean {
-  for (const { type, data, index, term } of entries) {
-    if (type !== 'EntryNormal') continue
-    const applied = applyEntry(state, data, { index, term })
-    assert(applied.kind !== 'evicted', 'all texts were loaded')
-    if (applied.kind === 'newer') return false
-    if (applied.kind === 'note') tail.add(applied, { index, term })
-    for (const step of applied.kind === 'bundle' ? applied.steps() : []) tail.add(step, step.at)
-    for (const { command, note } of applied.kind === 'rename' ? applied.moved : []) {
-      const result = { kind: 'applied', rev: note.rev, index } as const
-      tail.add({ command, note, result, change: null }, { index, term })
-    }
-  }
-  return true
 }
 
 /** The pending edits, without those that the log's tail has already applied to `state`. */

@@ -1,0 +1,35 @@
+/** [H21] Repairs a note's file before anything is appended to it. */
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { encodeFrames } from './frames.ts'
+import { encodeFile, type FileState } from './history-file.ts'
+import type { HistoryFiles } from './history-files.ts'
+import { type LoggedSteps, type Repair, repairedFrames, withLoggedSteps } from './salvage.ts'
+import { following } from './waiting-steps.ts'
+
+/** Does nothing to a sound file. Returns whether it was damaged, and now lacks commands. Rejects as the disk does. */
+export async function repairFile(
+  files: HistoryFiles,
+  id: NoteId,
+  repair: Repair,
+  loggedSteps?: LoggedSteps,
+): Promise<boolean> {
+  const state = await files.state(id)
+  if (!state.isTorn || (await files.dropUnfinished(id, nextBytes(state, repair)))) return false
+  const salvaged = await files.salvage(id)
+  // A start is still replaying the log, which will bring the commands.
+  if (repair.steps.length === 0 && salvaged.walk.index > repair.goal.index) return false
+  // First, so that a full disk costs no reading of the log.
+  await files.keepIfDamaged(id)
+  let frames = repairedFrames(salvaged, repair)
+  const hasGap = (): boolean => frames.some(({ kind }) => kind === 'gap')
+  if (hasGap() && loggedSteps !== undefined)
+    frames = repairedFrames(salvaged, withLoggedSteps(repair, await loggedSteps(id)))
+  await files.replace(id, frames)
+  return hasGap()
+}
+
+/** What a write that was interrupted behind the valid prefix was about to store. */
+function nextBytes({ size, walk }: FileState, { steps }: Repair): Uint8Array {
+  const next = following(walk, steps, null).frames.slice(0, 1)
+  return size === 0 ? encodeFile(next) : encodeFrames(next)
+}
