@@ -54,6 +54,8 @@ export const backupStatus = namedObject('BackupStatus', () => ({
   /** Why the last attempt failed; null: it succeeded. */
   error: stringOrNull,
   errorI18n: translation,
+  /** Present if it failed because this device’s backups are missing from this folder. */
+  missingIn: string.optional(),
   isOverdue: boolean,
   /** New backups are encrypted. */
   isEncrypted: boolean,

@@ -246,7 +246,7 @@ test('a damaged, encrypted backup is restored by --restore and by the API, with 
 test.each([
   ['a relative path', 'backups', 400, 'full path'],
   ['the data directory', join(root, 'Laptop/wal'), 409, 'outside'],
-  ['a file', import.meta.filename, 409, 'can’t be used'],
+  ['a file', import.meta.filename, 409, 'is a file, not a folder'],
 ])('%s is rejected as a backup folder', async (_, given, status, reason) => {
   const response = await laptop.call('POST', '/v1/backups', { folder: given })
   expect([response.status, response.body.detail]).toEqual([status, expect.stringContaining(reason)])

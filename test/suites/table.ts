@@ -513,6 +513,7 @@ const sweep = [
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',
   'features/upgrade/pending-files.test.ts',
+  'features/backup/unplugged.test.ts',
   'features/history/damaged.test.ts',
   'storage/history-files/damage.test.ts',
   'features/attachment-text/cache.test.ts',

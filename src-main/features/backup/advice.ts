@@ -40,3 +40,13 @@ export function withAdvice(refusal: Refusal): ApiError {
     )
   return userError(kind, sentences(causeOf(refusal), ...advice))
 }
+
+/** Likewise, for a folder from which this device's backups are missing. */
+export function withStartAdvice(error: ApiError): ApiError {
+  if (error.kind !== 'to-confirm') return error
+  const advice = message(
+    'backup.advice-start-new',
+    'To start new backups there, add --start-new, or set “startNew” to true in the API.',
+  )
+  return userError(error.kind, sentences(causeOf(error), advice))
+}

@@ -18,12 +18,13 @@ import type { Log } from '../../consensus/replica/ports.ts'
 import type { Vault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { type BackupKeys, DeviceKeys } from './device-keys.ts'
-import { BackupError, PassphraseError, toBackupError } from './errors.ts'
+import { BackupError, PassphraseError, setMissing, toBackupError } from './errors.ts'
 import {
   backupAt,
   backupsIn,
   type FoundBackup,
   infoOf,
+  type NewSetRule,
   prepareFolder,
   prune,
   setOf,
@@ -79,6 +80,10 @@ export interface BackupsPorts {
   ended?(error: Text | null): void
 }
 
+interface Creation extends Pick<NewSetRule, 'startNew'> {
+  readonly passphrase?: string | undefined
+}
+
 /** Its calls reject with `BackupError`. */
 export class Backups {
   readonly #ports: BackupsPorts
@@ -123,17 +128,25 @@ export class Backups {
     const isOverdue = schedule !== null && this.#msSince(scheduledAt ?? schedule.since) > overdueMs
     const untidy =
       this.#untidy.get(this.#settings.folders[0] ?? '') ?? this.#untidy.get(schedule?.folder ?? '')
+    const missingIn = this.#usedFolders.find((folder) => error === setMissing(folder).text)
+    const cause = missingIn === undefined ? this.#error : setMissing(missingIn)
     return {
       folder: schedule?.folder ?? null,
       lastFolder: this.#settings.folders[0] ?? null,
       isRunning: this.#running > 0,
       verifiedAt,
-      ...textField('error', error === englishOf(this.#error) ? this.#error : error),
+      ...textField('error', error === englishOf(cause) ? cause : error),
+      ...(missingIn !== undefined && { missingIn }),
       isOverdue,
       isEncrypted,
       ...textField('warning', isEncrypted && plainBackups > 0 ? plainWarning(plainBackups) : null),
       ...(untidy === undefined ? {} : textField('cleanupError', untidy)),
     }
+  }
+
+  get #usedFolders(): readonly string[] {
+    const { folders, schedule } = this.#settings
+    return schedule === null ? folders : [schedule.folder, ...folders]
   }
 
   /** Null: all folders that this device has used. */
@@ -147,9 +160,9 @@ export class Backups {
   }
 
   /** A passphrase turns encryption on. If it is on, the passphrase must be the present one, and no vault is needed. */
-  async create(given: string, passphrase?: string): Promise<BackupInfo> {
+  async create(given: string, { passphrase, startNew }: Creation = {}): Promise<BackupInfo> {
     await this.#loadForChange()
-    const folder = await prepareFolder(given, this.#ports)
+    const folder = await this.#prepare(given, startNew)
     if (passphrase === undefined) return this.#backUp(folder, false)
     const keys = await this.#inTurn(() =>
       this.#settings.isEncrypted ? this.keys.openWith(passphrase) : this.#encrypt(passphrase),
@@ -171,12 +184,13 @@ export class Backups {
   }
 
   /** Null turns the daily backup off. The first one starts at once. */
-  async schedule(given: string | null): Promise<BackupStatus> {
+  async schedule(given: string | null, startNew?: boolean): Promise<BackupStatus> {
     await this.#loadForChange()
-    const folder = given === null ? null : await prepareFolder(given, this.#ports)
-    if (folder === this.status.folder && folder !== null) return this.status
-    const schedule = folder === null ? null : { folder, since: this.#ports.clock.wall() }
-    await this.#inTurn(() => this.#save({ schedule, scheduledAt: null, error: null }))
+    const folder = given === null ? null : await this.#prepare(given, startNew)
+    if (folder !== this.status.folder || folder === null) {
+      const schedule = folder === null ? null : { folder, since: this.#ports.clock.wall() }
+      await this.#inTurn(() => this.#save({ schedule, scheduledAt: null, error: null }))
+    }
     this.#check()
     return this.status
   }
@@ -196,6 +210,10 @@ export class Backups {
       await this.#save({ failed: others })
       return this.#infoOf(await backupAt(path, keys?.cipher ?? null))
     })
+  }
+
+  #prepare(given: string, startNew: boolean | undefined): Promise<string> {
+    return prepareFolder(given, this.#ports, { used: this.#usedFolders, startNew })
   }
 
   /** Once. A request may come before `start`, while the device still reads its log. */

@@ -7,7 +7,7 @@ import {
   TextError,
   userError,
 } from '../../../src-shared/i18n/fields.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { describeMissing } from '../../../src-shared/ipc/backup-missing.ts'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
@@ -70,6 +70,25 @@ export class PartlyDamaged extends BackupError {
   }
 }
 
+export function setMissing(folder: string): Message {
+  return message(
+    'backup.set-missing',
+    'This device’s backups are missing from {folder}, so no backup was made. Is its disk connected?',
+    { folder },
+  )
+}
+
+/** This device has backed up to the folder before, and its set is not there. */
+export class SetMissing extends BackupError {
+  constructor(folder: string) {
+    super(setMissing(folder))
+  }
+}
+
+export function notAFolder(path: string): Message {
+  return message('backup.not-a-folder', '{path} is a file, not a folder of backups.', { path })
+}
+
 const passphraseMessages = {
   needed: message('backup.passphrase-needed', 'This backup is encrypted and needs its passphrase.'),
   wrong: message('backup.passphrase-wrong', 'Wrong passphrase.'),
@@ -93,6 +112,7 @@ export class PassphraseError extends BackupError {
 }
 
 export function apiErrorOf(error: unknown, folder: string): ApiError {
+  if (error instanceof SetMissing) return userError('to-confirm', causeOf(error))
   if (!(error instanceof PassphraseError))
     return userError('not-now', causeOf(toBackupError(error, folder)))
   const isNeeded = error.reason === 'needed' || error.reason === 'unavailable'

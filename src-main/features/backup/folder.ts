@@ -1,12 +1,12 @@
 /** A folder that holds backups: one set for each device, and in a set one folder for each backup. */
-import { mkdir, readdir } from 'node:fs/promises'
+import { mkdir, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import type { Cipher } from './age.ts'
 import type { BackupKeys } from './device-keys.ts'
-import { BackupError, toBackupError } from './errors.ts'
+import { BackupError, notAFolder, SetMissing, toBackupError } from './errors.ts'
 import { isEncrypted, writeIdentityFile } from './identity-file.ts'
 import {
   type Cover,
@@ -36,10 +36,18 @@ export function setOf(folder: string, install: string): string {
   return join(folder, setPrefix + install.slice(0, 8))
 }
 
-/** Makes the device's set in a folder that the user has named. Returns the folder. */
+export interface NewSetRule {
+  /** The folders in which this device has had a set. */
+  readonly used: readonly string[]
+  /** Whether to make a new set in one of those. Absent: only if the folder itself is there, so that a script may empty it. */
+  readonly startNew?: boolean | undefined
+}
+
+/** [K3] Makes the device's set in a folder that the user has named. Returns the folder. */
 export async function prepareFolder(
   given: string,
   device: { readonly dataDir: string; readonly install: string },
+  { used, startNew }: NewSetRule,
 ): Promise<string> {
   if (!isAbsolute(given))
     throw new BackupError(message('backup.full-path', 'Enter the full path of the backup folder.'))
@@ -49,12 +57,32 @@ export async function prepareFolder(
       message('backup.inside-data', 'Choose a backup folder outside Quire’s data folder.'),
     )
   }
-  await mkdir(setOf(folder, device.install), { recursive: true, mode: 0o700 }).catch(
-    (error: unknown) => {
-      throw toBackupError(error, folder)
-    },
-  )
-  return folder
+  const set = setOf(folder, device.install)
+  try {
+    if (await isFolder(set)) return folder
+    if (used.includes(folder) && !(startNew ?? (await isFolder(folder))))
+      throw new SetMissing(folder)
+    await mkdir(set, { recursive: true, mode: 0o700 })
+    return folder
+  } catch (error) {
+    throw toBackupError(error, folder)
+  }
+}
+
+/** [K3] */
+export async function requireSet(set: string): Promise<void> {
+  if (!(await isFolder(set))) throw new SetMissing(dirname(set))
+}
+
+/** False: nothing is there. Rejects with `BackupError` if a file is in the place of the folder, or of one above it. */
+async function isFolder(path: string): Promise<boolean> {
+  const found = await stat(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return null
+    throw error
+  })
+  if (found?.isDirectory() === false) throw new BackupError(notAFolder(path))
+  if (found === null && dirname(path) !== path) await isFolder(dirname(path))
+  return found !== null
 }
 
 /** Valid on every file system, and sorted by time. */

@@ -1,9 +1,8 @@
 /** Makes one backup in a device's set. The backup gets its final name only after a test restore. [K1] */
-import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { syncDirOrFail } from '../../storage/disk/durable.ts'
 import { DamagedAttachment } from './errors.ts'
-import { nameAt, partialSuffix, removePartial } from './folder.ts'
+import { nameAt, partialSuffix, removePartial, requireSet } from './folder.ts'
 import { Patience, type PatiencePorts, writingMsMax } from './patience.ts'
 import { type BackupInput, type Writing, writeBackup } from './write.ts'
 
@@ -15,7 +14,7 @@ export async function makeBackup(
   verify: (path: string) => Promise<void>,
   ports: PatiencePorts,
 ): Promise<string> {
-  await stat(set) // never created here: the mount point of an unplugged disk would be filled
+  await requireSet(set) // never created here: the mount point of an unplugged disk would be filled
   // To make room. What is held does not stop the backup, and goes with the pruning.
   await removePartial(set, new Patience(ports, 0)).catch(() => undefined)
   const patience = new Patience(ports, writingMsMax)

@@ -1,12 +1,12 @@
 /** The manifest: a backup's contents and their hashes. README.md has the layout. */
 import { createHash } from 'node:crypto'
-import { readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { Cipher } from './age.ts'
 import { decodeChecked } from './checked-json.ts'
-import { BackupError, checksumError, newerBackup } from './errors.ts'
+import { BackupError, checksumError, newerBackup, notAFolder } from './errors.ts'
 
 export const manifestFile = 'manifest.json'
 export const encryptedManifestFile = 'manifest.age'
@@ -57,15 +57,30 @@ export function incompleteBackup(path: string): Message {
   return message('backup.incomplete', '{path} isn’t a complete Quire backup.', { path })
 }
 
+/** The names in a backup, in a set, and in the folder that holds sets. */
+const backupParts = /^(data$|index\.|manifest\.|quire-backups-|\d{4}-\d\d-\d\dT)/
+
+async function whyNoManifest(path: string): Promise<Message> {
+  try {
+    if ((await readdir(path)).some((name) => backupParts.test(name))) return incompleteBackup(path)
+    return message('backup.none-there', 'There are no Quire backups in {path}.', { path })
+  } catch (error) {
+    const isFile = (error as NodeJS.ErrnoException).code === 'ENOTDIR'
+    return isFile ? notAFolder(path) : incompleteBackup(path)
+  }
+}
+
 /** Reads `manifest.json`. */
 export async function readFront(path: string): Promise<Manifest | Cover> {
-  const bytes = await readFile(join(path, manifestFile)).catch((error: NodeJS.ErrnoException) => {
-    const code = String(error.code)
-    if (code === 'ENOENT' || code === 'ENOTDIR') throw new BackupError(incompleteBackup(path))
-    throw new BackupError(
-      message('backup.unreadable', '{path} can’t be read ({code}).', { path, code }),
-    )
-  })
+  const bytes = await readFile(join(path, manifestFile)).catch(
+    async (error: NodeJS.ErrnoException) => {
+      const code = String(error.code)
+      if (code === 'ENOENT' || code === 'ENOTDIR') throw new BackupError(await whyNoManifest(path))
+      throw new BackupError(
+        message('backup.unreadable', '{path} can’t be read ({code}).', { path, code }),
+      )
+    },
+  )
   const content = decodeChecked(bytes)
   if (typeof content?.version === 'number' && content.version > backupVersion)
     throw new BackupError(newerBackup)

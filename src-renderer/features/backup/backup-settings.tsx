@@ -21,16 +21,24 @@ export function BackupsPage() {
   return status === undefined ? <p>{t('Loading…')}</p> : <BackupSettings status={status} />
 }
 
+interface Result {
+  readonly text: Text
+  readonly isError: boolean
+  /** Present if the call was refused because this device's backups are missing from the folder. */
+  readonly startNew?: (() => void) | undefined
+}
+
 function BackupSettings({ status }: { readonly status: BackupStatus }) {
   const bridge = useBridge()
   const [folder, setFolder] = useState(status.folder ?? status.lastFolder ?? '')
   const [restoring, setRestoring] = useState<BackupInfo | null>(null)
-  const [result, setResult] = useState<{ text: Text; isError: boolean } | null>(null)
+  const [result, setResult] = useState<Result | null>(null)
   const now = useNow()
   const path = folder.trim()
   // Each backup or verification changes the list.
   const version = [status.verifiedAt, status.isEncrypted, result]
-  const backups = useCall('backups/list', { folder: path || null }, { version }).data ?? []
+  const listed = useCall('backups/list', { folder: path || null }, { version }).data
+  const backups = listed ?? []
 
   const run = (
     call: Promise<Outcome<unknown, CallError>>,
@@ -47,6 +55,16 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
     )
   }
 
+  const backUp = (name: 'backups/create' | 'backups/schedule', to: string, isNew = false): void => {
+    setResult(null)
+    bridge.call(name, { folder: to, startNew: isNew }).then((outcome) => {
+      if (outcome.ok) return
+      const isMissing = outcome.error.kind === 'to-confirm'
+      const startNew = isMissing ? () => backUp(name, to, true) : undefined
+      setResult({ text: causeOf(outcome.error), isError: true, startNew })
+    }, unlessLost)
+  }
+
   if (restoring !== null) {
     return <RestoreNotes key={restoring.path} backup={restoring} onOpen={setRestoring} />
   }
@@ -54,7 +72,10 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
   const noFolder = path === '' ? t('Choose a folder first.') : null
   const isScheduled = status.folder !== null && (status.folder === path || path === '')
   const problem = readField(status, 'error') ?? readField(status, 'cleanupError')
-  const message = result ?? (problem === null ? null : { text: problem, isError: true })
+  const { missingIn } = status
+  const startNew =
+    missingIn === undefined ? undefined : () => backUp('backups/create', missingIn, true)
+  const message = result ?? (problem === null ? null : { text: problem, isError: true, startNew })
   return (
     <div className="backups">
       <p className={classes('backup-summary', summary.needsAttention && 'attention')} role="status">
@@ -71,14 +92,16 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
           variant={isScheduled ? 'plain' : 'main'}
           blocked={isScheduled ? null : noFolder}
           onClick={() =>
-            run(bridge.call('backups/schedule', { folder: isScheduled ? null : path }))
+            isScheduled
+              ? run(bridge.call('backups/schedule', { folder: null }))
+              : backUp('backups/schedule', path)
           }
         >
           {isScheduled ? t('Turn off daily backups') : t('Back up daily')}
         </Button>
         <Button
           blocked={status.isRunning ? t('A backup is running.') : noFolder}
-          onClick={() => run(bridge.call('backups/create', { folder: path }))}
+          onClick={() => backUp('backups/create', path)}
         >
           {t('Back up now')}
         </Button>
@@ -86,10 +109,18 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
       <p className={classes('backup-message', message?.isError && 'attention')} role="status">
         <Explained text={message?.text} />
       </p>
+      {message?.startNew === undefined || status.isRunning ? null : (
+        <div className="backup-actions">
+          <Button onClick={message.startNew}>{t('Start new backups here')}</Button>
+        </div>
+      )}
       <EncryptionSettings
         isEncrypted={status.isEncrypted}
         plainBackups={backups.filter(({ isEncrypted }) => !isEncrypted).length}
       />
+      {listed?.length === 0 && path !== '' && !status.isRunning ? (
+        <p>{t('There are no backups in this folder.')}</p>
+      ) : null}
       {backups.length === 0 ? null : (
         <ul className="record-list" aria-label={t('Backups')}>
           {backups.map((backup) => (

@@ -1,4 +1,4 @@
-import { dirname, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import {
@@ -16,6 +16,7 @@ interface BackupFlags extends PassphraseFlags {
   readonly list?: boolean
   readonly encrypt?: boolean
   readonly stopEncrypting?: boolean
+  readonly startNew?: boolean
 }
 
 export const backup: Command<BackupFlags> = {
@@ -28,6 +29,7 @@ export const backup: Command<BackupFlags> = {
     '--list': 'list the existing backups instead',
     '--encrypt': 'set or change the passphrase that encrypts backups from now on',
     '--stop-encrypting': 'make backups without a passphrase from now on',
+    '--start-new': 'back up even if this device’s earlier backups are missing from the folder',
     '--passphrase-file <file>': 'read the passphrase from this file instead of asking',
   },
   async run(context, [given], flags) {
@@ -38,14 +40,16 @@ export const backup: Command<BackupFlags> = {
     if ((list || stopEncrypting) && flags.passphraseFile !== undefined)
       throw usageError('Use --list and --stop-encrypting without --passphrase-file.')
     const folder = given === undefined ? null : resolve(context.cwd, given)
+    // A folder that is only remembered may be the empty mount point of its disk.
+    const startNew = flags.startNew ?? (folder === null ? false : undefined)
     if (list) return printBackups(context, folder)
     const scripted = stopEncrypting ? undefined : scriptedPassphrase(context, flags)
-    if (!encrypt && !stopEncrypting) return backUp(context, folder, scripted)
+    if (!encrypt && !stopEncrypting) return backUp(context, { folder, startNew }, scripted)
     const passphrase = encrypt ? await newPassphrase(context, scripted) : null
     const status = await withDevice(context, ({ api }) =>
       api.call('PUT /v1/backups/passphrase', {}, { passphrase }),
     )
-    if (folder !== null) return backUp(context, folder, undefined)
+    if (folder !== null) return backUp(context, { folder, startNew }, undefined)
     context.out.result(status, [`New backups are ${encrypt ? '' : 'not '}encrypted.`])
     warn(context, status.warning)
   },
@@ -53,13 +57,13 @@ export const backup: Command<BackupFlags> = {
 
 async function backUp(
   context: Context,
-  folder: string | null,
+  { folder, startNew }: { readonly folder: string | null; readonly startNew: boolean | undefined },
   given: string | undefined,
 ): Promise<void> {
   const { out } = context
   const made = await withPassphrase(context, given, (passphrase) =>
     withDevice(context, async ({ api }) => {
-      const request = { folder: folder ?? (await previousFolder(api)), passphrase }
+      const request = { folder: folder ?? (await previousFolder(api)), passphrase, startNew }
       return withProgress(out.streams.stderr, 'Backing up', () =>
         api.call('POST /v1/backups', {}, request),
       )
@@ -108,10 +112,8 @@ export async function listBackups(
 }
 
 async function previousFolder(api: ApiClient): Promise<string> {
-  const daily = (await api.call('GET /v1/status')).backup?.folder
-  if (daily) return daily
-  const [newest] = await listBackups(api, null)
-  if (newest === undefined) throw usageError('Name the folder to back up to: quire backup FOLDER')
-  // A backup is at FOLDER/quire-backups-ID/TIME.
-  return dirname(dirname(newest.path))
+  const { backup: status } = await api.call('GET /v1/status')
+  const folder = status?.folder ?? status?.lastFolder
+  if (!folder) throw usageError('Name the folder to back up to: quire backup FOLDER')
+  return folder
 }

@@ -20,8 +20,8 @@ import {
 import { boolean, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { backupKeysDir } from '../../../core/data-dir/layout.ts'
-import type { Result } from '../../../core/requests/errors.ts'
-import { type Refusal, withAdvice } from '../../../features/backup/advice.ts'
+import type { ApiError, Result } from '../../../core/requests/errors.ts'
+import { type Refusal, withAdvice, withStartAdvice } from '../../../features/backup/advice.ts'
 import { apiErrorOf } from '../../../features/backup/errors.ts'
 import { call, fallible, route } from '../operation.ts'
 import { fileName, invalid, makeRequired, wait } from '../parameters.ts'
@@ -40,6 +40,7 @@ const passphrase = string.min(1).max(passphraseLengthMax).optional()
 const ids = z.array(noteIdSchema).min(1).max(restoredNotesMax)
 const confirm = boolean.optional()
 const shareFolder = boolean.optional().describe('Confirms a folder that another group mirrors.')
+const startNew = boolean.optional()
 const folderOrNone = z.strictObject({ folder: path.nullable() })
 const passphraseChange = z.strictObject({ passphrase: newPassphrase.nullable() })
 const oneBackup = z.strictObject({ path, passphrase })
@@ -60,6 +61,9 @@ function outcomeOf<T>(folder: string, work: Promise<T>): Result<T> {
 const addAdvice = <T>(outcome: Outcome<T, Refusal>) =>
   outcome.ok ? outcome : fail(withAdvice(outcome.error))
 
+const addStartAdvice = <T>(outcome: Outcome<T, ApiError>) =>
+  outcome.ok ? outcome : fail(withStartAdvice(outcome.error))
+
 export const backupOperations = [
   // `folder` null: all folders that this device has used.
   call('backups/list', folderOrNone, ({ folder }, { backup }) => backup.backups.list(folder)).route(
@@ -71,24 +75,33 @@ export const backupOperations = [
       present: (backups) => ({ backups }),
     },
   ),
-  fallible('backups/create', z.strictObject({ folder: path }), ({ folder }, { backup }) =>
-    outcomeOf(folder, backup.backups.create(folder)),
+  fallible(
+    'backups/create',
+    z.strictObject({ folder: path, startNew }),
+    ({ folder, startNew = false }, { backup }) =>
+      outcomeOf(folder, backup.backups.create(folder, { startNew })),
   ),
   route('POST /v1/backups', 'Make a backup, and verify it', {
-    body: z.strictObject({ folder: fullPath, passphrase: newPassphrase.optional() }),
+    body: z.strictObject({ folder: fullPath, passphrase: newPassphrase.optional(), startNew }),
     output: object(() => ({ ...backupFields, warning: string.optional() })),
     isCreated: true,
-    run: async ({ folder, passphrase }, { backup }) => {
-      const made = await outcomeOf(folder, backup.backups.create(folder, passphrase))
+    run: async ({ folder, ...how }, { backup }) => {
+      const made = await outcomeOf(folder, backup.backups.create(folder, how)).then(addStartAdvice)
       const warning = backup.backups.status.warning ?? undefined
       return made.ok ? ok({ ...made.value, warning }) : made
     },
   }),
-  fallible('backups/schedule', folderOrNone, ({ folder }, { backup }) =>
-    outcomeOf(folder ?? '', backup.backups.schedule(folder)),
-  ).route('PUT /v1/backups/schedule', 'Set the folder of the daily backup', {
-    body: fullPathOrNone,
+  fallible(
+    'backups/schedule',
+    folderOrNone.extend({ startNew }),
+    ({ folder, startNew = false }, { backup }) =>
+      outcomeOf(folder ?? '', backup.backups.schedule(folder, startNew)),
+  ),
+  route('PUT /v1/backups/schedule', 'Set the folder of the daily backup', {
+    body: fullPathOrNone.extend({ startNew }),
     output: backupStatus,
+    run: ({ folder, startNew }, { backup }) =>
+      outcomeOf(folder ?? '', backup.backups.schedule(folder, startNew)).then(addStartAdvice),
   }),
   fallible('backups/passphrase', passphraseChange, ({ passphrase }, { backup }) =>
     outcomeOf(backupKeysDir, backup.backups.setPassphrase(passphrase)),
