@@ -119,7 +119,7 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
         plainBackups={backups.filter(({ isEncrypted }) => !isEncrypted).length}
       />
       {listed?.length === 0 && path !== '' && !status.isRunning ? (
-        <p>{t('There are no backups in this folder.')}</p>
+        <p className="backup-none">{t('There are no backups in this folder.')}</p>
       ) : null}
       {backups.length === 0 ? null : (
         <ul className="record-list" aria-label={t('Backups')}>
