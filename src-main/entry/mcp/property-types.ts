@@ -57,6 +57,11 @@ export async function typedValue(
   return { value, type: typeOfValue(value), expected }
 }
 
+/** The change that writes the value with its type. */
+export function settingOf({ value, type }: Pick<TypedValue, 'value' | 'type'>) {
+  return { kind: 'set', value, isText: type !== 'number' } as const
+}
+
 /** Through a view, so that only the notes count that the assistant may read. */
 export async function typeInNotes(device: DeviceAccess, name: string): Promise<ValueType | null> {
   const property = `note[${JSON.stringify(name)}]`

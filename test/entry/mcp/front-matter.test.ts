@@ -5,7 +5,11 @@ import {
   earlierLinesMax,
   frontMatterWarning,
 } from '../../../src-main/entry/mcp/front-matter-warning.ts'
-import { type SentValue, typedValue } from '../../../src-main/entry/mcp/property-types.ts'
+import {
+  type SentValue,
+  settingOf,
+  typedValue,
+} from '../../../src-main/entry/mcp/property-types.ts'
 import type { ValueType } from '../../../src-shared/ipc/views.ts'
 import { readProperties, typeOf } from '../../../src-shared/properties/property-model.ts'
 import { setProperty } from '../../../src-shared/properties/set-property.ts'
@@ -16,7 +20,7 @@ async function set(line: string, others: ValueType | null, sent: SentValue) {
   const body = `---\n${line}\n---\nText`
   const [name = ''] = line.split(':')
   const { value, type } = await typedValue(body, name, sent, async () => others)
-  const result = setProperty(body, name, { kind: 'set', value })
+  const result = setProperty(body, name, settingOf({ value, type }))
   if (!result.ok) throw new Error(result.error)
   return { text: result.value.text, type }
 }

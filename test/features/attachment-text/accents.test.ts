@@ -32,7 +32,8 @@ beforeAll(async () => {
 })
 
 async function pagesWith(query: string): Promise<number[]> {
-  const { notes } = await run(device, 'GET /v1/search', { query, limit: 9, files: true }, wait)
+  const request = { query, limit: 9, files: true, forms: false }
+  const { notes } = await run(device, 'GET /v1/search', request, wait)
   return notes.flatMap(({ files }) => files.map(({ page }) => page))
 }
 

@@ -6,7 +6,7 @@ import { inlineFieldsOf } from '../../../logic/evaluator/dataview/inline-fields.
 import type { DeviceAccess } from '../device-access.ts'
 import { brokenLineOf } from '../front-matter-warning.ts'
 import { fetchNote, findNote, findWritableNote } from '../notes.ts'
-import { typedValue, typeInNotes } from '../property-types.ts'
+import { settingOf, typedValue, typeInNotes } from '../property-types.ts'
 import {
   nameArgument,
   noteArgument,
@@ -61,7 +61,7 @@ export const setProperty = tool({
     const body = await fetchForProperty(device, id, name)
     const askOthers = () => typeInNotes(device, name)
     const { value, type, expected } = await typedValue(body, name, sent, askOthers)
-    const change = { kind: 'set', value, isText: type !== 'number' } as const
+    const change = settingOf({ value, type })
     const written = await device.write('POST /v1/notes/{id}/properties', { id }, { name, change })
     const isAsExpected = expected === null || expected === type || value === ''
     const warning = isAsExpected
