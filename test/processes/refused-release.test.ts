@@ -7,15 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { redialMsMax } from '../../src-main/network/transport/limits.ts'
-import {
-  create,
-  edit,
-  get,
-  join,
-  send,
-  settled,
-  versionsOf,
-} from '../features/upgrade/observe.ts'
+import { create, edit, get, join, send, settled, versionsOf } from '../features/upgrade/observe.ts'
 import { HeadlessDevice, until } from '../support/headless-device.ts'
 import { refusedRelease, releaseOrSkip } from '../support/releases.ts'
 
@@ -93,7 +85,8 @@ test('the device that costs the majority is refused, goes on editing, and arrive
   await edit(desktop, list, (text) => `${text}- eggs\n`, '?wait=0')
   await create(desktop, { body: 'Cake\n\n![](cake.png)\n', tags: ['baking'] }, '?wait=0')
   const photo = Buffer.alloc(5_000, 'photo')
-  await desktop.call('PUT', '/v1/files/cake.png?wait=0', undefined, { body: photo })
+  const put = await desktop.call('PUT', '/v1/files/cake.png', undefined, { body: photo })
+  expect(put).toMatchObject({ status: 202, body: { path: 'cake.png' } })
 
   const countBoth = () => Promise.all([laptop, desktop].map(countLinkEvents))
   await soon(() => countLinkEvents(laptop)).toBe(2) // It came, and is gone.

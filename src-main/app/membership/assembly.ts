@@ -2,13 +2,13 @@
 
 import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { RawNode } from '../../consensus/raft/raw-node.ts'
-import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { makeRaft } from '../../core/cluster/timing/raft-settings.ts'
 import { type Recovery, recover } from '../../core/data-dir/recover.ts'
 import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import { type MachineEvents, StateMachine } from '../../core/state/machine.ts'
 import { withFormerName } from '../../features/links/renaming/text-edits.ts'
+import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import { encodeMemberContext } from '../../logic/replicated/members/context.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { MemberOptions } from './membership-options.ts'
@@ -75,9 +75,15 @@ export function beginViews({ machine, byIndex, history, attachments }: FeaturePa
 }
 
 /** The founder's member record, for the first configuration entry. */
-function founderContext({ identity, addresses, outdatedGuests }: MemberOptions): Uint8Array {
+function founderContext({ identity, addresses }: MemberOptions): Uint8Array {
   const { nodeId: id, name, credential } = identity
   const { pin } = credential
-  const reads = announcedFormat(outdatedGuests?.())
-  return encodeMemberContext({ id, name, addresses: addresses(), pin, by: id, reads })
+  return encodeMemberContext({
+    id,
+    name,
+    addresses: addresses(),
+    pin,
+    by: id,
+    reads: commandVersion,
+  })
 }

@@ -49,7 +49,6 @@ export function createCore(options: MemberOptions, machine: StateMachine, files:
     offload,
     selfId: identity.nodeId,
     guests: options.guests ?? noGuests,
-    outdatedGuests: () => options.outdatedGuests?.() ?? [],
     tickMs: options.tickMs ?? tickMs,
     conditions: new ConditionWaiter(clock),
     replication: new ReplicationStatus(identity.nodeId),

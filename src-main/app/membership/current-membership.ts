@@ -270,7 +270,6 @@ export class CurrentMembership {
       prefetched: beginning.kind === 'join' ? () => [] : undefined,
       isProvisional: disk !== this.ports.disk,
       guests,
-      outdatedGuests: () => this.ports.guests?.listOutdated() ?? [],
       network: (wiring) =>
         new PeerNetwork({ ...wiring, self, listener: memberListener, channel, clock, random, log }),
       versionFloor,

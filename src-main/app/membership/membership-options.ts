@@ -9,7 +9,6 @@ import type { SnapshotLimits } from '../../consensus/replica/snapshots.ts'
 import type { DroppedChange } from '../../core/attachments/changes/change.ts'
 import type { FetcherPorts } from '../../core/attachments/fetcher.ts'
 import type { Removal } from '../../core/cluster/conf-state.ts'
-import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
 import type { LinkReport } from '../../core/link-keeping/ports.ts'
@@ -51,8 +50,6 @@ export interface MemberOptions {
   readonly isProvisional?: boolean
   /** The guests that this device is the host of. Absent: it has none. */
   readonly guests?: GuestPeers | undefined
-  /** Those that hold back the newest format, also for a membership that does not serve them yet. */
-  readonly outdatedGuests?: () => readonly OutdatedGuest[]
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
   readonly offload: Offload

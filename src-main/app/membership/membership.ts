@@ -26,7 +26,7 @@ import { createTicks } from './ticks.ts'
 /** The parts of a membership that the device and its features use. All other parts are internal. */
 export interface Membership
   extends Pick<Core, 'selfId' | 'identity' | 'self' | 'machine' | 'files' | 'history' | 'notices'>,
-    Pick<Core, 'clock' | 'offload' | 'conditions' | 'guests' | 'outdatedGuests'>,
+    Pick<Core, 'clock' | 'offload' | 'conditions' | 'guests'>,
     Pick<ReplicationParts, 'replica' | 'roster' | 'peers' | 'network' | 'replication' | 'isAlone'>,
     Pick<ReplicationParts, 'unconfirmed' | 'unmet'>,
     Omit<NoteParts, keyof ReplicationParts>,

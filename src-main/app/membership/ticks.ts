@@ -1,7 +1,7 @@
 /** What a member does at each tick, and when it counts as idle. */
 
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
-import { announcedFormat, FormatNotice } from '../../core/cluster/format-notice.ts'
+import { FormatNotice } from '../../core/cluster/format-notice.ts'
 import { ElectionPace } from '../../core/cluster/timing/election-pace.ts'
 import { electionTicks } from '../../core/cluster/timing/raft-settings.ts'
 import { listWaitingHere } from '../api/status/waiting.ts'
@@ -21,7 +21,6 @@ export function createTicks(member: Parts): Ticks {
     selfId: member.selfId,
     clock,
     selfEntry: () => member.machine.state.members.get(member.selfId),
-    reads: () => announcedFormat(member.outdatedGuests()),
     hasLeader: () => member.self.leaderId !== null && !member.self.isRemoved,
     // A refused or lost proposal is retried.
     propose: (entry) => void member.replica.propose(entry),

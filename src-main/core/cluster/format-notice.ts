@@ -5,34 +5,21 @@ import { commandVersion, encodeCommand } from '../../logic/replicated/command-co
 
 export const formatRetryMs = 5_000
 
-export interface OutdatedGuest {
-  readonly name: string
-  readonly reads: number
-}
-
-/** The newest format that this device and all its guests read. */
-export function announcedFormat(guests: readonly OutdatedGuest[] = []): number {
-  return Math.min(commandVersion, ...guests.map(({ reads }) => reads))
-}
-
 export interface FormatNoticePorts {
   readonly selfId: DeviceId
   readonly clock: Clock
   /** This device's entry in the member table, if it has one yet. */
   selfEntry(): MemberEntry | undefined
-  /** The format to announce. */
-  reads(): number
   hasLeader(): boolean
   propose(entry: Uint8Array): void
 }
 
 /**
- * Records in the log which command format this device reads: after it joins, and after its app or a guest's changes. A member
- * may propose a newer format only when it knows that all members read it.
+ * Records in the log which command format this device reads: after it joins, and after its app changes. The first such entry shows
+ * that a joiner has arrived [E14], and a member of 0.8.0 proposes a format only when all members have announced it.
  */
 export class FormatNotice {
   readonly #ports: FormatNoticePorts
-  #announced = 0
   #announcedAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: FormatNoticePorts) {
@@ -43,12 +30,9 @@ export class FormatNotice {
     const { selfId, clock, selfEntry, hasLeader, propose } = this.#ports
     const record = selfEntry()
     if (record === undefined || record.removedAt !== null || !hasLeader()) return
-    const reads = this.#ports.reads()
-    const isInFlight = reads === this.#announced && clock.now() - this.#announcedAt < formatRetryMs
-    if (record.reads === reads || isInFlight) return
-    this.#announced = reads
+    if (record.reads === commandVersion || clock.now() - this.#announcedAt < formatRetryMs) return
     this.#announcedAt = clock.now()
-    const command = { kind: 'device.reads', client: selfId, reads } as const
+    const command = { kind: 'device.reads', client: selfId, reads: commandVersion } as const
     const entries = encodeCommand({ ...command, at: clock.wall() })
     if (entries.ok) propose(entries.value[0])
   }

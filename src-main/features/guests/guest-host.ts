@@ -3,7 +3,6 @@ import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { logRequest } from '../../core/cluster/catch-up/log-server.ts'
-import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { Ticker } from '../../core/cluster/timing/ticker.ts'
 import type { Carrier } from '../../core/notes/carrying/carrier.ts'
@@ -20,7 +19,6 @@ import type { GuestRecord } from './guest-table.ts'
 import {
   carryingRequests,
   erasedRequest,
-  firstGuestFormat,
   helloRequest,
   helloSchema,
   malformed,
@@ -162,30 +160,12 @@ export class GuestHost implements GuestPeers {
     }
   }
 
-  /** Resolves when it is durable. */
-  async recordFormat(id: DeviceId, reads: number): Promise<void> {
-    const { table } = this.#ports
-    const record = table.get(id)
-    if (record === undefined || record.reads === reads) return
-    const saving = table.put({ ...record, reads })
-    this.#ports.changed?.()
-    await saving
-  }
-
   /** By their last greeting: a guest gets its update only from this device. One that has never connected holds no notes. */
   listTooOld(): readonly GuestRecord[] {
     return this.#ports.table
       .all()
       .filter(({ isRevoked, lastContact }) => !isRevoked && lastContact !== null)
       .filter(isFromOldRelease)
-  }
-
-  /** The guests that cannot read the newest format. One that has never connected holds no notes, and does not count. */
-  listOutdated(): readonly OutdatedGuest[] {
-    return this.#ports.table.all().flatMap(({ name, isRevoked, lastContact, reads }) => {
-      const format = reads ?? (lastContact === null ? commandVersion : firstGuestFormat)
-      return isRevoked || format >= commandVersion ? [] : { name, reads: format }
-    })
   }
 
   isAdmitted(id: DeviceId): boolean {
@@ -216,6 +196,16 @@ export class GuestHost implements GuestPeers {
   async request(to: DeviceId, name: string, body: unknown, ms: number): Promise<RequestResult> {
     const connection = this.#connections.get(to)
     return connection?.channel.request(name, body, ms) ?? fail({ kind: 'unreachable' })
+  }
+
+  /** Resolves when it is durable. */
+  async #recordFormat(id: DeviceId, reads: number): Promise<void> {
+    const { table } = this.#ports
+    const record = table.get(id)
+    if (record === undefined || record.reads === reads) return
+    const saving = table.put({ ...record, reads })
+    this.#ports.changed?.()
+    await saving
   }
 
   #listAdmitted(): readonly DeviceId[] {
@@ -251,7 +241,7 @@ export class GuestHost implements GuestPeers {
     const { id, member } = connection
     const release = releaseSchema.safeParse(body)
     if (!release.success) return fail(malformed)
-    this.recordFormat(id, release.data.reads).catch(() => undefined) // the table repeats its write
+    this.#recordFormat(id, release.data.reads).catch(() => undefined) // the table repeats its write
     // Its socket stays open, because an old phone looks for its update when that is welcomed.
     if (isFromOldRelease(release.data)) return fail(tooOld)
     const hello = helloSchema.safeParse(body)

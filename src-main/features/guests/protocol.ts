@@ -14,7 +14,7 @@ import type { PeerError } from '../../network/transport/member-messages.ts'
 export const helloRequest = 'guest/hello'
 
 /** What the first release with guests reads. Its greeting names no format. */
-export const firstGuestFormat = 4
+const firstGuestFormat = 4
 
 /** The last thing that a host says before it is erased. */
 export const erasedRequest = 'guest/erased'

@@ -4,10 +4,10 @@ import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { sentences, type Text, textField, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { nameList } from '../../core/cluster/status-sentence.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
+import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import type { Invitation, JoinerInfo } from '../../network/identity/pairing.ts'
 import type { NewGroup } from './bringing/groups.ts'
 import type { CodePorts } from './code-ports.ts'
@@ -35,12 +35,7 @@ export function describeJoiner(
 ): JoinerInfo {
   const { side, listener } = ports
   const member = ports.member()
-  const guests = member.outdatedGuests().toSorted((one, other) => one.reads - other.reads)
-  const notes = {
-    hasNotes: ports.hasNotes(),
-    reads: announcedFormat(guests),
-    ...(guests[0] && { outdatedPhone: guests[0].name }),
-  }
+  const notes = { hasNotes: ports.hasNotes(), reads: commandVersion }
   const info = { id, ...side(), addresses: listener.advertised, pin, ...notes }
   const { selfId, identity, roster, self } = member
   const { isRemoved, isFenced } = self

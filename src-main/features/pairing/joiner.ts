@@ -10,8 +10,8 @@ import { causeOf, englishOf, type Text } from '../../../src-shared/i18n/fields.t
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { JoiningProgress, PairingState } from '../../../src-shared/ipc/devices.ts'
 import { withFirst } from '../../core/cluster/discovery/member-addresses.ts'
-import { announcedFormat } from '../../core/cluster/format-notice.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { type Credential, newCredential } from '../../network/identity/credential.ts'
 import { wrongInvitation } from '../../network/identity/error-messages.ts'
@@ -229,8 +229,7 @@ export class Joiner {
     if (!record?.pin) return Promise.resolve(fail(wrongInvitation(host)))
     const addresses = dialed ? withFirst(dialed.address, record.addresses) : record.addresses
     const peer = { name: host, addresses, pin: record.pin }
-    const reads = announcedFormat(this.#ports.member().outdatedGuests())
-    return this.#ports.queue.enqueue({ id, hostId: null, token, peer, reads }, join)
+    return this.#ports.queue.enqueue({ id, hostId: null, token, peer, reads: commandVersion }, join)
   }
 
   #showQueued(host: string): void {

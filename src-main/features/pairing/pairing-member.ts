@@ -5,7 +5,6 @@ import type { Text } from '../../../src-shared/i18n/fields.ts'
 import type { JoiningProgress } from '../../../src-shared/ipc/devices.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { MemberAddresses } from '../../core/cluster/discovery/member-addresses.ts'
-import type { OutdatedGuest } from '../../core/cluster/format-notice.ts'
 import type { Group } from '../../core/cluster/group.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
@@ -49,7 +48,6 @@ export interface PairingMember {
   readonly outdatedMembers: Pick<OutdatedMembers, 'has' | 'isDeadlocked'>
   readonly conditions: ConditionWaiter
   readonly attachments: Pick<Attachments, 'dataFiles'>
-  outdatedGuests(): readonly OutdatedGuest[]
 }
 
 /** The parameters for joining a group, once the code is proven. */

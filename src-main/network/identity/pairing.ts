@@ -187,8 +187,6 @@ export const joinerSchema = z
     hasNotes: z.boolean(),
     /** The newest command format that it reads. */
     reads: lenient(countSchema),
-    /** The phone for whose sake `reads` is lower than what the device itself reads. */
-    outdatedPhone: lenient(nameSchema),
     /** This device shows the code to admit others, so the device that typed the code is the joiner. */
     isHost: lenient(z.literal(true)),
     /** It can wait for an addition that is queued. */

@@ -3,7 +3,7 @@ import { assert } from '../../../src-shared/basics/assert.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { PeerError } from './member-messages.ts'
-import type { RequestFailure, RequestResult } from './network.ts'
+import type { RequestResult } from './network.ts'
 
 export interface PeersPorts {
   /** The other members that are connected. */
@@ -58,11 +58,6 @@ export class Peers {
       ? response
       : fail({ kind: response.error.kind, message: response.error.message })
   }
-}
-
-/** The peer's release is older than the request. Any other rejection, such as a busy peer's, says nothing about its release. */
-export function isUnknownRequest(failure: RequestFailure): boolean {
-  return failure.kind === 'rejected' && failure.error.kind === 'unknown-ask'
 }
 
 const malformed: PeerError = { kind: 'malformed', message: 'The request is malformed.' }

@@ -29,7 +29,6 @@ test('a device announces its format version until the log has it, and again afte
     selfId: '7',
     clock,
     selfEntry: () => state.members.get('7'),
-    reads: () => commandVersion,
     hasLeader: () => hasLeader,
     propose: (entry) => proposed.push(entry),
   })
@@ -81,7 +80,7 @@ test('a joining device announces its format version', async () => {
 })
 
 test.each([1, 2])(
-  'a list of phones of version %i holds back format 5 from the founder’s record on',
+  '[N19] a phone in a list of version %i needs an update, and does not lower its host’s format',
   async (version) => {
     const dir = await house.newDir()
     const phone = { tokenHash: '', isRevoked: false, lastContact: at, brought: {} }
@@ -95,7 +94,7 @@ test.each([1, 2])(
       JSON.stringify({ version, listener: null, guests }),
     )
     const host = await house.start('Laptop', dir)
-    expect(host.guests.listOutdated()).toEqual([{ name: 'In use', reads: 4 }])
-    expect((await host.member()).machine.state.members.get(host.id).reads).toBe(4)
+    expect(host.guests.listTooOld()).toMatchObject([{ name: 'In use' }])
+    expect((await host.member()).machine.state.members.get(host.id).reads).toBe(commandVersion)
   },
 )
