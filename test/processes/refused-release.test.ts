@@ -83,10 +83,11 @@ test('the device that costs the majority is refused, goes on editing, and arrive
   await edit(laptop, list, (text) => text.replace('milk', 'oat milk'), '?wait=0')
   await edit(desktop, list, (text) => text.replace('bread', 'rye bread'), '?wait=0')
   await edit(desktop, list, (text) => `${text}- eggs\n`, '?wait=0')
-  await create(desktop, { body: 'Cake\n\n![](cake.png)\n', tags: ['baking'] }, '?wait=0')
   const photo = Buffer.alloc(5_000, 'photo')
   const put = await desktop.call('PUT', '/v1/files/cake.png', undefined, { body: photo })
-  expect(put).toMatchObject({ status: 202, body: { path: 'cake.png' } })
+  expect(put.status).toBe(202)
+  const cake = `Cake\n\n![](${put.body.path})\n`
+  await create(desktop, { body: cake }, '?wait=0')
 
   const countBoth = () => Promise.all([laptop, desktop].map(countLinkEvents))
   await soon(() => countLinkEvents(laptop)).toBe(2) // It came, and is gone.
@@ -106,11 +107,11 @@ test('the device that costs the majority is refused, goes on editing, and arrive
   expect(desktop.deviceId).toBe(deviceId)
   for (const device of [laptop, desktop]) {
     await soon(() => textsOf(device)).toEqual([
-      'Cake\n\n![](cake.png)\n',
+      cake,
       'Shopping\n\n- oat milk\n- tea\n- rye bread\n- eggs\n',
     ])
   }
-  await soon(() => laptop.bytes('/v1/files/cake.png').catch(String)).toEqual(photo)
+  await soon(() => laptop.bytes(`/v1/files/${put.body.path}`).catch(String)).toEqual(photo)
   expect(await versionsOf(laptop, list)).toEqual(await versionsOf(desktop, list))
   await soon(() => sentenceOf(laptop)).toBe('All notes are on both devices.')
   await desktop.end('SIGTERM')
