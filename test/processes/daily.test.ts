@@ -212,7 +212,7 @@ test.each([
   expect((await read(laptop, id)).body).toBe('Car\n- [x] Wash\n- [-] Sell\n')
 })
 
-test('a device of the previous release and one with its own format open the same notes', async (context) => {
+test('the previous release takes the format that this build sets, and both open the same notes', async (context) => {
   const mixed = await startGroup(['Old', 'New'], undefined, {
     Old: await releaseOrSkip(context, previousRelease),
   })
@@ -227,10 +227,11 @@ test('a device of the previous release and one with its own format open the same
   await current.start()
   for (const [first, second, date, title] of [
     [current, old, '2026-05-01', 'May 1, 2026'],
-    [old, current, '2026-05-02', '2026-05-02'],
+    [old, current, '2026-05-02', 'May 2, 2026'],
   ] as const) {
     const { id } = (await day(first, { date })).body
-    await until('the note to arrive', async () => (await read(second, id)).title === title)
+    await until('the note to arrive', async () => (await read(second, id)).id === id)
+    expect((await read(second, id)).title).toBe(title)
     expect((await day(second, { date })).body).toEqual({ id, date, state: 'found' })
   }
 })
