@@ -16,7 +16,7 @@ import type { CallName } from '../../../src-shared/ipc/calls.ts'
 import type { NewNote, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
-import { importLoose } from '../../features/import/loose-files.ts'
+import { attachLoose, importLoose } from '../../features/import/loose-files.ts'
 import { startBuiltReader } from '../../support/built-reader.ts'
 import { noteAt } from '../../support/data-notes.ts'
 import { testWorkFactor } from '../../support/encrypted-folder.ts'
@@ -237,7 +237,7 @@ export class TestDevice {
       isReadableFile(path, decodeData(kind, Buffer.from(content))) &&
       (await this.api.member()).attachments.conversion.isDue()
     if (becomesNote) this.wallTime = minutesAgo(24 * 60)
-    value(await importLoose(this.api, '', [{ path, bytes: Buffer.from(content) }]))
+    value(await attachLoose(this.api, path, Buffer.from(content)))
     if (becomesNote) await noteAt(this.api, path)
     this.wallTime = wallTime
   }

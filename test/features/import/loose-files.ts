@@ -32,12 +32,25 @@ export async function* asRead(
 }
 
 /** Markdown files and attachments that are no whole folder. It cannot be undone. */
-export async function importLoose(device: Device, source: string, files: readonly InputFile[]) {
+export function importLoose(device: Device, source: string, files: readonly InputFile[]) {
+  return importItems(
+    device,
+    source,
+    files.map((file) => ({ kind: 'file', file })),
+  )
+}
+
+/** Also a text file, which an import would make a note. */
+export function attachLoose(device: Device, path: string, bytes: Uint8Array) {
+  return importItems(device, '', [{ kind: 'attachment', file: { path, bytes: [bytes] } }])
+}
+
+async function importItems(device: Device, source: string, given: readonly ImportItem[]) {
   const member = await device.member()
   const blocker = member.self.writeBlocker()
   if (blocker !== null) return fail(blocker)
   const writes = member.writes()
   const ports = { ...importerPorts(member, writes), known: runSteps(knownNotes(member)) }
-  const items = asRead(files.map((file) => ({ kind: 'file', file })))
+  const items = asRead(given)
   return ok(await writes.inBatch(() => new NoteImporter(ports, source).import(items)))
 }
