@@ -15,7 +15,7 @@ test('the address of a connected device can be changed to a name', async ({ page
 })
 
 const stall =
-  'The code was right, but there is no connection to NAS. Quire has tried home.example.net:4711 and 192.168.1.20:4711. Check the firewall or the forwarded port, and update Quire on both devices.'
+  'The code was right, but there is no connection to NAS. Quire has tried home.example.net:4711 and 192.168.1.20:4711. Check the firewall or the forwarded port.'
 
 test('a stalled pairing says so where the code was typed', async ({ page, device }) => {
   device.proxy.responses['devices/nearby'] = () => [nearbyPi]

@@ -24,7 +24,7 @@ export const snapshotRequest = 'log/snapshot'
 const beforeAnyLog = -1
 
 const indexSchema = z.int().min(0).max(logIndexMax)
-export const logSchema = z.object({ after: indexSchema })
+const logSchema = z.object({ after: indexSchema })
 const snapshotSchema = z.object({
   index: indexSchema,
   offset: z.int().min(0).max(snapshotBytesMax),
