@@ -59,10 +59,10 @@ test('a start on a full disk knows the ancestors, though it cannot store them', 
 test('an invitation carries `invitedAncestorsMax` ancestors, and is valid without a longer list', () => {
   const received = (count: number) => {
     const ancestors = Array.from({ length: count }, () => first)
-    const group = { clusterId: third.clusterId, members: [member('1')], parent: first }
+    const group = { clusterId: third.clusterId, members: [member('1')] }
     const invitation = { ...group, id: '7', bring: true, ancestors }
     return decodePairing(encodePairing({ kind: 'invitation', invitation })).invitation
   }
   expect(received(invitedAncestorsMax).ancestors).toHaveLength(invitedAncestorsMax)
-  expect(received(invitedAncestorsMax + 1)).toMatchObject({ parent: first, ancestors: undefined })
+  expect(received(invitedAncestorsMax + 1)).toMatchObject({ id: '7', ancestors: undefined })
 })
