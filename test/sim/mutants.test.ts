@@ -53,7 +53,7 @@ test('the source is restored after a mutant is planted', () => {
 
 // Each with the seed to start at: only about one in thirty shows the first.
 for (const [name, first] of scaledList([
-  ['votes without a look at the log', 37],
+  ['votes without a look at the log', 19],
   ['an entry is acknowledged before it is on disk', 1],
   ['a command that was applied is applied again', 1],
 ] as const)) {

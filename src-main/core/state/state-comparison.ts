@@ -19,7 +19,7 @@ export const compareEveryTicks = 36_000
 /** Short, because a member answers from memory. */
 const responseTimeoutMs = 2_000
 
-export const hashesRequest = 'state/hashes'
+const hashesRequest = 'state/hashes'
 const differsRequest = 'state/differs'
 
 export interface StateComparisonPorts {

@@ -14,7 +14,7 @@ import type { ShownNote } from './shown-note.ts'
 type Named = Pick<ShownNote, 'fields' | 'tags'>
 
 /** The note's notebook, or its tags. */
-export function namesOf({ fields, tags }: Named, what: NameChange['what']): readonly string[] {
+function namesOf({ fields, tags }: Named, what: NameChange['what']): readonly string[] {
   if (what === 'tag') return tags
   return typeof fields.notebook === 'string' ? [fields.notebook] : []
 }
