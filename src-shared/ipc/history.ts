@@ -73,6 +73,26 @@ export const retainedHistory = object(() => ({
   policy: z.enum(['everything', 'since']),
 }))
 
+/** What a note still holds beside its versions after "Delete older versions". */
+export type HistoryRemains = Public<typeof historyRemains>
+export const historyRemains = object(() => ({
+  /** Each with its notebook. */
+  formerNames: strings,
+  /** The path of the file that the note was imported from. */
+  importedFrom: stringOrNull,
+}))
+
+/** What "Delete older versions" on the current version would do beside deleting versions. */
+export interface ForgetPreview extends Pick<HistoryRemains, 'importedFrom'> {
+  /** There is a former name, an earlier title or a part of an imported file to erase. */
+  readonly hasRecords: boolean
+  readonly erasedNames: readonly string[]
+  /** The former names that stay, because a link needs them. */
+  readonly neededNames: readonly string[]
+  /** The titles of the notes that link here, if a name is erased. Their older versions may have it in a link. */
+  readonly linkers: readonly string[]
+}
+
 export interface VersionWithText extends NoteVersion {
   readonly text: string
   /** Identifies the text. Given if pending versions were asked for. */

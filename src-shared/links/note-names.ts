@@ -71,8 +71,7 @@ export function namesOf(
   const { name, ending, isFileNamed } = nameParts(note, title)
   const path = { folder: fieldsWithDefaults(fields).notebook ?? '', name }
   const formerNames = formerNamesIn(fields)
-  const isCurrent = (former: NotePath) => foldName(pathOf(former)) === foldName(pathOf(path))
-  const since = formerNames.find(isCurrent)?.since ?? createdAt
+  const since = formerNames.find((former) => isPresentPath(path, former))?.since ?? createdAt
   return {
     id,
     source: sourceOf(origin?.imported.source ?? ''),
@@ -147,7 +146,16 @@ export function remembering(
 export function droppingName(fields: FieldMap, name: string): readonly FieldSetting[] {
   return formerNamesIn(fields)
     .filter((former) => foldName(former.name) === foldName(name))
-    .map((former) => ({ field: formerField(former), value: null }))
+    .map(droppingPath)
+}
+
+export function droppingPath(former: NotePath): FieldSetting {
+  return { field: formerField(former), value: null }
+}
+
+/** Whether this records the note's present path. Its time orders namesakes. */
+export function isPresentPath(note: NotePath, record: NotePath): boolean {
+  return foldName(pathOf(record)) === foldName(pathOf(note))
 }
 
 /** The fields of a note that is imported from `file`, with the record that it has its path only since then. */
@@ -171,7 +179,7 @@ function formerField(path: NotePath): string {
   return formerPrefix + hash.replace(/\d/g, (digit) => String.fromCharCode(65 + Number(digit)))
 }
 
-function isFormerField(field: string): boolean {
+export function isFormerField(field: string): boolean {
   return /^former[a-fA-J]{16}$/.test(field)
 }
 

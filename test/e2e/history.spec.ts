@@ -209,6 +209,26 @@ test('a slip whose removal is not committed yet is deleted with the older versio
   expect(await device.text(id)).toBe('Bank\n\nCall them.')
 })
 
+test('a former title is erased from a note that has one version, and a linked one is named', async ({
+  page,
+  device,
+}) => {
+  await page.goto(device.open)
+  const id = await device.add({ title: 'xyzzy', body: 'Call them.' })
+  for (const name of ['Money', 'Bank']) value(await device.call('links/rename', { id, name }))
+  await device.add({ title: 'Home', body: 'See [[Money]]' })
+  await page.getByRole('option', { name: 'Bank' }).click()
+  await page.keyboard.press('ControlOrMeta+Shift+h')
+  await page.getByRole('button', { name: 'Delete older versions…' }).click()
+  const question = page.getByRole('dialog', { name: 'Delete older versions?' })
+  await expect(question).toContainText('These former names are erased: “xyzzy”.')
+  await expect(question).toContainText('stay, because links use them: “Money”.')
+  await page.screenshot({ path: '/tmp/names-forget.png' })
+  await page.getByRole('button', { name: 'Delete permanently' }).click()
+  await expect(page.getByText(/These former names stay: “Money”/)).toBeVisible()
+  await expect.poll(() => keptRevs(device, id)).toEqual([2])
+})
+
 test('Escape closes the history and returns focus to the text', async ({ page, device }) => {
   await addHistory(device, shoppingHistory.slice(0, 2))
   await openHistory(page, device)

@@ -51,3 +51,33 @@ test('the previous release catches up with all versions, and merges what it wrot
   )
   expect((await get(old, `/v1/notes/${plan}/history`)).versions).toHaveLength(4)
 })
+
+test('b384247 applies the erasing of a former name, with the same digest', async (context) => {
+  const program = await releaseOrSkip(context, 'b384247')
+  const group = await startGroup(['Laptop', 'Desktop', 'Old'], undefined, { Old: program })
+  context.onTestFinished(group.close)
+  const [laptop, , old] = group.devices
+  const id = await create(laptop, { title: 'xyzzy', body: 'Call them.\n' })
+  await send(laptop, 'POST', `/v1/notes/${id}/rename`, { name: 'Bank' })
+  await settled(...group.devices)
+  await send(laptop, 'DELETE', `/v1/notes/${id}/history?before=1`)
+  await settled(...group.devices)
+  await until('equal digests', async () => {
+    const statuses = await Promise.all(group.devices.map((device) => get(device, '/v1/status')))
+    const digests = statuses.map(({ diagnostics }) => diagnostics.stateHash)
+    const isLatest = digests.every(({ index }) => index === statuses[0].cluster.appliedIndex)
+    return isLatest && new Set(digests.map(({ hash }) => hash)).size === 1
+  })
+  for (const device of [laptop, old]) {
+    expect((await get(device, `/v1/notes/${id}/history`)).versions).toMatchObject([{ rev: 2 }])
+    expect(await get(device, `/v1/notes/${id}`)).toMatchObject({
+      title: 'Bank',
+      body: 'Call them.\n',
+    })
+    await send(device, 'POST', '/v1/deleted-data/erase')
+    const files = readdirSync(device.dataDir, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => join(parentPath, name))
+    expect(files.filter((path) => readFileSync(path).includes('xyzzy'))).toEqual([])
+  }
+})

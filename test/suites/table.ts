@@ -489,6 +489,8 @@ const sweep = [
   'core/derived/limits.test.ts',
   'core/erasing/file-texts.test.ts',
   'core/erasing/first-lines.test.ts',
+  'core/erasing/former-names-model.test.ts',
+  'core/erasing/former-names.test.ts',
   'core/erasing/marker-stories.test.ts',
   'core/link-keeping/assistants.test.ts',
   'core/link-keeping/devices.test.ts',

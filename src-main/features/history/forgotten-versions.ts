@@ -2,10 +2,12 @@
 
 import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { isIdle } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import {
   type ForgetRequest,
   forgetRequestsIn,
+  isForgetRequest,
   readForgetRequest,
 } from '../../logic/edits/forget-requests.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
@@ -17,19 +19,34 @@ export function oldestForgottenTo(note: Pick<Note, 'historyStart'>, document?: D
   return Math.max(oldestRetainedRev(note), ...limits)
 }
 
-/** The oldest revision that a request keeps. */
+/** The oldest revision that a request keeps. A version that only repeats the text before it takes that one's place [H30]. */
 export function requestedStart(history: NoteHistory, request: ForgetRequest): number {
+  const isRepeat = (rev: number): boolean => {
+    const changes = history.known.get(rev)?.changes
+    return changes ? isIdle(changes) : false
+  }
+  let rev = namedStart(history, request)
+  while (isRepeat(rev + 1)) rev++
+  return rev
+}
+
+function namedStart(history: NoteHistory, { client, keptAt, value }: ForgetRequest): number {
   const { known, note, forgetRequests } = history
-  const { client, keptAt, value } = request
+  const oldest = oldestRetainedRev(note)
+  if (keptAt === null) return oldest
   const named = [...known.values()].filter(({ version }) => version.at === keptAt)
   if (named.length > 0)
     return named.reduce((min, { version }) => Math.min(min, version.rev), note.rev)
+  const isLater = (rev: number): boolean => {
+    const version = known.get(rev)?.version
+    return version?.deviceId === client && version.at > keptAt
+  }
+  // That version is deleted already.
+  if (isLater(oldest)) return oldest
   // A merge has left nothing of that edit. Its place is just before the edits that followed it.
-  let rev = forgetRequests?.get(value) ?? oldestRetainedRev(note)
-  const isLater = ({ version }: { version: { deviceId: string; at: string } }) =>
-    version.deviceId === client && version.at > keptAt
-  for (let step = known.get(rev); step !== undefined && isLater(step); step = known.get(rev)) rev--
-  return Math.max(rev, oldestRetainedRev(note))
+  let rev = forgetRequests?.get(value) ?? oldest
+  while (isLater(rev)) rev--
+  return Math.max(rev, oldest)
 }
 
 /**
@@ -40,10 +57,7 @@ export function oldestShownRev(
   note: Pick<Note, 'historyStart' | 'fields' | 'rev'>,
   document?: Document,
 ): number {
-  const isRequested = document?.pending.commands.some(
-    (each) => each.kind === 'note.set' && readForgetRequest(each) !== null,
-  )
-  if (isRequested) return note.rev + 1
+  if (document?.pending.commands.some(isForgetRequest)) return note.rev + 1
   return forgetRequestsIn(note.fields).length > 0 ? note.rev : oldestForgottenTo(note, document)
 }
 

@@ -17,12 +17,14 @@ import type {
   EditTags,
   MergedFrom,
   NoteCommand,
+  SetField,
 } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax, sectionsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import {
   type Changes,
   isIdle,
   lengthAfter,
+  normalize,
   replacing,
   splice,
   split,
@@ -30,6 +32,7 @@ import {
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { standsForEmptyMerge } from './earlier-merge.ts'
 import { isFromFile } from './file-creation.ts'
+import { isForgetRequest } from './forget-requests.ts'
 import { mapBoth } from './mapping.ts'
 import type { PendingNote } from './pending.ts'
 import { restorationOf, restorationsIn } from './restorations/records.ts'
@@ -141,6 +144,17 @@ export function addCommand(pending: PendingNote, command: NoteCommand): PendingN
   ])
 }
 
+/**
+ * Adds a version that repeats the text, and the request to delete older versions that goes with it [H30]. An empty change stays in the
+ * queue only before such a request.
+ */
+export function addRepeatedVersion(pending: PendingNote, request: SetField): PendingNote {
+  const { noteId, client, seq, at } = request
+  const changes = normalize([pendingTextLength(pending)])
+  const repeat: ChangeNote = { kind: 'note.change', noteId, client, seq, at, base: 0, changes }
+  return withCommands(pending, [...pending.commands, repeat, request])
+}
+
 function isSuperseded(last: NoteCommand, command: NoteCommand): boolean {
   if (isAfterPause(last, command.at)) return false
   if (last.kind === 'note.set' && command.kind === 'note.set') return last.field === command.field
@@ -193,7 +207,11 @@ export function withCommands(
   const awaitsMerge = (command: NoteCommand) =>
     sentCount > 0 && command.kind === 'note.change' && standsForEmptyMerge(command, merges)
   const remaining = commands.filter(
-    (command, at) => at < sentCount || isKept(command) || awaitsMerge(command),
+    (command, at) =>
+      at < sentCount ||
+      isKept(command) ||
+      awaitsMerge(command) ||
+      isForgetRequest(commands[at + 1]),
   )
   let seq = firstSeq ?? 1
   let base = pending.base

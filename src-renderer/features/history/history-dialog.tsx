@@ -22,7 +22,7 @@ import { changesOf, wholeChange } from './old-changes.ts'
 import { forgetDisabledReason, retentionSentence } from './retained-history.ts'
 import { RevertDialog } from './revert-dialog.tsx'
 import { undoTextAction } from './undo-text-action.ts'
-import { useSeenVersion, useVersions } from './use-versions.ts'
+import { useForgetPreview, useSeenVersion, useVersions } from './use-versions.ts'
 import { VersionGroupList } from './version-group-list.tsx'
 import { type Choice, findVersion, groupVersions, revOfChoice } from './version-groups.ts'
 import './history.css'
@@ -72,6 +72,8 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
   const blocked = isOpen ? unwritable : t('Open the note to restore a version.')
   /** The oldest version to keep, as it was when the user was asked. */
   const [forgetting, setForgetting] = useState<NoteVersion | null>(null)
+  const preview = useForgetPreview(note)
+  const hasRecords = version?.rev === currentRev && preview?.hasRecords === true
   const [isReverting, setReverting] = useState(false)
   const oldestKept = kept?.from ?? 1
   // An incomplete history may lack only the times of its undated versions.
@@ -160,7 +162,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
               </p>
               <Button
                 variant="quiet"
-                blocked={forgetDisabledReason(version, kept, readOnlyReason)}
+                blocked={forgetDisabledReason(version, kept, readOnlyReason, hasRecords)}
                 onClick={() => setForgetting(version ?? null)}
               >
                 {t('Delete older versions…')}
@@ -201,6 +203,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
           note={note}
           version={forgetting}
           kept={kept}
+          preview={forgetting.rev === currentRev ? preview : null}
           onClose={() => setForgetting(null)}
           onForgotten={onClose}
         />

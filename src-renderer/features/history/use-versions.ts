@@ -6,7 +6,11 @@ import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { errorText, fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { NoteVersion, VersionWithText } from '../../../src-shared/ipc/history.ts'
+import type {
+  ForgetPreview,
+  NoteVersion,
+  VersionWithText,
+} from '../../../src-shared/ipc/history.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useStatusStore } from '../../bridge/status.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
@@ -53,6 +57,19 @@ export function useVersions({ id, rev, pending, updatedAt }: NoteSummary) {
   const loadMore = () => void fetchNextPage({ cancelRefetch: false })
   const problem = error?.message ?? null
   return { versions, hasPending, cursor, isComplete, loss, kept, problem, loadMore }
+}
+
+/** Undefined while it is loaded, and on a phone. Null: the device has no answer. */
+export function useForgetPreview({
+  id,
+  rev,
+  pending,
+  title,
+}: NoteSummary): ForgetPreview | null | undefined {
+  const options = { enabled: useBridge().shell !== 'phone', version: [rev, pending, title] }
+  const { data, error } = useCall('notes/forget-preview', { id }, options)
+  if (data === null) return error === null ? undefined : null
+  return data.ok ? data.value : null
 }
 
 /** `listed` is a version of the list, at or next to `rev`. Its time changes when the numbers shift. */

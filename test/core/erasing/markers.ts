@@ -41,6 +41,9 @@ const erasedKinds = [
   'oldfirstline',
   'oldassistant',
   'oldmirror',
+  'formername',
+  'linkedfirstline',
+  'importedline',
 ] as const
 
 /** The manual's list of what stays in the data folder. `single-stores.test.ts` has the rest of it. */
@@ -54,8 +57,8 @@ const listedKinds = [
   'newtag',
   // A link in another note.
   'linkedtitle',
-  // After Delete older versions: the note's former names, and what it remembers of its import.
-  'formername',
+  // After Delete older versions: a former name that a link needs, and the name of the imported file.
+  'neededname',
   'importedname',
 ] as const
 
@@ -94,8 +97,17 @@ export async function purge(on: Computer, ...ids: string[]): Promise<void> {
 }
 
 export async function deleteOlderVersions(on: Computer, id: string): Promise<void> {
-  const { versions } = await on.call('notes/history', { id, cursor: null })
-  await on.call('notes/forget', { id, before: versions[0].rev })
+  const { versions } = await on.call('notes/history', { id, cursor: null, pending: true })
+  await on.call('notes/forget', { id, before: versions[0].rev, pending: true })
+}
+
+/** Of the versions that the history lists, oldest first. */
+export async function shownTexts(on: Computer, id: string): Promise<string[]> {
+  const { versions } = await on.call('notes/history', { id, cursor: null, pending: true })
+  const texts = []
+  for (const { rev } of versions.toReversed())
+    texts.push((await on.call('notes/version', { id, rev, pending: true })).text)
+  return texts
 }
 
 export const replacing = (from: string, to: string) => (text: string) => text.replace(from, to)
@@ -245,9 +257,23 @@ async function plantVersions(cast: Cast, linked: string): Promise<string[]> {
   const body = `${marker.oldfirstline}\n\nThe PIN is ${marker.oldversion}\n\nCall them\n`
   const { id: bank } = await b.call('notes/create', { body })
   const retitled = await create(b, marker.formername, 'One')
-  await importFolder(a, 'Letters', { [`${marker.importedname}.md`]: 'Dear Ann\n' })
+  await importFolder(a, 'Letters', { [`${marker.importedname}.md`]: 'Dear Ann\n\nYours\n' })
+  const needed = await create(b, marker.neededname, 'Three')
+  const { id: shop } = await b.call('notes/create', { body: 'Shop\n' })
+  const errands = await create(b, 'Errands', '[[Shop]]')
   await rest(cast)
+  for (const text of [`${marker.linkedfirstline}\nShop\n`, 'Shop\n']) {
+    await b.typeIn(shop, () => text)
+    await b.call('links/title-left', { id: shop })
+    await rest(cast)
+  }
+  await b.call('links/rename', { id: needed, name: 'Needed' })
+  await b.type(errands, `[[Shop]] [[${marker.neededname}]]`)
   const letter = await idWith(a, 'Dear Ann')
+  await b.typeIn(letter, replacing('Yours', 'Love'))
+  await rest(cast)
+  const again = `Dear Ann\n\n${marker.importedline}\n\nYours\n`
+  await importFolder(a, 'Letters', { [`${marker.importedname}.md`]: again }, 'again')
   editMirrored(a, marker.oldversion, replacing('Call them', marker.oldmirror))
   await b.call('links/rename', { id: linked, name: 'Plain' })
   await b.call('links/rename', { id: retitled, name: 'Retitled' })
@@ -258,7 +284,7 @@ async function plantVersions(cast: Cast, linked: string): Promise<string[]> {
   await b.type(bank, 'Bank\n\nThe PIN is elsewhere\n')
   await b.type(retitled, 'Two')
   await b.type(letter, 'Dear Bob\n')
-  return [index, bank, retitled, letter]
+  return [index, bank, retitled, letter, needed, shop, errands]
 }
 
 /** Resolves when these devices have applied all that the first has committed. Their stores have had no time to follow. */
@@ -281,6 +307,14 @@ export async function deleteMarkers(on: Computer, planted: Planted): Promise<voi
 export async function expectRest(on: Computer, { shortened }: Planted): Promise<void> {
   const texts = []
   for (const id of shortened) texts.push(await on.textOf(id))
-  expect(texts).toEqual(['See [[Plain]]\n', 'Bank\n\nThe PIN is elsewhere\n', 'Two', 'Dear Bob\n'])
+  expect(texts).toEqual([
+    'See [[Plain]]\n',
+    'Bank\n\nThe PIN is elsewhere\n',
+    'Two',
+    'Dear Bob\n',
+    'Three',
+    'Shop\n',
+    `[[Shop]] [[${marker.neededname}]]`,
+  ])
   expect(await on.call('notes/ids', { dataNotes: true })).toHaveLength(shortened.length + 1)
 }

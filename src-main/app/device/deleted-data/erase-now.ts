@@ -5,7 +5,7 @@ import type { ErasingStatus } from '../../../../src-shared/ipc/deleted-data.ts'
 import type { Phone } from '../../../../src-shared/ipc/phones.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
-import { forgetRequestsIn, readForgetRequest } from '../../../logic/edits/forget-requests.ts'
+import { forgetRequestsIn, isForgetRequest } from '../../../logic/edits/forget-requests.ts'
 import type { Membership } from '../../membership/membership.ts'
 import { deletionsWait, notErased, outOfReach } from './texts.ts'
 
@@ -55,6 +55,5 @@ function countWaiting({ proposer, machine }: Membership): number {
 }
 
 function isDeletion(command: NoteCommand): boolean {
-  if (command.kind === 'note.set') return readForgetRequest(command) !== null
-  return command.kind === 'note.purge' || command.kind === 'note.forget'
+  return isForgetRequest(command) || command.kind === 'note.purge' || command.kind === 'note.forget'
 }

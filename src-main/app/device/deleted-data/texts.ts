@@ -42,7 +42,7 @@ export function outOfReach(offline: Named): readonly Message[] {
     message('deleted.file-names', 'The name of a deleted attachment stays on all devices.'),
     message(
       'deleted.former-names',
-      'A note remembers its earlier titles until you delete the whole note permanently.',
+      'A note remembers its earlier titles until you choose Delete older versions on its current version. One that a link uses stays.',
     ),
     message(
       'deleted.free-blocks',

@@ -214,6 +214,12 @@ export class Writes {
     })
   }
 
+  /** Makes exactly this edit, which deletes older versions. */
+  forget(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
+    const error = this.#ports.proposalBlocker?.()
+    return error ? Promise.resolve(fail(error)) : this.change(id, edit, wait)
+  }
+
   /** Makes exactly this edit, without the additions of the port `amend`. */
   change(id: NoteId, edit: Edit, wait: Wait): Promise<Result> {
     return this.#edit(id, wait, edit, (_before, after) => after)

@@ -6,6 +6,7 @@ import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import {
   conflictExcerpt,
+  historyRemains,
   mergeReview,
   noteVersion,
   retainedHistory,
@@ -26,10 +27,11 @@ import { restorationEdit } from '../../../core/notes/writes/restoring.ts'
 import { withoutDroppedTags } from '../../../core/notes/writes/tag-edits.ts'
 import { noSuchNote } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
+import { forgetOlderVersions, previewForgetting } from '../../../features/history/forgetting.ts'
 import { historyPageVersions, type VersionOption } from '../../../features/history/history-view.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/reviews.ts'
-import { guest, route, write } from '../operation.ts'
+import { fallible, guest, route, write } from '../operation.ts'
 import {
   flag,
   integer,
@@ -41,7 +43,7 @@ import {
   wait,
   wholeNumber,
 } from '../parameters.ts'
-import { oneNote, pendingField, written } from '../shared-schemas.ts'
+import { oneNote, pendingField, saved, written } from '../shared-schemas.ts'
 
 /** A revision, or "title". */
 const reviewId = string.regex(/^([0-9]{1,15}|title)$/)
@@ -147,13 +149,28 @@ export const historyOperations = [
       return found.ok ? writes().restoreText(id, found.value.text, wait) : found
     },
   }),
-  write('notes/forget', olderVersions, async ({ id, before, ...option }, device, { wait }) => {
-    const { historyView, writes } = await device.member()
-    const edit = await historyView.toForget(id, before, option)
-    return edit.ok ? writes().editMetadata(id, edit.value, wait) : edit
-  }).route('DELETE /v1/notes/{id}/history', 'Delete older versions permanently, on every device', {
+  fallible('notes/forget-preview', oneNote, async ({ id }, device) =>
+    previewForgetting(await device.member(), id),
+  ),
+  write(
+    'notes/forget',
+    olderVersions,
+    async ({ id, ...version }, device, { wait }) =>
+      forgetOlderVersions(await device.member(), id, version, wait),
+    ({ remains }) => remains,
+  ).route('DELETE /v1/notes/{id}/history', 'Delete older versions permanently, on every device', {
     params: { id: note, before: makeRequired(revision), wait, ...seenParams },
     ...written,
+    output: z.union([
+      object(() => ({
+        id: string,
+        rev: int,
+        index: int.optional(),
+        state: saved,
+        remains: historyRemains,
+      })),
+      ...written.output.options,
+    ]),
   }),
   guest.fallible('notes/reviews', oneNote, async ({ id }, device) =>
     (await viewOf(device)).reviews(id),

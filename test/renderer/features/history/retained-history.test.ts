@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
 import {
   forgetDisabledReason,
+  listedNamesMax,
   lossSentence,
+  recordSentences,
   retentionSentence,
 } from '../../../../src-renderer/features/history/retained-history.ts'
 import type { NoteVersion, RetainedHistory } from '../../../../src-shared/ipc/history.ts'
@@ -47,4 +49,28 @@ test('the history does not claim that pending versions are on all devices', () =
   const kept = { from: 1, at: null, policy: 'everything' } as const
   expect(retentionSentence(kept, true)).toMatch(/^Versions that are not safe yet are saved here/)
   expect(retentionSentence(kept, false)).toBe('All versions are kept on all your devices.')
+})
+
+test('the only version can be chosen if the note has a former name to erase', () => {
+  expect(forgetDisabledReason(versionAt(1), everything, null, true)).toBeNull()
+})
+
+test('the confirmation names what goes and what stays, and counts the rest of a long list', () => {
+  const preview = {
+    hasRecords: true,
+    neededNames: ['Bank'],
+    linkers: ['Home'],
+    importedFrom: 'A/b.md',
+  }
+  expect(recordSentences({ ...preview, erasedNames: ['hunter2'] })).toEqual([
+    'These former names are erased: “hunter2”.',
+    'These former names stay, because links use them: “Bank”.',
+    'Older versions of these notes may have a former name in a link: “Home”.',
+    'The name of the imported file stays: “A/b.md”.',
+  ])
+  const erasing = (length: number) =>
+    recordSentences({ ...preview, erasedNames: Array.from({ length }, () => 'a') })[0]
+  expect(erasing(listedNamesMax)).toMatch(/ and “a”\.$/)
+  expect(erasing(listedNamesMax + 1)).toMatch(/ and 1 more\.$/)
+  expect(recordSentences(null)).toEqual([expect.stringContaining('on the current version')])
 })
