@@ -139,8 +139,8 @@ export interface Events {
   activity: null
   /** What `phones/get` responds with has changed. */
   phones: null
-  /** What `drafts/list` responds with has changed. After erasing, a window drops its own drafts too. */
-  drafts: { readonly isErased: boolean }
+  /** What `drafts/list` responds with has changed. After erasing, a window drops its own drafts too, or only the `discarded` one. */
+  drafts: { readonly isErased: boolean; readonly discarded?: string }
   /** While the device is locked, a window gets no other event. */
   lock: LockStatus
   /** Only on a phone. */

@@ -25,6 +25,7 @@ const copyKind = z.enum([
   'damaged-edits',
   'interrupted-edits',
   'unsaved-texts',
+  'unsaved-draft',
 ])
 export type CopyKind = Public<typeof copyKind>
 

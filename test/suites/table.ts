@@ -487,6 +487,7 @@ const sweep = [
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
   'core/derived/limits.test.ts',
+  'core/erasing/drafts.test.ts',
   'core/erasing/file-texts.test.ts',
   'core/erasing/first-lines.test.ts',
   'core/erasing/former-names-model.test.ts',

@@ -192,7 +192,14 @@ export class DeviceParts {
     })
     const memberships = this.memberships
     this.notices = new Notices({ memberships, settings, caution })
-    this.copies = { disk, pathOf, memberships, lock: new Lock(), isClosed: () => this.isClosed }
+    this.copies = {
+      disk,
+      pathOf,
+      memberships,
+      drafts: () => this.drafts,
+      lock: new Lock(),
+      isClosed: () => this.isClosed,
+    }
     const current = () => memberships.current
     const member = () => memberships.settled()
     const name = () => settings.current.name

@@ -8,7 +8,7 @@ import { directoryOf, removeIfThere, syncFound } from '../../storage/disk/durabl
 import { damagedDirIn } from '../../storage/history-files/history-file.ts'
 import { quarantineDir as notesQuarantine } from '../../storage/store/note-file.ts'
 import { quarantineDir as logQuarantine } from '../../storage/wal/repair.ts'
-import { inboxDir, intentFile, membershipDirs, oldDir } from './layout.ts'
+import { draftsDir, inboxDir, intentFile, membershipDirs, oldDir } from './layout.ts'
 import { parentFile } from './parent-file.ts'
 
 const idLength = 12
@@ -35,6 +35,9 @@ const looseFiles: readonly (readonly [CopyKind, path: string, name: RegExp])[] =
   ['unsaved-texts', `${inboxDir}/unsaved-*.md`, /^unsaved-.+\.md$/],
 ]
 
+/** Each draft is a copy of its own, because the user may still need another. */
+const draftName = /^[0-9a-f]{32}\.json$/
+
 /** They say which groups this device's notes come from, and hold no word of a note. */
 const keptInArchive: readonly string[] = [identityFile, parentFile.path]
 
@@ -44,6 +47,8 @@ export async function findCopies(disk: Disk): Promise<readonly Copy[]> {
     const files = await entriesIn(disk, directoryOf(path), (name) => pattern.test(name))
     copies.push(copyOf(kind, path, files))
   }
+  for (const file of await entriesIn(disk, draftsDir, (name) => draftName.test(name)))
+    copies.push(copyOf('unsaved-draft', file.name, [file]))
   return copies.filter(({ files }) => files.length > 0)
 }
 

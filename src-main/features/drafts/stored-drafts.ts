@@ -78,6 +78,14 @@ export class StoredDrafts {
     return this.#enqueue(() => this.#remove(id))
   }
 
+  /** Removes it also from the window that holds it. False: its file is still there. */
+  discard(id: string): Promise<boolean> {
+    return this.#enqueue(async () => {
+      await this.#remove(id)
+      this.#ports.changed({ isErased: false, discarded: id })
+    })
+  }
+
   /** The window's page has ended, so any window may offer its drafts. */
   async release(window: WindowId): Promise<void> {
     await this.#enqueue(async () => {

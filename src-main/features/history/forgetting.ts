@@ -2,6 +2,7 @@
 
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import type { Draft } from '../../../src-shared/ipc/drafts.ts'
 import type { ForgetPreview, HistoryRemains } from '../../../src-shared/ipc/history.ts'
 import {
   droppingPath,
@@ -28,6 +29,7 @@ import { forgetRequestsIn, repeatRequestSetting } from '../../logic/edits/forget
 import type { MetadataEdit } from '../../logic/edits/metadata-edits.ts'
 import { addRepeatedVersion, raisesRev, revAfter } from '../../logic/edits/queue.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
+import { isDraftOfDeletedText } from './deleted-drafts.ts'
 import type { HistoryView, VersionOption } from './history-view.ts'
 
 export interface ForgettingPorts {
@@ -41,6 +43,13 @@ export interface ForgettingPorts {
   }
   readonly conditions: { until(isMet: () => boolean, ms: number): Promise<boolean> }
   writes(): Pick<Writes, 'editMetadata' | 'forget'>
+}
+
+interface DraftPorts {
+  readonly drafts: {
+    list(): Promise<readonly Draft[]>
+    discard(id: string): Promise<unknown>
+  }
 }
 
 type Forgotten = Written & { readonly remains: HistoryRemains }
@@ -68,12 +77,12 @@ export async function previewForgetting(
 }
 
 export async function forgetOlderVersions(
-  ports: ForgettingPorts,
+  ports: ForgettingPorts & DraftPorts,
   id: NoteId,
   { before, ...option }: { readonly before: number } & VersionOption,
   wait: Wait,
 ): Promise<Outcome<Forgotten, ApiError>> {
-  const { historyView, writes } = ports
+  const { historyView, writes, drafts } = ports
   const edit = await historyView.toForget(id, before, option)
   if (!edit.ok) return edit
   const shown = await historyView.read(id, { pending: true })
@@ -82,6 +91,10 @@ export async function forgetOlderVersions(
     ? await erase(ports, records, edit.value, wait)
     : await writes().editMetadata(id, edit.value, wait)
   if (!written.ok) return written
+  for (const draft of await drafts.list()) {
+    const history = draft.note === id ? shown?.history : null
+    if (history && isDraftOfDeletedText(draft, history, before)) await drafts.discard(draft.id)
+  }
   const document = await historyView.document(id)
   const note = document && readDocument(document)
   return note === null ? fail(noSuchNote) : ok({ ...written.value, remains: remainsOf(note) })

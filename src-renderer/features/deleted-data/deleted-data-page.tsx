@@ -36,7 +36,7 @@ export function DeletedDataPage() {
   const erase = async (): Promise<void> => {
     setRun({ kind: 'running' })
     const message = await errorMessageOf(bridge.call('deleted-data/erase', null))
-    await refresh('deleted-data/status')
+    await Promise.all([refresh('deleted-data/status'), refresh('deleted-data/copies')])
     setRun(message === null ? { kind: 'done' } : { kind: 'failed', message })
   }
   const isRunning = run.kind === 'running'

@@ -123,7 +123,9 @@ export function createDrafts({ bridge, backup, whenSaved }: Ports): Drafts {
   bridge.subscribe('notes', ({ gone }) =>
     removeWhere(({ note }) => note !== null && gone.includes(note)),
   )
-  bridge.subscribe('drafts', ({ isErased }) => removeWhere(() => isErased))
+  bridge.subscribe('drafts', ({ isErased, discarded }) =>
+    removeWhere(({ id }) => isErased || id === discarded),
+  )
   return {
     get: shown.get,
     subscribe: shown.subscribe,

@@ -44,6 +44,7 @@ const erasedKinds = [
   'formername',
   'linkedfirstline',
   'importedline',
+  'reviewdraft',
 ] as const
 
 /** The manual's list of what stays in the data folder. `single-stores.test.ts` has the rest of it. */
@@ -116,6 +117,17 @@ async function appendAsAssistant(on: Computer, id: string, text: string): Promis
   const assistant = actingFor(on.device, { id: 'a'.repeat(32), client: 'Claude' })
   const appending = run(assistant, 'POST /v1/notes/{id}/append', { id, text })
   expect(await on.done('the assistant', appending)).toMatchObject({ ok: true })
+}
+
+/** As "Edit here" leaves it when the dialog is closed. */
+export async function putReviewDraft(
+  on: Computer,
+  note: string,
+  text: string,
+  id = 'd'.repeat(32),
+) {
+  const field = { kind: 'other', label: 'Review conflict' }
+  await on.call('drafts/put', { id, note, field, text, error: null })
 }
 
 /** As another program would. */
@@ -254,8 +266,9 @@ async function plantOthers(cast: Cast) {
 async function plantVersions(cast: Cast, linked: string): Promise<string[]> {
   const [a, b] = cast.computers
   const index = await create(b, 'Index', `See [[${marker.link}]]\n`)
-  const body = `${marker.oldfirstline}\n\nThe PIN is ${marker.oldversion}\n\nCall them\n`
+  const body = `${marker.oldfirstline}\n\nThe PIN is ${marker.oldversion} ${marker.reviewdraft}\n\nCall them\n`
   const { id: bank } = await b.call('notes/create', { body })
+  await putReviewDraft(b, bank, `PIN ${marker.reviewdraft}`)
   const retitled = await create(b, marker.formername, 'One')
   await importFolder(a, 'Letters', { [`${marker.importedname}.md`]: 'Dear Ann\n\nYours\n' })
   const needed = await create(b, marker.neededname, 'Three')

@@ -3,6 +3,7 @@ import type { Lock } from '../../../../src-shared/basics/lock.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf, textField } from '../../../../src-shared/i18n/fields.ts'
 import type { KeptCopy } from '../../../../src-shared/ipc/deleted-data.ts'
+import type { Draft } from '../../../../src-shared/ipc/drafts.ts'
 import {
   type Copy,
   deleteCopy,
@@ -11,10 +12,18 @@ import {
   isSwitchUnfinished,
 } from '../../../core/data-dir/copies.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
+import type { StoredDrafts } from '../../../features/drafts/stored-drafts.ts'
 import { type Disk, DiskFailed } from '../../../storage/disk/disk.ts'
 import { changedAt } from '../../../storage/host/file-time.ts'
 import type { CurrentMembership } from '../../membership/current-membership.ts'
-import { copiesChanged, copyInUse, copyKinds, copyNotDeleted, quitting } from './texts.ts'
+import {
+  copiesChanged,
+  copyInUse,
+  copyKinds,
+  copyNotDeleted,
+  draftTitle,
+  quitting,
+} from './texts.ts'
 
 /** A folder's time may lag behind the clock: some file systems round it by seconds. */
 export const folderTimeSlackMs = 10_000
@@ -24,6 +33,7 @@ export interface KeptCopiesPorts {
   /** The whole path of a name on `disk`. */
   pathOf(name: string): string
   readonly memberships: Pick<CurrentMembership, 'settled' | 'isSwitching'>
+  drafts(): Pick<StoredDrafts, 'list' | 'discard'>
   /** Held while copies are listed or deleted. The device waits for it before it gives up its folder. */
   readonly lock: Lock
   isClosed(): boolean
@@ -43,6 +53,8 @@ export function deleteCopies(ports: KeptCopiesPorts, ids: readonly string[]): Re
     if (used !== undefined) return failWith('not-now', copyInUse(used.path))
     try {
       for (const copy of chosen) {
+        const draft = await draftOf(ports, copy)
+        if (draft !== undefined) await ports.drafts().discard(draft.id)
         if (!(await deleteCopy(disk, copy, isClosed))) return failWith('not-now', quitting)
       }
       return ok(null)
@@ -53,8 +65,16 @@ export function deleteCopies(ports: KeptCopiesPorts, ids: readonly string[]): Re
   })
 }
 
-async function find({ memberships, disk }: KeptCopiesPorts): Promise<readonly Copy[]> {
+/** Undefined for a draft's file that cannot be read, too. */
+async function draftOf({ drafts }: KeptCopiesPorts, copy: Copy): Promise<Draft | undefined> {
+  if (copy.kind !== 'unsaved-draft') return undefined
+  return (await drafts().list()).find(({ id }) => copy.path.includes(id))
+}
+
+async function find({ memberships, disk, drafts }: KeptCopiesPorts): Promise<readonly Copy[]> {
   await memberships.settled()
+  // Listing removes those that are saved by now.
+  await drafts().list()
   return findCopies(disk)
 }
 
@@ -64,7 +84,9 @@ function describeAll(ports: KeptCopiesPorts, copies: readonly Copy[]): Promise<K
 
 async function describe(ports: KeptCopiesPorts, copy: Copy): Promise<KeptCopy> {
   const { id, kind, path, files } = copy
-  const { title, mayBeOnlyCopy } = copyKinds[kind]
+  const { mayBeOnlyCopy } = copyKinds[kind]
+  const draft = await draftOf(ports, copy)
+  const title = draft === undefined ? copyKinds[kind].title : draftTitle(draft.text)
   const at = await timeOf(ports, copy)
   const bytes = files.reduce((sum, { size }) => sum + size, 0)
   const isInUse = await isStillUsed(ports, copy, at)

@@ -103,6 +103,20 @@ export const copyKinds: Readonly<Record<CopyKind, CopyFacts>> = {
     title: message('copy.unsaved-texts', 'Texts that the quire command couldn’t save'),
     mayBeOnlyCopy: true,
   },
+  'unsaved-draft': {
+    title: message('copy.unsaved-draft', 'An unsaved draft'),
+    mayBeOnlyCopy: true,
+  },
+}
+
+/** How many characters of a draft its row shows. */
+export const draftExcerptLengthMax = 200
+
+export function draftTitle(draft: string): Message {
+  const characters = [...draft.replace(/\s+/g, ' ').trim()]
+  const isCut = characters.length > draftExcerptLengthMax
+  const text = characters.slice(0, draftExcerptLengthMax).join('') + (isCut ? '…' : '')
+  return message('copy.draft-text', 'Unsaved draft: “{text}”', { text })
 }
 
 export const copiesChanged = message(

@@ -156,7 +156,7 @@ export const historyOperations = [
     'notes/forget',
     olderVersions,
     async ({ id, ...version }, device, { wait }) =>
-      forgetOlderVersions(await device.member(), id, version, wait),
+      forgetOlderVersions({ ...(await device.member()), drafts: device.drafts }, id, version, wait),
     ({ remains }) => remains,
   ).route('DELETE /v1/notes/{id}/history', 'Delete older versions permanently, on every device', {
     params: { id: note, before: makeRequired(revision), wait, ...seenParams },
