@@ -23,7 +23,7 @@ interface PlacedLink {
 }
 
 /** Links in Trash count, and a note in Trash is judged as if it had returned. The record of its present path is in neither list. */
-export async function useOfFormerNames(index: LinkIndex, note: NoteNames): Promise<NameUse> {
+export async function judgeFormerNames(index: LinkIndex, note: NoteNames): Promise<NameUse> {
   const formerNames = note.formerNames.filter((each) => !isPresentPath(note, each))
   if (formerNames.length === 0) return { needed: [], unneeded: [], linkers: [] }
   await index.read()

@@ -16,7 +16,7 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Note, Origin } from '../../../src-shared/notes/replicated/note.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'
-import { type NameUse, useOfFormerNames } from '../../core/link-index/needed-names.ts'
+import { type NameUse, judgeFormerNames } from '../../core/link-index/needed-names.ts'
 import { type ReadNote, readDocument } from '../../core/link-index/note-reader.ts'
 import { keepDate, settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Edited } from '../../core/notes/writes/planned-edit.ts'
@@ -110,7 +110,7 @@ async function recordsOf(
   const document = await historyView.document(id)
   const note = document && readDocument(document)
   if (document === null || note === null) return null
-  const use = await useOfFormerNames(links.index, namesOf(note))
+  const use = await judgeFormerNames(links.index, namesOf(note))
   const commands = [...committed, ...document.pending.commands]
   const hasRecords =
     use.unneeded.length > 0 ||
