@@ -501,6 +501,7 @@ const sweep = [
   'core/notes/reading/first-text.test.ts',
   'entry/cli/data-notes.test.ts',
   'entry/cli/device.test.ts',
+  'entry/cli/encrypted-edit.test.ts',
   'entry/cli/encryption.test.ts',
   'entry/operations/defaults.test.ts',
   'features/activity/devices.test.ts',

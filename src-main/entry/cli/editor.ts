@@ -2,12 +2,18 @@ import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { isatty } from 'node:tty'
-import { CommandError, type Host } from './command.ts'
+import { isEncryptedFolder } from '../collections/list.ts'
+import { CommandError, type Context, type Host } from './command.ts'
+import { canAsk } from './prompt.ts'
 
 const fallbacks = ['editor', 'nano', 'vi']
 
 /** The editor as a shell command, which may have arguments. */
-export function findEditor(env: Host['env']): string {
+export function findEditor(context: Context): string {
+  const { env } = context
+  // Only the user can tell when an editor that returns at once is done with the file, which has the note in plain text.
+  if (isEncryptedFolder(context.dataDir) && !canAsk(context))
+    throw new CommandError('These notes are encrypted, so editing one needs a terminal.')
   const chosen = env.VISUAL?.trim() || env.EDITOR?.trim()
   if (chosen) return chosen
   if (process.platform === 'win32') return 'notepad'

@@ -2,6 +2,7 @@
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { CommandError, type Context } from './command.ts'
+import { endingSignals } from './interruption.ts'
 
 const interruptedCode = 130
 
@@ -43,4 +44,16 @@ export async function ask(
 export async function agrees(context: Context, question: string): Promise<boolean> {
   const [answer = ''] = await ask(context, [`${question} [y/N]`])
   return /^y(es)?$/i.test(answer.trim())
+}
+
+/** Resolves at Enter, at the end of the input, and at a signal that would end the process, so that the caller can still clean up. */
+export async function waitForEnter(context: Context, request: string): Promise<void> {
+  const reader = createInterface({ input: context.stdin() as NodeJS.ReadableStream, terminal: false })
+  const { promise, resolve } = Promise.withResolvers<unknown>()
+  reader.on('line', resolve).on('close', () => resolve(null)).on('error', resolve)
+  for (const signal of endingSignals) process.on(signal, resolve)
+  context.out.streams.stderr.write(`${request} `)
+  await promise
+  for (const signal of endingSignals) process.off(signal, resolve)
+  reader.close()
 }

@@ -1,13 +1,15 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
+import { isEncryptedFolder } from '../../collections/list.ts'
 import { ApiError } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context } from '../command.ts'
 import { type Connection, withDevice } from '../connection.ts'
 import { findEditor, runEditor } from '../editor.ts'
 import { findWritableNote, type Note, readNote, syncNotice, type Written } from '../notes.ts'
 import { quoteTitle } from '../printable.ts'
+import { waitForEnter } from '../prompt.ts'
 import { saveRecoveryCopy } from '../text-input.ts'
 
 /** An editor that ends sooner has probably handed the file to a window that is still open. */
@@ -21,7 +23,7 @@ export const edit: Command = {
     'Uses $VISUAL or $EDITOR. Changes made elsewhere while the editor is open are merged with yours.',
   examples: ['edit Shopping list', 'EDITOR="code --wait" quire edit 3fa85f64'],
   async run(context, words) {
-    const editor = findEditor(context.env)
+    const editor = findEditor(context)
     const note = await withDevice(context, async ({ api }) =>
       readNote(api, (await findWritableNote(api, words.join(' '))).id),
     )
@@ -38,11 +40,24 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
   await writeFile(file, note.body, { mode: 0o600 })
   const started = performance.now()
   const exitCode = await runEditor(editor, file, context)
-  const bytes = await readFile(file).catch(() => null)
-  if (bytes === null || bytes.equals(Buffer.from(note.body))) {
-    const isDetached = exitCode === 0 && performance.now() - started < detachedMsMax
-    // After a crash the folder may hold the editor's recovery file.
-    if (exitCode !== null && !isDetached) await removeFolder()
+  const isQuick = exitCode === 0 && performance.now() - started < detachedMsMax
+  const isEncrypted = isEncryptedFolder(context.dataDir)
+  const readChanged = async (): Promise<Buffer | null> => {
+    const bytes = await readFile(file).catch(() => null)
+    return bytes?.equals(Buffer.from(note.body)) ? null : bytes
+  }
+  // The file is plain text, so it must not outlast the command.
+  if (isEncrypted && isQuick && (await readChanged()) === null)
+    await waitForEnter(context, 'Save the note in your editor and close it. Then press Enter:')
+  const bytes = await readChanged()
+  // After a crash the folder may hold the editor's recovery file.
+  const mayRecover =
+    exitCode === null && (!isEncrypted || (await readdir(folder)).some((it) => it !== basename(file)))
+  if (mayRecover && isEncrypted)
+    context.out.notice(`The editor has left a recovery file in ${folder}. Delete that folder soon: it isn’t encrypted.`)
+  if (bytes === null) {
+    const isDetached = isQuick && !isEncrypted
+    if (!mayRecover && !isDetached) await removeFolder()
     if (exitCode !== 0) throw new CommandError(editorFailure(editor, exitCode))
     const result = { id: note.id, title: note.title, state: 'unchanged' }
     context.out.result(isDetached ? { ...result, file } : result, ['No changes.'])
@@ -63,7 +78,7 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
     if (saved.notice !== null) context.out.notice(saved.notice)
   } catch (error) {
     const copyPath = await saveRecoveryCopy(context, bytes)
-    if (copyPath !== null && exitCode !== null) await removeFolder()
+    if (copyPath !== null && !mayRecover) await removeFolder()
     const reason = error instanceof Error ? error.message : String(error)
     throw new CommandError(
       `${reason}\nYour edit wasn’t saved to the note. It’s in ${copyPath ?? file}`,

@@ -73,7 +73,7 @@ export const today: Command<{ date?: string; edit?: boolean; raw?: boolean }> = 
         return device.api.call('POST /v1/notes/{id}/append', { id, wait: device.wait }, { text })
       })
     }
-    const editor = edit ? findEditor(context.env) : null
+    const editor = edit ? findEditor(context) : null
     const note = await withDevice(
       context,
       async (device) => readNote(device.api, (await openDay(device)).id),
