@@ -42,6 +42,8 @@ toolsets: { appimage: 1.0.3 }
 linux:
   target: [AppImage, deb]
   executableName: quire
+  # The app's files are copied over the launcher that electron-builder writes, which would turn the sandbox off.
+  extraFiles: [{ from: src-main/entry/shell/resources/AppRun, to: AppRun }]
   maintainer: The Quire authors
   # The menu entry is named as package.json's desktopName says: Wayland knows the app by it.
   syncDesktopName: true

@@ -8,6 +8,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -147,6 +148,28 @@ test('the AppImage’s menu entry starts the app with its sandbox', () => {
   expect(entry(desktop).Exec).not.toContain('--no-sandbox')
   cpSync(staged, join(folder, 'kept'), { recursive: true })
   expect(existsSync(join(staged, 'resources/licences.txt'))).toBe(true)
+})
+
+test('the AppImage’s launcher turns the sandbox off only at the user’s flag', () => {
+  const programs = join(folder, 'programs')
+  write(staged, { quire: '#!/bin/sh\nprintf "%s|" started "$@"\n' })
+  const launch = (unshare: number | null, ...args: string[]) => {
+    rmSync(programs, { recursive: true, force: true })
+    write(programs, { 'notify-send': `#!/bin/sh\nprintf "notified: %s" "$2"\n` })
+    if (unshare !== null) write(programs, { unshare: `#!/bin/sh\nexit ${unshare}\n` })
+    // electron-builder's own launcher asks for bash.
+    symlinkSync('/bin/bash', join(programs, 'bash'))
+    const env = { APPDIR: staged, PATH: programs }
+    return spawnSync(join(staged, 'AppRun'), args, { env, encoding: 'utf8' })
+  }
+  expect(launch(0, 'add', 'two words').stdout).toBe('started|add|two words|')
+  expect(launch(null).stdout).toBe('started|')
+  expect(launch(1, '--no-sandbox').stdout).toBe('started|--no-sandbox|')
+  expect(launch(1, 'add', 'try --no-sandbox')).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/^notified: Quire did not start/),
+    stderr: expect.stringContaining('Install the .deb'),
+  })
 })
 
 test('the menu entries of the deb and the AppImage are valid', () => {
