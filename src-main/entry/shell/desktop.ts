@@ -185,7 +185,10 @@ export class DesktopApp {
     await nextTurn() // the page's call is answered first
     if (!(await this.#flushEdits(this.#windows.all)) || this.#ending !== null) return
     const isEncrypting = this.#link?.device.encryption.isEncrypted === false
-    this.#ending = this.#closeDevice(() => locking.showConversion(isEncrypting))
+    this.#ending = this.#closeDevice(async () => {
+      locking.showConversion(isEncrypting)
+      if (isEncrypting) await this.#link?.emptyProfile()
+    })
     await this.#ending
     // From here on Quire may quit at any moment.
     if (await locking.convert(key))
@@ -347,11 +350,11 @@ export class DesktopApp {
     return this.#ending.then(() => app.quit())
   }
 
-  async #closeDevice(windowsClosed: () => void): Promise<void> {
+  async #closeDevice(windowsClosed: () => void | Promise<void>): Promise<void> {
     globalShortcut.unregisterAll()
     this.#reminders?.stop()
     this.#windows.closeAll()
-    windowsClosed()
+    await windowsClosed()
     // A hung disk must not keep a windowless process alive. All edits shown as saved are already durable.
     await Promise.race([this.#link?.close(), wait(closeMsMax, null, { ref: false })])
     this.#tray?.remove()

@@ -22,7 +22,8 @@ export class DeviceLink {
   readonly handlers: DeviceHandlers
   readonly serveFile: FileServer
   readonly #notes: string
-  readonly #kept: Promise<KeptStorage> | null
+  readonly #settings: SettingsFile
+  #kept: Promise<KeptStorage> | null
   #closeChannel: (() => Promise<void>) | null = null
   #isClosed = false
 
@@ -36,6 +37,7 @@ export class DeviceLink {
     this.handlers = deviceHandlers(device, settings, this.#kept)
     device.subscribe(() => device.lock.isLocked && removeOpenedCopies(), ['lock'])
     this.#notes = notes
+    this.#settings = settings
   }
 
   sendEvent(contents: WebContents, event: DeviceEvent): void {
@@ -68,6 +70,16 @@ export class DeviceLink {
       unsentDetail: translateText(detail),
       unsentRemedy: remedyOf(detail),
     }
+  }
+
+  /** Call when the windows are closed, and the folder is about to be encrypted. If it fails, the first unlock does it. */
+  async emptyProfile(): Promise<void> {
+    // What was on its way back to the profile stays with the device.
+    this.#kept = null
+    const { takeFromProfile } = await import('./kept-storage.ts')
+    await takeFromProfile(this.device, this.#settings).catch((error: Error) =>
+      this.device.log.error(`shell: ${error.message}`),
+    )
   }
 
   async close(): Promise<void> {

@@ -65,7 +65,8 @@ export class KeptStorage {
   }
 }
 
-async function takeFromProfile(
+/** No page may be using the profile's storage. */
+export async function takeFromProfile(
   { windowStorage, log }: Device,
   settings: SettingsFile,
 ): Promise<void> {
@@ -86,20 +87,20 @@ async function takeFromProfile(
     await rm(join(folder, name), { recursive: true, force: true }).catch(warn)
 }
 
-/** Only a page of the same origin can read them. This one is empty, and has no window. */
+/** Only a page of the same origin can read them. This one has no script and no window. */
 async function itemsInProfile(): Promise<[string, string][]> {
   const { protocol } = session.defaultSession
-  protocol.handle(
-    windowScheme,
-    () => new Response('', { headers: { 'content-type': 'text/html' } }),
-  )
+  // Otherwise the profile's session serves the app, and has a page for a missing file.
+  const isUnserved = storagePlace() === 'memory'
+  if (isUnserved)
+    protocol.handle(windowScheme, () => new Response('', { headers: { 'content-type': 'text/html' } }))
   const view = new WebContentsView({ webPreferences: { sandbox: true, spellcheck: false } })
   try {
-    await view.webContents.loadURL(`${windowOrigin}/`)
+    await view.webContents.loadURL(`${windowOrigin}/missing.html`)
     return await view.webContents.executeJavaScript('Object.entries(localStorage)')
   } finally {
     view.webContents.close()
-    protocol.unhandle(windowScheme)
+    if (isUnserved) protocol.unhandle(windowScheme)
   }
 }
 

@@ -74,9 +74,10 @@ test('turning it on takes the words out of a used profile, and turning it off gi
   await page.getByLabel('Recovery code').fill(code)
   await page.keyboard.press('Enter')
   expect(await plain.app.ended).toBe(0)
-  // Quire has started itself again. It is killed before it has the key, and so before it has moved anything.
+  // Quire has started itself again. It is killed before it has the key.
   await machine.display.window('Quire')
   await machine.killAll()
+  expect.soft(markersOn(machine)).toEqual({})
 
   const first = Shell.start(machine)
   const encrypted = await unlocked(machine, first)
