@@ -129,7 +129,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       devicesFeature(services),
       activityFeature,
       backupFeature,
-      encryptionFeature,
+      encryptionFeature(services),
       assistantsFeature,
       pictureTextFeature,
       deletedDataFeature,

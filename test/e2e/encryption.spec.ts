@@ -1,5 +1,5 @@
 /** Settings, Encryption. A restart of the device stands for that of the desktop app. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
@@ -105,6 +105,71 @@ test('the recovery code sets a new passphrase, which turns encryption off', asyn
   await expect(panel).toContainText('Restart Quire to decrypt your notes.')
   await device.restart()
   await expect(panel).toContainText('Encryption is off')
+})
+
+test('turning it on names what stays readable, and the code can be printed and saved', async ({
+  page,
+  device,
+}) => {
+  device.canConvert = true
+  await device.restart()
+  await device.addDevice('Desktop')
+  const folder = mkdtempSync(join(root, 'mirror-'))
+  value(await device.call('mirror/choose', { folder }))
+  const panel = await openPage(page, device)
+  await button(page, 'Turn on encryption…').click()
+  await typePassphrase(page, testPassphrase)
+  const code = await panel.locator('code').innerText()
+  const downloading = page.waitForEvent('download')
+  await button(page, 'Save as a file…').click()
+  expect(readFileSync(await (await downloading).path(), 'utf8')).toContain(`<pre>${code}</pre>`)
+  await expect(panel).toContainText('Move it off this computer.')
+  await page.screenshot({ path: '/tmp/names-code.png' })
+
+  await page.evaluate(() => {
+    globalThis.print = () => document.body.setAttribute('data-printed', '')
+  })
+  await button(page, 'Print…').click()
+  await expect(page.locator('body')).toHaveAttribute('data-printed')
+  await page.emulateMedia({ media: 'print' })
+  await expect(page.locator('.paper pre')).toHaveText(code)
+  await expect(panel).toBeHidden()
+  await page.screenshot({ path: '/tmp/names-print.png' })
+  await page.emulateMedia({ media: 'screen' })
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')))
+
+  await button(page, 'I have written it down').click()
+  await expect(page.locator('body')).not.toContainText(code)
+  await expect(panel.locator('li strong')).toHaveText([`You have: ${folder}`, 'You have: Desktop'])
+  await page.screenshot({ path: '/tmp/names-readable.png' })
+})
+
+test('unlocking with the recovery code offers a new passphrase, and with the passphrase does not', async ({
+  page,
+  device,
+}) => {
+  const code = await encrypt(device)
+  const unlockWith = async (secret: string) => {
+    value(await device.api.lock.lock())
+    await page.goto('about:blank')
+    await page.goto(device.open)
+    await page.getByLabel('Passphrase or recovery code').fill(secret)
+    await page.keyboard.press('Enter')
+    await expect.poll(() => device.api.lock.isLocked).toBe(false)
+  }
+  const offer = page.getByRole('dialog', { name: 'Forgot your passphrase?' })
+  await unlockWith(code)
+  await expect(offer.getByLabel('Current passphrase or recovery code')).toBeFocused()
+  await page.screenshot({ path: '/tmp/names-offer.png' })
+  await expectAccessibleInBothThemes(page)
+  await offer.getByLabel('Current passphrase or recovery code').fill(code)
+  await typePassphrase(page, 'quince meadow kettle')
+  await expect(page.getByText('The passphrase was changed.')).toBeVisible()
+
+  await unlockWith('quince meadow kettle')
+  await clickCommand(page, 'Encryption…')
+  await expect(page.getByText('Encryption is on')).toBeVisible()
+  await expect(offer).toBeHidden()
 })
 
 test('the device stores when it locks, and locks at a click', async ({ page, device }) => {

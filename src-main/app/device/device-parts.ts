@@ -79,7 +79,7 @@ export interface DevicePorts
   readonly requestedName: string | null
   /** The shell's warning about this machine, if any. */
   readonly caution: Text | null
-  readonly folder: DataDisk & Pick<EncryptionPorts, 'onTurned'>
+  readonly folder: DataDisk & Pick<EncryptionPorts, 'onTurned' | 'isRecovered'>
   readonly startsLocked: boolean
   /** The cost of a passphrase, if not the default. */
   readonly workFactor?: number | undefined

@@ -29,6 +29,8 @@ export interface EncryptionPorts {
   readonly keys: OpenKeys | null
   readonly random: Random
   readonly vault: Vault
+  /** The folder was opened with the recovery code. */
+  readonly isRecovered?: boolean
   readonly workFactor?: number | undefined
   readonly measureSpace?: MeasureSpace | undefined
   /** The keys now say that the folder is to be converted, which its next opening does. Absent: nobody here can close and open it. */
@@ -46,8 +48,11 @@ export class Encryption {
   #open: OpenKeys | null
   /** Not stored until its recovery code has been typed back. */
   #prepared: OpenKeys | null = null
+  /** The last unlock was by the recovery code, and no window has offered a new passphrase yet. */
+  #isOfferDue: boolean
 
   constructor(ports: EncryptionPorts) {
+    this.#isOfferDue = ports.isRecovered === true
     this.#ports = ports
     this.#keyPorts = keyPorts(ports.random, ports.workFactor)
     this.#open = ports.keys
@@ -120,9 +125,18 @@ export class Encryption {
   }
 
   isSecret(secret: string): Promise<boolean> {
-    return this.#turns.run(
-      async () => this.#open !== null && (await keyBySecret(this.#open.keys, secret)).ok,
-    )
+    return this.#turns.run(async () => {
+      const key = this.#open && (await keyBySecret(this.#open.keys, secret))
+      if (key?.ok) this.#isOfferDue = key.value.isRecovered === true
+      return key?.ok === true
+    })
+  }
+
+  /** True once after each unlock by the recovery code. */
+  takeOffer(): boolean {
+    const isDue = this.#isOfferDue
+    this.#isOfferDue = false
+    return isDue
   }
 
   settled(): Promise<unknown> {

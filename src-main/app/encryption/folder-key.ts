@@ -22,6 +22,8 @@ export interface FolderKey {
   readonly dataKey: Uint8Array
   /** Nobody has shown a secret, so the device starts locked. */
   readonly startsLocked: boolean
+  /** The secret was the recovery code. */
+  readonly isRecovered?: boolean
 }
 
 export const wrongSecret = userError(
@@ -52,7 +54,7 @@ export async function keyBySecret(
 ): Promise<Outcome<FolderKey, typeof wrongSecret | DeviceOpenError>> {
   for (const kind of ['recovery-code', 'passphrase'] as const) {
     const open = await unlock(keyPorts(systemRandom), keys, { kind, text: secret })
-    if (open.ok) return ok({ dataKey: open.value.dataKey, startsLocked: false })
+    if (open.ok) return ok({ dataKey: open.value.dataKey, startsLocked: false, isRecovered: kind === 'recovery-code' })
     if (open.error.kind === 'state-forged') return fail(keysChanged)
   }
   return fail(wrongSecret)

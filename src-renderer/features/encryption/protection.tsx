@@ -6,10 +6,8 @@ import { useCall } from '../../bridge/use-call.ts'
 
 /** What encryption protects, and what it does not. */
 export function Protection() {
-  const status = useStatus()
   const isBrowser = useBridge().shell === 'browser'
-  const phones = useCall('phones/get', null, { follows: { event: 'phones' } }).data?.phones ?? []
-  const now = status === null ? {} : readableNow(status)
+  const places = useReadablePlaces()
   return (
     <>
       <h3>{t('What it protects')}</h3>
@@ -25,10 +23,9 @@ export function Protection() {
       </p>
       <h3>{t('What stays readable')}</h3>
       <ul className="stays-readable">
-        <Readable what={t('The mirror’s folder')} now={now.mirror} />
-        <Readable what={t('Backups that have no passphrase of their own')} now={now.backups} />
-        <Readable what={t('Your other devices, unless you encrypt each one')} now={now.devices} />
-        <Readable what={t('Your phones')} now={namesOf(phones)} />
+        {places.map((place) => (
+          <Readable key={place.what} {...place} />
+        ))}
         <Readable what={t('Exports, and copies that you open in other programs')} />
         {isBrowser ? (
           <Readable
@@ -44,6 +41,34 @@ export function Protection() {
       </p>
     </>
   )
+}
+
+/** Only the places that this user has. Nothing if there are none. */
+export function ReadableElsewhere() {
+  const places = useReadablePlaces().filter(({ now }) => now)
+  if (places.length === 0) return null
+  return (
+    <>
+      <p>{t('Your notes stay readable in these places:')}</p>
+      <ul className="stays-readable">
+        {places.map((place) => (
+          <Readable key={place.what} {...place} />
+        ))}
+      </ul>
+    </>
+  )
+}
+
+function useReadablePlaces(): readonly ReadableProps[] {
+  const status = useStatus()
+  const phones = useCall('phones/get', null, { follows: { event: 'phones' } }).data?.phones ?? []
+  const now = status === null ? {} : readableNow(status)
+  return [
+    { what: t('The mirror’s folder'), now: now.mirror },
+    { what: t('Backups that have no passphrase of their own'), now: now.backups },
+    { what: t('Your other devices, unless you encrypt each one'), now: now.devices },
+    { what: t('Your phones'), now: namesOf(phones) },
+  ]
 }
 
 interface ReadableProps {

@@ -1,5 +1,5 @@
 /** The steps that ask for a secret: turning encryption on and off, and changing the passphrase. */
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { CallError } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -8,6 +8,8 @@ import { attempt, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Field } from '../../ui/field.tsx'
 import { NewPassphraseForm, PassphraseField, SecretForm } from '../../workspace/passphrase-form.tsx'
+import { ReadableElsewhere } from './protection.tsx'
+import { KeepRecoveryCode } from './recovery-sheet.tsx'
 
 interface StepProps {
   /** False: the user has canceled. */
@@ -63,6 +65,7 @@ function RecoveryCode({ code, onEnd }: StepProps & { readonly code: string }) {
         <code id="recovery-code" className="recovery-code" translate="no">
           {code}
         </code>
+        <KeepRecoveryCode code={code} />
         <div className="secret-actions">
           <Button
             variant="main"
@@ -94,6 +97,7 @@ function RecoveryCode({ code, onEnd }: StepProps & { readonly code: string }) {
           'Quire then restarts and encrypts your notes, their history and attachments. If that is interrupted, it goes on at the next start.',
         )}
       </p>
+      <ReadableElsewhere />
       <Field
         label={t('Recovery code')}
         className="recovery-code-field"
@@ -142,7 +146,8 @@ export function TurnOff({ onEnd }: StepProps) {
   )
 }
 
-export function ChangePassphrase({ onEnd }: StepProps) {
+/** `children` take the place of the heading. */
+export function ChangePassphrase({ onEnd, children }: StepProps & { readonly children?: ReactNode }) {
   const bridge = useBridge()
   const [secret, setSecret] = useState('')
   return (
@@ -154,7 +159,7 @@ export function ChangePassphrase({ onEnd }: StepProps) {
       }
       onCancel={() => onEnd(false)}
     >
-      <h3>{t('Change the passphrase')}</h3>
+      {children ?? <h3>{t('Change the passphrase')}</h3>}
       <p>{t('Copies of the data folder that were made before keep the old passphrase.')}</p>
       <PassphraseField
         label={t('Current passphrase or recovery code')}

@@ -1,11 +1,11 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { withClosedFolder } from '../../../src-main/app/encryption/closed-folder.ts'
 import { windowStorageName } from '../../../src-main/core/data-dir/layout.ts'
 import { writeAtomically } from '../../../src-main/storage/disk/durable.ts'
 import { filesOf, withWords } from '../../app/encryption/folders.ts'
-import { Household } from '../../app/support/devices.ts'
+import { Household, value } from '../../app/support/devices.ts'
 import { beginEncrypting, encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
 import { HeadlessDevice } from '../../support/headless-device.ts'
 import { refusedRelease, releaseOrSkip } from '../../support/releases.ts'
@@ -219,4 +219,26 @@ test('a release without encryption refuses an encrypted folder, and leaves it wh
   for (const [name, bytes] of before) expect(after.get(name), name).toEqual(bytes)
   expect((await run('encryption off --key-file key')).code).toBe(0)
   expect((await run('list')).stdout).toContain('A wombat')
+})
+
+test('turning it on names the mirror, the other devices and the desktop app’s profile', async () => {
+  const { cwd, dir, run } = await place()
+  const laptop = await house.start('Laptop', dir)
+  await house.pair(laptop, await house.start('Desktop'))
+  const folder = await house.newDir()
+  value(await laptop.mirror.choose(folder))
+  await house.stop(laptop)
+  mkdirSync(join(cwd, 'notes-window'))
+  const { code, stderr } = await run('encryption on --passphrase-file key --recovery-file code')
+  expect(stderr.match(/(?<=Stays readable: ).*/g)).toEqual([
+    `the mirror in ${folder}`,
+    'the device Desktop, unless you encrypt it too',
+    `${dir}-window, until you unlock the desktop app`,
+  ])
+  expect(code).toBe(0)
+
+  const recoveryCode = readFileSync(join(cwd, 'code'), 'utf8').trim()
+  const advice = 'quire encryption passphrase'
+  expect((await run('list', { typed: [`${recoveryCode}\r`] })).stderr).toContain(advice)
+  expect((await run('list', { typed: [`${testPassphrase}\r`] })).stderr).not.toContain(advice)
 })

@@ -1,14 +1,15 @@
 /** `quire encryption`, `quire lock` and `quire unlock`. */
+import { existsSync } from 'node:fs'
 import { mkdir, open, readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
-import { isEncryptedFolder } from '../../collections/list.ts'
+import { hasNotes, isEncryptedFolder } from '../../collections/list.ts'
 import { newPassphrase, type PassphraseFlags, scriptedPassphrase } from '../backup-passphrase.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
-import { connectIfRunning, connectToRunning, findRunning } from '../connection.ts'
+import { connectIfRunning, connectToRunning, findRunning, withDevice } from '../connection.ts'
 import type { Encryption, KeyOptions } from '../engine/entry.ts'
 import { keyOptions, secretInputs } from '../folder-key.ts'
-import { formatCount } from '../printable.ts'
+import { formatCount, printableField } from '../printable.ts'
 import { ask, canAsk } from '../prompt.ts'
 
 type Changed = ReturnType<Encryption['turnOn']>
@@ -49,6 +50,7 @@ const on: Command<PassphraseFlags & { recoveryFile?: string }> = {
       throw new CommandError('These notes are encrypted already, or are being converted.')
     if (flags.recoveryFile === undefined && !canAsk(context))
       throw usageError('Without a terminal, name a file for the recovery code in --recovery-file.')
+    for (const place of await readablePlaces(context)) context.out.notice(`Stays readable: ${place}`)
     const passphrase = await chosenPassphrase(context, flags)
     await mkdir(context.dataDir, { recursive: true, mode: 0o700 })
     await change(context, {}, async (encryption) => {
@@ -147,6 +149,23 @@ const unfinished =
 function statusLine(isEncrypted: boolean, isLocked: boolean): string {
   if (!isEncrypted) return 'Not encrypted.'
   return isLocked ? 'Encrypted, and locked.' : 'Encrypted.'
+}
+
+/** Where this user's notes are beside the data folder. */
+async function readablePlaces(context: Context): Promise<readonly string[]> {
+  const { dataDir } = context
+  if (!hasNotes(dataDir)) return []
+  // A folder that needs a repair can be encrypted too.
+  const found = await withDevice(context, ({ api }) => api.call('GET /v1/status')).catch(() => null)
+  if (found === null) return ['a mirror and other devices, if you have them']
+  const { mirror, members } = found
+  const others = members.filter(({ isSelf, removed }) => !isSelf && !removed)
+  const places = [
+    mirror?.folder ? `the mirror in ${mirror.folder}` : [],
+    others.map(({ name }) => `the device ${name}, unless you encrypt it too`),
+    existsSync(`${dataDir}-window`) ? `${dataDir}-window, until you unlock the desktop app` : [],
+  ]
+  return places.flat().map(printableField)
 }
 
 async function isBeingConverted({ dataDir, loadEngine }: Context): Promise<boolean> {

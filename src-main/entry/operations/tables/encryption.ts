@@ -52,6 +52,8 @@ export const encryptionOperations = [
     z.strictObject({ secret, passphrase: secret }),
     ({ secret, passphrase }, { encryption }) => encryption.changePassphrase(secret, passphrase),
   ),
+  // Whether this window is to offer a new passphrase.
+  call('encryption/take-offer', nothing, (_, { encryption }) => encryption.takeOffer()),
   fallible('encryption/use-keyring', z.strictObject({ isUsed: boolean }), ({ isUsed }, device) =>
     device.encryption.useKeyring(isUsed),
   ),
