@@ -124,7 +124,6 @@ test('turning it on names what stays readable, and the code can be printed and s
   await button(page, 'Save as a file…').click()
   expect(readFileSync(await (await downloading).path(), 'utf8')).toContain(`<pre>${code}</pre>`)
   await expect(panel).toContainText('Move it off this computer.')
-  await page.screenshot({ path: '/tmp/names-code.png' })
 
   await page.evaluate(() => {
     globalThis.print = () => document.body.setAttribute('data-printed', '')
@@ -134,14 +133,12 @@ test('turning it on names what stays readable, and the code can be printed and s
   await page.emulateMedia({ media: 'print' })
   await expect(page.locator('.paper pre')).toHaveText(code)
   await expect(panel).toBeHidden()
-  await page.screenshot({ path: '/tmp/names-print.png' })
   await page.emulateMedia({ media: 'screen' })
   await page.evaluate(() => dispatchEvent(new Event('afterprint')))
 
   await button(page, 'I have written it down').click()
   await expect(page.locator('body')).not.toContainText(code)
   await expect(panel.locator('li strong')).toHaveText([`You have: ${folder}`, 'You have: Desktop'])
-  await page.screenshot({ path: '/tmp/names-readable.png' })
 })
 
 test('unlocking with the recovery code offers a new passphrase, and with the passphrase does not', async ({
@@ -150,8 +147,8 @@ test('unlocking with the recovery code offers a new passphrase, and with the pas
 }) => {
   const code = await encrypt(device)
   const unlockWith = async (secret: string) => {
-    value(await device.api.lock.lock())
     await page.goto('about:blank')
+    value(await device.api.lock.lock())
     await page.goto(device.open)
     await page.getByLabel('Passphrase or recovery code').fill(secret)
     await page.keyboard.press('Enter')
@@ -160,7 +157,6 @@ test('unlocking with the recovery code offers a new passphrase, and with the pas
   const offer = page.getByRole('dialog', { name: 'Forgot your passphrase?' })
   await unlockWith(code)
   await expect(offer.getByLabel('Current passphrase or recovery code')).toBeFocused()
-  await page.screenshot({ path: '/tmp/names-offer.png' })
   await expectAccessibleInBothThemes(page)
   await offer.getByLabel('Current passphrase or recovery code').fill(code)
   await typePassphrase(page, 'quince meadow kettle')

@@ -223,7 +223,6 @@ test('a former title is erased from a note that has one version, and a linked on
   const question = page.getByRole('dialog', { name: 'Delete older versions?' })
   await expect(question).toContainText('These former names are erased: “xyzzy”.')
   await expect(question).toContainText('stay, because links use them: “Money”.')
-  await page.screenshot({ path: '/tmp/names-forget.png' })
   await page.getByRole('button', { name: 'Delete permanently' }).click()
   await expect(page.getByText(/These former names stay: “Money”/)).toBeVisible()
   await expect.poll(() => keptRevs(device, id)).toEqual([2])

@@ -1,7 +1,9 @@
 /** [ER2] The previous release was away while the others erased, and gets a snapshot from a device that has no older log. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { quire } from '../entry/cli/support.ts'
 import { create, edit, get, observe, send, settled } from '../features/upgrade/observe.ts'
 import { type HeadlessDevice, leaderOf, startGroup, until } from '../support/headless-device.ts'
 import { atOnce } from '../support/meetings.ts'
@@ -80,4 +82,10 @@ test('b384247 applies the erasing of a former name, with the same digest', async
       .map(({ parentPath, name }) => join(parentPath, name))
     expect(files.filter((path) => readFileSync(path).includes('xyzzy'))).toEqual([])
   }
+  const folder = mkdtempSync(join(tmpdir(), 'quire-export-'))
+  context.onTestFinished(() => rmSync(folder, { recursive: true }))
+  expect((await quire(['export', folder, '--data-dir', laptop.dataDir])).code).toBe(0)
+  const manifest = readFileSync(join(folder, 'quire.json'), 'utf8')
+  expect(manifest).toContain('Bank')
+  expect(manifest).not.toContain('xyzzy')
 })

@@ -6,6 +6,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { passphraseLengthMax } from '../../../src-shared/ipc/backup-passphrase.ts'
 import { attempt, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
+import { first } from '../../ui/dialog.tsx'
 import { Field } from '../../ui/field.tsx'
 import { NewPassphraseForm, PassphraseField, SecretForm } from '../../workspace/passphrase-form.tsx'
 import { ReadableElsewhere } from './protection.tsx'
@@ -165,6 +166,7 @@ export function ChangePassphrase({ onEnd, children }: StepProps & { readonly chi
         label={t('Current passphrase or recovery code')}
         value={secret}
         onChange={setSecret}
+        {...first}
         autoFocus
       />
     </NewPassphraseForm>

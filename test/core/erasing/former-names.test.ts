@@ -87,7 +87,7 @@ test('a line that a second import brought goes, and the file stays the origin', 
     await on.typeIn(id, replacing('Yours', 'Love'))
     await rest(cast)
     const second = `Dear Ann\n\n${marker.importedline}\n\nIt rains.\n\nYours\n`
-    await importFolder(on, 'Letters', { 'Ann.md': second }, 'second')
+    await importFolder(on, 'Letters', { 'Ann.md': second })
     await on.typeIn(id, replacing(`${marker.importedline}\n\n`, ''))
     await rest(cast)
     expect(JSON.stringify((await noteOn(on, id)).origin)).toContain(marker.importedline)
@@ -95,7 +95,7 @@ test('a line that a second import brought goes, and the file stays the origin', 
     const { remains } = await on.call('DELETE /v1/notes/{id}/history', { id, before })
     expect(remains).toEqual({ formerNames: [], importedFrom: 'Letters/Ann.md' })
     await expectErased(cast)
-    await importFolder(on, 'Letters', { 'Ann.md': second }, 'third')
+    await importFolder(on, 'Letters', { 'Ann.md': second })
     expect(await on.textOf(id)).toBe('Dear Ann\n\nIt rains.\n\nLove\n')
   }))
 
@@ -109,7 +109,7 @@ test('a file that equals the shown version is still the base of the next import'
     await expectErased(cast)
     await on.typeIn(id, replacing('Yours', 'Love'))
     await rest(cast)
-    await importFolder(on, 'Letters', { 'Ann.md': 'Dear Ann\n\nIt snows.\n\nYours\n' }, 'second')
+    await importFolder(on, 'Letters', { 'Ann.md': 'Dear Ann\n\nIt snows.\n\nYours\n' })
     expect(await on.textOf(id)).toBe('Dear Ann\n\nIt snows.\n\nLove\n')
   }))
 

@@ -286,7 +286,7 @@ async function plantVersions(cast: Cast, linked: string): Promise<string[]> {
   await b.typeIn(letter, replacing('Yours', 'Love'))
   await rest(cast)
   const again = `Dear Ann\n\n${marker.importedline}\n\nYours\n`
-  await importFolder(a, 'Letters', { [`${marker.importedname}.md`]: again }, 'again')
+  await importFolder(a, 'Letters', { [`${marker.importedname}.md`]: again })
   editMirrored(a, marker.oldversion, replacing('Call them', marker.oldmirror))
   await b.call('links/rename', { id: linked, name: 'Plain' })
   await b.call('links/rename', { id: retitled, name: 'Retitled' })
