@@ -51,3 +51,27 @@ test('Erase now erases by keyboard, and a copy goes only after its confirmation'
   await expect(result).toHaveText('Erased from this device.')
   expect(existsSync(tail)).toBe(false)
 })
+
+test('an unsaved draft is named after Erase now, and deleting it ends its offer', async ({
+  page,
+  device,
+}) => {
+  const note = await device.add({ body: 'Milk' })
+  const field = { kind: 'other', label: 'Review conflict' } as const
+  const draft = { id: 'd'.repeat(32), note, field, text: 'The PIN is 4711', error: null }
+  await device.call('drafts/put', draft)
+  await device.restart()
+  await page.goto(device.open)
+  const offer = page.getByText('Unsaved draft: “The PIN is 4711”')
+  await expect(offer).toBeVisible()
+  await page.locator('.cm-content').click()
+  await command(page, 'Erase deleted data')
+  const panel = page.getByRole('tabpanel', { name: 'Deleted data' })
+  await panel.getByRole('button', { name: 'Erase now' }).click()
+  await expect(panel).toContainText('Erased from this device, except in the copies below.')
+  await expect(panel.getByRole('listitem').first()).toContainText('The PIN is 4711')
+  await panel.getByRole('button', { name: 'Delete…' }).click()
+  await page.getByRole('button', { name: 'Delete permanently' }).click()
+  await expect(offer).toHaveCount(0)
+  await expect(panel.getByRole('status').first()).toHaveText('Erased from this device.')
+})

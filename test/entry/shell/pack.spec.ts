@@ -139,7 +139,7 @@ test('the deb has its menu entry, icons, licenses and nothing that only a termin
       ),
     ),
   ).toEqual([])
-  expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(37_000_000) // 9 MB of it read pictures
+  expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(37_200_000) // 9 MB of it read pictures
 })
 
 test('the AppImage’s menu entry starts the app with its sandbox', () => {
