@@ -267,7 +267,11 @@ export async function openLocked(parts: {
     requestedName: options.name ?? null,
     vault,
     caution: options.caution ?? null,
-    folder: { ...data, onTurned: options.onEncryptionTurned, isRecovered: options.key?.isRecovered === true },
+    folder: {
+      ...data,
+      onTurned: options.onEncryptionTurned,
+      isRecovered: options.key?.isRecovered === true,
+    },
     startsLocked: data.keys !== null && options.key?.startsLocked === true,
     workFactor: options.workFactor,
     startProcess,

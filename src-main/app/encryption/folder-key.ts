@@ -54,7 +54,12 @@ export async function keyBySecret(
 ): Promise<Outcome<FolderKey, typeof wrongSecret | DeviceOpenError>> {
   for (const kind of ['recovery-code', 'passphrase'] as const) {
     const open = await unlock(keyPorts(systemRandom), keys, { kind, text: secret })
-    if (open.ok) return ok({ dataKey: open.value.dataKey, startsLocked: false, isRecovered: kind === 'recovery-code' })
+    if (open.ok)
+      return ok({
+        dataKey: open.value.dataKey,
+        startsLocked: false,
+        isRecovered: kind === 'recovery-code',
+      })
     if (open.error.kind === 'state-forged') return fail(keysChanged)
   }
   return fail(wrongSecret)

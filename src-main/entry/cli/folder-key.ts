@@ -22,7 +22,9 @@ export async function keyOptions(context: Context, exitCode?: number): Promise<K
   const found = await headlessKey(context.dataDir, secretInputs(context))
   if (!found.ok) throw new CommandError(found.error.message, exitCode)
   if (found.value.key?.isRecovered && context.keyFile === undefined)
-    context.out.notice('If you have forgotten the passphrase, set a new one with: quire encryption passphrase')
+    context.out.notice(
+      'If you have forgotten the passphrase, set a new one with: quire encryption passphrase',
+    )
   known.set(context, found.value)
   return found.value
 }

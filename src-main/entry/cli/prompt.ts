@@ -48,9 +48,15 @@ export async function agrees(context: Context, question: string): Promise<boolea
 
 /** Resolves at Enter, at the end of the input, and at a signal that would end the process, so that the caller can still clean up. */
 export async function waitForEnter(context: Context, request: string): Promise<void> {
-  const reader = createInterface({ input: context.stdin() as NodeJS.ReadableStream, terminal: false })
+  const reader = createInterface({
+    input: context.stdin() as NodeJS.ReadableStream,
+    terminal: false,
+  })
   const { promise, resolve } = Promise.withResolvers<unknown>()
-  reader.on('line', resolve).on('close', () => resolve(null)).on('error', resolve)
+  reader
+    .on('line', resolve)
+    .on('close', () => resolve(null))
+    .on('error', resolve)
   for (const signal of endingSignals) process.on(signal, resolve)
   context.out.streams.stderr.write(`${request} `)
   await promise

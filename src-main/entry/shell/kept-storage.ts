@@ -93,7 +93,10 @@ async function itemsInProfile(): Promise<[string, string][]> {
   // Otherwise the profile's session serves the app, and has a page for a missing file.
   const isUnserved = storagePlace() === 'memory'
   if (isUnserved)
-    protocol.handle(windowScheme, () => new Response('', { headers: { 'content-type': 'text/html' } }))
+    protocol.handle(
+      windowScheme,
+      () => new Response('', { headers: { 'content-type': 'text/html' } }),
+    )
   const view = new WebContentsView({ webPreferences: { sandbox: true, spellcheck: false } })
   try {
     await view.webContents.loadURL(`${windowOrigin}/missing.html`)

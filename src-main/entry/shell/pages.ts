@@ -43,7 +43,11 @@ export function prepareSession(assets: string, serveFile: FileServer): () => Pro
   return () => new Promise((resolve) => waiting.push(resolve))
 }
 
-const notFound: ProtocolResponse = { statusCode: 404, mimeType: 'text/plain', data: Buffer.from('nothing here') }
+const notFound: ProtocolResponse = {
+  statusCode: 404,
+  mimeType: 'text/plain',
+  data: Buffer.from('nothing here'),
+}
 
 function assetResponse(assets: string, url: string): ProtocolResponse {
   const name = assetName(url)

@@ -16,7 +16,7 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Note, Origin } from '../../../src-shared/notes/replicated/note.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'
-import { type NameUse, judgeFormerNames } from '../../core/link-index/needed-names.ts'
+import { judgeFormerNames, type NameUse } from '../../core/link-index/needed-names.ts'
 import { type ReadNote, readDocument } from '../../core/link-index/note-reader.ts'
 import { keepDate, settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Edited } from '../../core/notes/writes/planned-edit.ts'

@@ -12,17 +12,17 @@ const Content = defer(async () => (await import('./encryption-page.tsx')).Encryp
 
 export function encryptionFeature(services: Services): Feature {
   return {
-  start: () => followUnlocks(services),
-  settings: [
-    {
-      command: 'encryption.open',
-      title: t('Encryption'),
-      icon: LockKeyhole,
-      section: 'encryptionAtRest',
-      Content,
-    },
-  ],
-}
+    start: () => followUnlocks(services),
+    settings: [
+      {
+        command: 'encryption.open',
+        title: t('Encryption'),
+        icon: LockKeyhole,
+        section: 'encryptionAtRest',
+        Content,
+      },
+    ],
+  }
 }
 
 function followUnlocks(services: Services): void {
@@ -34,5 +34,9 @@ function followUnlocks(services: Services): void {
       (await import('./passphrase-offer.tsx')).offerNewPassphrase(services)
   }
   // An unlock opens the connection again.
-  when(lock, () => lock.get()?.isEncrypted === true, () => whenConnected(bridge, offer))
+  when(
+    lock,
+    () => lock.get()?.isEncrypted === true,
+    () => whenConnected(bridge, offer),
+  )
 }

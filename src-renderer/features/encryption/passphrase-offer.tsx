@@ -20,7 +20,9 @@ function PassphraseOffer({ onClose }: DialogProps) {
     <Dialog title={t('Forgot your passphrase?')} onClose={onClose}>
       <div className="dialog-body encryption">
         <ChangePassphrase onEnd={end}>
-          <p>{t('You unlocked with your recovery code. Type it once more to set a new passphrase.')}</p>
+          <p>
+            {t('You unlocked with your recovery code. Type it once more to set a new passphrase.')}
+          </p>
         </ChangePassphrase>
       </div>
     </Dialog>

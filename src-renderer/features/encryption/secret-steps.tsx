@@ -148,7 +148,10 @@ export function TurnOff({ onEnd }: StepProps) {
 }
 
 /** `children` take the place of the heading. */
-export function ChangePassphrase({ onEnd, children }: StepProps & { readonly children?: ReactNode }) {
+export function ChangePassphrase({
+  onEnd,
+  children,
+}: StepProps & { readonly children?: ReactNode }) {
   const bridge = useBridge()
   const [secret, setSecret] = useState('')
   return (

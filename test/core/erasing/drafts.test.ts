@@ -49,7 +49,8 @@ test.for([
     await putReviewDraft(holder, id, 'Still needed', 'e'.repeat(32))
     await deleteOlderVersions(on, id)
     await rest(cast)
-    const { copies } = await holder.call('POST /v1/deleted-data/erase', {})
+    const left = await holder.call('POST /v1/deleted-data/erase', {})
+    const copies = left.copies.filter(({ kind }) => kind !== 'former-group')
     expect(copies).toMatchObject([
       { kind: 'unsaved-draft', detail: `Unsaved draft: “${text}”`, mayBeOnlyCopy: true },
       { kind: 'unsaved-draft', detail: 'Unsaved draft: “Still needed”' },

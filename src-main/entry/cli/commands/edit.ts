@@ -52,9 +52,12 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
   const bytes = await readChanged()
   // After a crash the folder may hold the editor's recovery file.
   const mayRecover =
-    exitCode === null && (!isEncrypted || (await readdir(folder)).some((it) => it !== basename(file)))
+    exitCode === null &&
+    (!isEncrypted || (await readdir(folder)).some((it) => it !== basename(file)))
   if (mayRecover && isEncrypted)
-    context.out.notice(`The editor has left a recovery file in ${folder}. Delete that folder soon: it isn’t encrypted.`)
+    context.out.notice(
+      `The editor has left a recovery file in ${folder}. Delete that folder soon: it isn’t encrypted.`,
+    )
   if (bytes === null) {
     const isDetached = isQuick && !isEncrypted
     if (!mayRecover && !isDetached) await removeFolder()

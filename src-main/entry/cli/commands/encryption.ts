@@ -50,7 +50,8 @@ const on: Command<PassphraseFlags & { recoveryFile?: string }> = {
       throw new CommandError('These notes are encrypted already, or are being converted.')
     if (flags.recoveryFile === undefined && !canAsk(context))
       throw usageError('Without a terminal, name a file for the recovery code in --recovery-file.')
-    for (const place of await readablePlaces(context)) context.out.notice(`Stays readable: ${place}`)
+    for (const place of await readablePlaces(context))
+      context.out.notice(`Stays readable: ${place}`)
     const passphrase = await chosenPassphrase(context, flags)
     await mkdir(context.dataDir, { recursive: true, mode: 0o700 })
     await change(context, {}, async (encryption) => {
