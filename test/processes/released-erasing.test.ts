@@ -54,8 +54,8 @@ test('the previous release catches up with all versions, and merges what it wrot
   expect((await get(old, `/v1/notes/${plan}/history`)).versions).toHaveLength(4)
 })
 
-test('b384247 applies the erasing of a former name, with the same digest', async (context) => {
-  const program = await releaseOrSkip(context, 'b384247')
+test('the previous release applies the erasing of a former name, with the same digest', async (context) => {
+  const program = await releaseOrSkip(context, previousRelease)
   const group = await startGroup(['Laptop', 'Desktop', 'Old'], undefined, { Old: program })
   context.onTestFinished(group.close)
   const [laptop, , old] = group.devices

@@ -490,7 +490,7 @@ const sweep = [
   'core/erasing/drafts.test.ts',
   'core/erasing/file-texts.test.ts',
   'core/erasing/first-lines.test.ts',
-  'core/erasing/former-names-model.test.ts',
+  'core/erasing/former-names-stories.test.ts',
   'core/erasing/former-names.test.ts',
   'core/erasing/marker-stories.test.ts',
   'core/link-keeping/assistants.test.ts',
