@@ -72,7 +72,7 @@ test('a damaged entry of the manifest is reported, and its file still arrives', 
   expect([zipped, loose]).toMatchObject([report, report])
 })
 
-test('a manifest has version 2 only if it holds a base text', () => {
+test('a manifest of version 1 or 2 is read, and its entries are written as version 3', () => {
   const at = '2026-01-01T00:00:00.000Z'
   const metadata = { title: null, tags: [], createdAt: at, updatedAt: at, origin: null }
   const entry = { path: 'a.md', id: 'a'.repeat(32), rev: 0, text: 'f'.repeat(64), ...metadata }
@@ -81,7 +81,8 @@ test('a manifest has version 2 only if it holds a base text', () => {
     { quire: 2, notes: [{ ...entry, base: '- tent\n' }] },
   ]) {
     const bytes = bytesOf(JSON.stringify(stored))
-    expect(manifestOf(stored.notes, [])).toEqual(bytes)
+    const newest = bytesOf(JSON.stringify({ ...stored, quire: 3 }))
+    expect(manifestOf(stored.notes, [])).toEqual(newest)
     const read = readManifest(bytes)
     expect(read.ok && [...read.value.notes.values()]).toMatchObject(stored.notes)
   }
