@@ -104,10 +104,24 @@ export interface PastChange extends MissingCause {
   readonly isWaiting: boolean
 }
 
+export interface PastFileChange {
+  /** Today's. */
+  readonly path: string
+  /** What has happened since. `gone`: it was deleted permanently. `content-gone`: it was replaced, and the former content was. */
+  readonly kind: 'deleted' | 'replaced' | 'gone' | 'content-gone'
+}
+
+export function isGoneForGood({ kind }: PastFileChange): boolean {
+  return kind === 'gone' || kind === 'content-gone'
+}
+
 export interface Restored {
   /** Names the restoration for its undo. */
   readonly undo: string
   readonly restored: number
+  /** The attachments that came back. */
+  readonly files: number
+  /** Notes and attachments. */
   readonly failed: number
   /** Why the first of them failed. */
   readonly error: CallError | null

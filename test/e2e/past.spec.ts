@@ -189,3 +189,41 @@ test('with the other device off, the preview sends a new note to Trash only once
     'This note goes to Trash with today’s text.',
   )
 })
+
+test('the preview names the attachments, which come back and go again with Undo', async ({
+  page,
+  device,
+}, info) => {
+  const { files } = device.api
+  device.wallTime = '2024-03-01T09:00:00.000Z'
+  for (const path of ['cat.png', 'dog.png', 'fox.png']) await device.attach(path, path)
+  await device.add({ body: 'Pets\n[a](cat.png) [b](dog.png) [c](fox.png)' })
+  device.wallTime = null
+  await device.add({ body: 'Later' })
+  await files.put('dog.png', [Buffer.from('puppy')], wait, true)
+  await files.mark('cat.png', 'trashed')
+  await files.mark('fox.png', 'purged')
+  await page.goto(device.open)
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await command(page, 'Go back in time')
+  await page.getByLabel('Date', { exact: true }).fill('2024-06-01')
+  await page.getByRole('button', { name: 'Show notes' }).click()
+  await page.getByRole('button', { name: 'Restore everything…' }).click()
+  const preview = page.getByRole('dialog', { name: 'Restore everything' })
+  await expect(preview.getByRole('listitem')).toHaveText([
+    /fox.png.*Deleted permanently/,
+    /cat.png.*Comes back/,
+    /dog.png.*earlier content/,
+  ])
+  await expect(preview).toContainText('2 attachments come back. 1 attachment can’t come back.')
+  await page.screenshot({ path: info.outputPath('attachments.png') })
+  expect((await new AxeBuilder({ page }).include('.past-files').analyze()).violations).toEqual([])
+  const state = async () => [
+    (await device.api.member()).attachments.at('cat.png').state,
+    (await files.infoAt('dog.png')).size,
+  ]
+  await preview.getByRole('button', { name: 'Restore', exact: true }).click()
+  await expect.poll(state).toEqual(['active', 'dog.png'.length])
+  await page.getByRole('button', { name: 'Undo', exact: true }).click()
+  await expect.poll(state).toEqual(['trashed', 'puppy'.length])
+})

@@ -519,6 +519,7 @@ const sweep = [
   'features/upgrade/pending-files.test.ts',
   'features/backup/unplugged.test.ts',
   'features/history/damaged.test.ts',
+  'features/history/past/files.test.ts',
   'storage/history-files/damage.test.ts',
   'features/attachment-text/cache.test.ts',
   'features/attachment-text/library.test.ts',

@@ -178,6 +178,7 @@ export function createFeatureParts(
     })),
     past: new LazyPast(() => ({
       ...parts,
+      attachments,
       fetcher,
       view,
       derived,

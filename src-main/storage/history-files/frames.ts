@@ -27,7 +27,7 @@ export const formatVersion = 1
 export const headerBytes = 11
 const frameHeaderBytes = 8
 /** Fits a `note.create` of maximum size with every unit escaped, plus a margin. */
-export const frameBytesMax = 8 * bodyBytesMax
+const frameBytesMax = 8 * bodyBytesMax
 const magic = new TextEncoder().encode('quirehist\n')
 
 /** Identifies a note's state after some command. */

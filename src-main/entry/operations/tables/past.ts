@@ -17,7 +17,12 @@ const scope = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('notebook'), notebook: string.min(1).max(notebookLengthMax) }),
   z.strictObject({ kind: z.literal('note'), id: noteIdSchema }),
 ])
-const restoration = position.extend({ scope, ids: z.array(noteIdSchema), replacesWaiting: boolean })
+const restoration = position.extend({
+  scope,
+  ids: z.array(noteIdSchema),
+  files: z.array(string).optional(),
+  replacesWaiting: boolean,
+})
 
 const pastOf = async (device: Device) => (await device.member()).past.load()
 
@@ -53,6 +58,9 @@ export const pastOperations = [
   ),
   fallible('past/changes', position.extend({ scope }), async ({ index, scope }, device) =>
     (await pastOf(device)).restorer.changes(index, scope),
+  ),
+  fallible('past/file-changes', position.extend({ scope }), async ({ index, scope }, device) =>
+    (await pastOf(device)).restorer.fileChanges(index, scope),
   ),
   fallible('past/restore', restoration, async (request, device) =>
     (await pastOf(device)).restorer.restore(request),

@@ -19,6 +19,8 @@ export interface Stamps {
   readonly actions: readonly ActionKind[]
 }
 
+export type Dated = Pick<Stamps, 'indexes' | 'times'>
+
 /** The rename of a notebook or a tag, with its log index. One that an earlier release has made without an entry is placed by its time. */
 export type PlacedRename = NameChange & ({ readonly index: number } | { readonly at: string })
 
@@ -33,7 +35,7 @@ export interface PlacedMerge extends NoteMerge {
  * Returns the last index of the longest prefix of the log in which no change is dated after `time`. A date after `now` comes from a
  * wrong clock, and does not end the prefix if an earlier-dated change follows.
  */
-export function positionAt(notes: readonly Stamps[], time: number, now: number): number {
+export function positionAt(notes: readonly Dated[], time: number, now: number): number {
   let end = Number.POSITIVE_INFINITY
   for (const { indexes, times } of notes) {
     const later = times.findIndex((each) => each > time && each <= now)
@@ -48,7 +50,7 @@ export function positionAt(notes: readonly Stamps[], time: number, now: number):
 }
 
 /** Dates a position by the last command at or before it. */
-export function momentOf(notes: readonly Stamps[], position: number): Moment {
+export function momentOf(notes: readonly Dated[], position: number): Moment {
   let lastIndex = 0
   let at: number | null = null
   for (const { indexes, times } of notes) {

@@ -19,6 +19,7 @@ import {
 import { isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { tagUnion } from '../../../../src-shared/notes/scope.ts'
+import type { Attachments } from '../../../core/attachments/attachments.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import { type NoteState, stateOf, textIn } from '../../../core/notes/reading/note-state.ts'
 import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
@@ -35,6 +36,7 @@ import { type FactsPorts, VersionFacts } from './version-facts.ts'
 export interface PastPorts extends TimelinePorts, FactsPorts {
   readonly documents: Pick<Documents, 'get' | 'pending' | 'withPending' | 'pendingCreations'>
   readonly texts: Pick<TextEviction, 'wholeIfReadable'>
+  readonly attachments: Attachments
   readonly fetcher: Pick<HistoryFetcher, 'fetch' | 'lossOf'>
   readonly view: Pick<NotesView, 'summary' | 'searchIndex'>
   /** Waits for what today's index needs to answer this query. */

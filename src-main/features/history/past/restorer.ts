@@ -9,7 +9,13 @@ import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts
 import type { Random } from '../../../../src-shared/basics/random.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import type { PastChange, Restored, RestoreScope } from '../../../../src-shared/ipc/past.ts'
+import {
+  isGoneForGood,
+  type PastChange,
+  type PastFileChange,
+  type Restored,
+  type RestoreScope,
+} from '../../../../src-shared/ipc/past.ts'
 import type { TextChange } from '../../../../src-shared/merging/undoing.ts'
 import { withMetadataEdits, withTrashRecord } from '../../../core/notes/writes/metadata-edit.ts'
 import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
@@ -38,6 +44,7 @@ import {
   planRestore,
   type RestorePlan,
 } from './changes.ts'
+import { type FilePlan, planFiles, restoreFile, undoFile } from './past-files.ts'
 import { missingPastError, type PastNotes } from './past-notes.ts'
 
 /** Older restorations can no longer be undone, because each keeps the texts that it replaced. */
@@ -59,6 +66,8 @@ export interface RestoreRequest {
   readonly scope: RestoreScope
   /** The notes of the preview that the user has accepted. No other note is touched. */
   readonly ids: readonly NoteId[]
+  /** Likewise, the paths of its attachments. */
+  readonly files?: readonly string[] | undefined
   /** Whether to replace pending text too. No moment shows it, but it stays a version of its note. */
   readonly replacesWaiting: boolean
 }
@@ -72,12 +81,17 @@ interface NoteRestoration {
   readonly rev: number
 }
 
+interface Restoration {
+  readonly steps: readonly NoteRestoration[]
+  readonly files: readonly FilePlan[]
+}
+
 /** The value is null if the note needed no change. */
 type NoteOutcome = Outcome<NoteRestoration | null, ApiError>
 
 export class Restorer {
   readonly #ports: RestorerPorts
-  readonly #undoable = new UndoTable<readonly NoteRestoration[]>(undoableMax)
+  readonly #undoable = new UndoTable<Restoration>(undoableMax)
 
   constructor(ports: RestorerPorts) {
     this.#ports = ports
@@ -100,8 +114,16 @@ export class Restorer {
     return ok(changes.sort((a, b) => compareCodeUnits(dateOf(b), dateOf(a))))
   }
 
-  /** Goes on after a note has failed, and fails only if none was restored. Resolves when the edits are saved on this device. */
-  async restore({ index, scope, ids, replacesWaiting }: RestoreRequest): Result<Restored> {
+  async fileChanges(index: number, scope: RestoreScope): Result<readonly PastFileChange[]> {
+    const past = this.#ports.past()
+    const collection = await past.at({ index })
+    if (!collection.ok) return collection
+    return ok((await planFiles(past, collection.value, scope)).map(({ change }) => change))
+  }
+
+  /** Goes on after a note or an attachment has failed, and fails only if none was restored. Resolves when the edits are saved on this device. */
+  async restore(request: RestoreRequest): Result<Restored> {
+    const { index, scope, ids, replacesWaiting } = request
     await this.#ports.settle()
     const past = this.#ports.past()
     const collection = await past.at({ index })
@@ -110,17 +132,25 @@ export class Restorer {
       const plan = await planRestore(past, this.#ports, collection.value, scope, id)
       return plan === null ? ok(null) : this.#restoreNote(writes, plan, replacesWaiting)
     })
+    const accepted = new Set(request.files)
+    const files: FilePlan[] = []
+    for (const plan of accepted.size === 0 ? [] : await planFiles(past, collection.value, scope)) {
+      if (!accepted.has(plan.change.path) || isGoneForGood(plan.change)) continue
+      const restored = await restoreFile(past.ports.attachments, plan)
+      if (restored.ok) files.push(plan)
+      else errors.push(restored.error)
+    }
     const [error = null] = errors
-    if (steps.length === 0 && error !== null) return fail(error)
+    if (steps.length + files.length === 0 && error !== null) return fail(error)
     const undo = newNoteId(this.#ports.random)
-    this.#undoable.add(undo, steps)
-    return ok({ undo, restored: steps.length, failed: errors.length, error })
+    this.#undoable.add(undo, { steps, files })
+    return ok({ undo, restored: steps.length, files: files.length, failed: errors.length, error })
   }
 
   /** Keeps what was changed after the restoration. Fails with the first error, after it has tried every note. */
   async undo(undo: string): Result<null> {
-    const steps = this.#undoable.take(undo)
-    if (steps === undefined) {
+    const restoration = this.#undoable.take(undo)
+    if (restoration === undefined) {
       return failWith(
         'not-now',
         message(
@@ -129,9 +159,13 @@ export class Restorer {
         ),
       )
     }
-    const { errors } = await this.#writeInBatches(steps, (step, writes) =>
+    const { errors } = await this.#writeInBatches(restoration.steps, (step, writes) =>
       this.#undoNote(writes, step),
     )
+    for (const plan of restoration.files) {
+      const undone = await undoFile(this.#ports.past().ports.attachments, plan)
+      if (!undone.ok) errors.push(undone.error)
+    }
     const [error] = errors
     return error === undefined ? ok(null) : fail(error)
   }

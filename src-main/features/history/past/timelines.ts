@@ -29,9 +29,17 @@ import { lengthOf } from '../../../storage/history-files/waiting-steps.ts'
 import { walkSliceMs } from '../past-texts.ts'
 import { actionOf } from './actions.ts'
 import { convertedNotes } from './converted-notes.ts'
+import { replacementStamps } from './file-versions.ts'
 import { type Arrivals, broughtUntil, lateNotes } from './late-notes.ts'
 import { mergesOf, type NameTrace, nameTraceOf } from './merges.ts'
-import { burstsOf, momentOf, type PlacedMerge, type PlacedRename, positionAt } from './moments.ts'
+import {
+  burstsOf,
+  type Dated,
+  momentOf,
+  type PlacedMerge,
+  type PlacedRename,
+  positionAt,
+} from './moments.ts'
 
 /** History beyond this size, in UTF-16 units, is read from its files again for each new moment. */
 export const keptLengthMax = 48 * 1024 * 1024
@@ -72,6 +80,7 @@ export class Timelines {
   readonly #ports: TimelinePorts
   readonly #byId = new Map<NoteId, Timeline>()
   #merges: readonly PlacedMerge[] = []
+  #replacements: readonly Dated[] = []
   #keptLength = 0
   /** The applied index, and the count of fetched histories, that the timelines cover. */
   #covered = { index: -1, adoptions: 0 }
@@ -90,7 +99,10 @@ export class Timelines {
         return last.collection
       const all = [...this.#byId.values()]
       const now = Date.parse(this.#ports.clock.wall())
-      const chosen = 'at' in when ? positionAt(all, Date.parse(when.at), now) : when.index
+      const chosen =
+        'at' in when
+          ? positionAt([...all, ...this.#replacements], Date.parse(when.at), now)
+          : when.index
       const position = Math.min(chosen, this.#covered.index)
       const collection =
         last?.collection.moment.index === position
@@ -155,6 +167,7 @@ export class Timelines {
       if (ids.length === 0) await slice()
     }
     this.#merges = mergesOf([...this.#byId.values()])
+    this.#replacements = replacementStamps(machine.state.files)
     this.#covered = covered
   }
 
@@ -226,7 +239,11 @@ export class Timelines {
       }
       if (state !== null) byId.set(id, state)
     }
-    return { moment: momentOf(all, position), notes: [...byId.values()].sort(byAge), byId }
+    return {
+      moment: momentOf([...all, ...this.#replacements], position),
+      notes: [...byId.values()].sort(byAge),
+      byId,
+    }
   }
 }
 

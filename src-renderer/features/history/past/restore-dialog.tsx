@@ -1,7 +1,13 @@
 import { useState } from 'react'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { PastChange, Restored, RestoreScope } from '../../../../src-shared/ipc/past.ts'
+import {
+  isGoneForGood,
+  type PastChange,
+  type PastFileChange,
+  type Restored,
+  type RestoreScope,
+} from '../../../../src-shared/ipc/past.ts'
 import { attempt, errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { useBrowse } from '../../../notes/browse-store.ts'
 import { undoAction, useNotices } from '../../../ui/announce.ts'
@@ -10,9 +16,10 @@ import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
 import { useRouter } from '../../../workspace/router.ts'
 import { VersionText } from '../version-text.tsx'
+import { FileChanges } from './file-changes.tsx'
 import { Comparison } from './past-note.tsx'
 import { PastRows } from './past-rows.tsx'
-import { useChanges, useTodaysText } from './use-past.ts'
+import { useChanges, useFileChanges, useTodaysText } from './use-past.ts'
 import { type ChosenMoment, effectLabel, momentSentence } from './wording.ts'
 
 interface RestoreDialogProps extends DialogProps {
@@ -36,6 +43,8 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
   const router = useRouter()
   const browse = useBrowse()
   const { value: changes, problem } = useChanges(index, scope, 'preview')
+  const { value: fileChanges, problem: fileProblem } = useFileChanges(index, scope)
+  const files = (fileChanges ?? []).filter((each) => !isGoneForGood(each)).map(({ path }) => path)
   const [picked, setPicked] = useState<NoteId | null>(null)
   const [replacesWaiting, setReplacesWaiting] = useState(false)
   const [isRunning, setRunning] = useState(false)
@@ -49,7 +58,7 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
     setRunning(true)
     const ids = included.map(({ id }) => id)
     const result = await attempt(
-      bridge.call('past/restore', { index, scope, ids, replacesWaiting }),
+      bridge.call('past/restore', { index, scope, ids, files, replacesWaiting }),
     )
     setRunning(false)
     if (!result.ok) return setFailure(result.error)
@@ -61,9 +70,11 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
     const runUndo = () => errorMessageOf(bridge.call('past/undo', { undo }))
     notices.notify(resultSentence(result.value), undoAction(runUndo))
   }
-  const summary =
-    changes === null ? (problem ?? t('Reading the history…')) : summaryOf(all, included)
-  const disabledReason = included.length === 0 ? summary : null
+  const isRead = changes !== null && fileChanges !== null
+  const summary = isRead
+    ? summaryOf(all, included, fileChanges)
+    : (problem ?? fileProblem ?? t('Reading the history…'))
+  const disabledReason = !isRead || included.length + files.length === 0 ? summary : null
   return (
     <Dialog title={headingOf(scope)} placement="wide" onClose={() => isRunning || onClose()}>
       <div className="dialog-body revert-summary">
@@ -71,6 +82,7 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
         <p role="status" className="past-summary">
           {summary}
         </p>
+        <FileChanges changes={fileChanges ?? []} />
         {waiting === 0 ? null : (
           <label className="revert-overlap past-waiting">
             <input
@@ -161,10 +173,15 @@ function headingOf(scope: RestoreScope): string {
   return t('Restore “{notebook}”', { notebook: escapeBidi(scope.notebook) })
 }
 
-function summaryOf(all: readonly PastChange[], included: readonly PastChange[]): string {
-  if (all.length === 0) return t('Nothing has changed since.')
+function summaryOf(
+  all: readonly PastChange[],
+  included: readonly PastChange[],
+  files: readonly PastFileChange[],
+): string {
+  if (all.length + files.length === 0) return t('Nothing has changed since.')
   const trashed = included.filter(goesToTrash).length
   const restored = included.length - trashed
+  const gone = files.filter(isGoneForGood).length
   const left = all.length - included.length
   return [
     restored > 0 &&
@@ -175,12 +192,26 @@ function summaryOf(all: readonly PastChange[], included: readonly PastChange[]):
       t('{count, plural, one {# note stays as it is} other {# notes stay as they are}}.', {
         count: left,
       }),
+    files.length > gone &&
+      t('{count, plural, one {# attachment comes} other {# attachments come}} back.', {
+        count: files.length - gone,
+      }),
+    gone > 0 &&
+      t('{count, plural, one {# attachment} other {# attachments}} can’t come back.', {
+        count: gone,
+      }),
   ]
     .filter((sentence) => sentence !== false)
     .join(' ')
 }
 
-function resultSentence({ restored, failed, error }: Restored): string {
+function resultSentence({ restored, files, failed, error }: Restored): string {
+  if (error === null && files > 0) {
+    return t(
+      'Took {count, plural, one {# note} other {# notes}} and {files, plural, one {# attachment} other {# attachments}} back in time.',
+      { count: restored, files },
+    )
+  }
   if (error === null) {
     return t('Took {count, plural, one {# note} other {# notes}} back in time.', {
       count: restored,

@@ -49,6 +49,7 @@ function pastWith(body: string) {
       index: 50,
       state: {
         renames: [],
+        files: new Map(),
         members: new Map(),
         notes: new Map([['n', { ...latest, body, chain: 'c', seqs: {} }]]),
       },
