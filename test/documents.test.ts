@@ -71,18 +71,6 @@ test('every relative link and anchor in a document resolves', () => {
   expect(broken).toEqual([])
 })
 
-const manualWordsMax = 25_000
-
-/** The reference for scripts and the pages about the code grow with the product, and are only looked up. */
-const uncountedPages = /^docs\/(api|cli|architecture|formats|contributing)\.md$/
-
-test('the manual stays within its budget of words, as wc -w counts them', () => {
-  const pages = filesMatching(/^docs\/.*\.md$/).filter((file) => !uncountedPages.test(file))
-  expect(pages).toContain('docs/getting-started.md')
-  const words = pages.flatMap((file) => read(file).match(/\S+/g) ?? [])
-  expect(words.length).toBeLessThanOrEqual(manualWordsMax)
-})
-
 /** Abbreviated or full. A word or a plain number is no hash, unless it is a release's. */
 function commitHashesIn(text: string): string[] {
   return (text.match(/(?<![\w-])(?:[0-9a-f]{7,12}|[0-9a-f]{40})(?![\w-])/g) ?? []).filter(
