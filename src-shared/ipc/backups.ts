@@ -36,11 +36,22 @@ export const backupFields = {
   /** The last trial restore succeeded. */
   verified: boolean,
   isEncrypted: boolean,
-  /** This device lacks the key, so the backup needs its passphrase. `device` is then empty, and the counts are 0. */
+  /** This device lacks the key, so the backup needs its passphrase or the recovery code. `device` is then empty, and the counts are 0. */
   isLocked: boolean,
 }
 export const backupInfo = namedObject('Backup', () => backupFields)
 export type BackupInfo = Public<typeof backupInfo>
+
+const backupSecrets = ['recovery-code', 'collection-passphrase', 'backup-passphrase'] as const
+export type BackupSecret = (typeof backupSecrets)[number]
+
+export type DeletedBackups = Public<typeof deletedBackups>
+export const deletedBackups = object(() => ({
+  /** Their paths. */
+  deleted: z.array(string),
+  /** How many plain backups in this device’s set were not deleted. */
+  kept: int,
+}))
 
 export type BackupStatus = Public<typeof backupStatus>
 export const backupStatus = namedObject('BackupStatus', () => ({
@@ -59,6 +70,8 @@ export const backupStatus = namedObject('BackupStatus', () => ({
   isOverdue: boolean,
   /** New backups are encrypted. */
   isEncrypted: boolean,
+  /** Each of these opens the next backup. */
+  opensWith: z.array(z.enum(backupSecrets)),
   /** Says so if older ones are not. */
   warning: stringOrNull,
   warningI18n: translation,

@@ -2,6 +2,8 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
+import { value } from '../app/support/devices.ts'
+import { testPassphrase } from '../support/encrypted-folder.ts'
 import { clickCommand } from './state-actions.ts'
 import { expectAccessibleInBothThemes } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
@@ -60,4 +62,36 @@ test('an encrypted backup is set up, and restored in part when it is damaged', a
   await button('Stop encrypting…').click()
   await button('Stop encrypting').click()
   await expect(dialog).toContainText('New backups aren’t encrypted')
+})
+
+test('an encrypted collection’s backups are encrypted, and the plain ones can then be deleted', async ({
+  page,
+  device,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const panel = page.getByRole('tabpanel', { name: 'Backups' })
+  await device.add({ body: 'Lentil soup' })
+  await device.api.backup.backups.create(join(root, 'sealed'))
+  device.canConvert = true
+  await device.restart()
+  const { recoveryCode } = value(await device.api.encryption.prepare(testPassphrase))
+  value(await device.api.encryption.turnOn(recoveryCode))
+  await device.restart()
+  await page.goto(device.open)
+  await clickCommand(page, 'Backups…')
+  await expect(panel).toContainText('Your recovery code opens them')
+  await expect(panel).toContainText('1 older backup isn’t encrypted')
+  await expect(button('Delete unencrypted backups…')).toBeHidden()
+  await button('Back up now').click()
+  await expect(panel.getByRole('listitem')).toHaveCount(2)
+  await button('Delete unencrypted backups…').click()
+  await expect(button('Cancel')).toBeFocused()
+  await expectAccessibleInBothThemes(page)
+  await button('Delete permanently').click()
+  await expect(panel.getByRole('listitem')).toHaveText([/· Encrypted/])
+  await expect(panel).not.toContainText('isn’t encrypted')
+  await button('Stop encrypting…').click()
+  await button('Stop encrypting').click()
+  await button('Encrypt backups').click()
+  await expect(panel).toContainText('New backups are encrypted')
 })

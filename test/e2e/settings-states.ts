@@ -26,6 +26,7 @@ export const backup = {
   error: null,
   isOverdue: false,
   isEncrypted: false,
+  opensWith: [],
   warning: null,
 }
 

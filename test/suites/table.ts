@@ -517,6 +517,8 @@ const sweep = [
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',
   'features/upgrade/pending-files.test.ts',
+  'features/backup/collection-keys.test.ts',
+  'features/backup/plain-backups.test.ts',
   'features/backup/unplugged.test.ts',
   'features/history/damaged.test.ts',
   'features/history/past/files.test.ts',

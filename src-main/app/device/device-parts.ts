@@ -140,7 +140,11 @@ export class DeviceParts {
       presence: () => this.windows.presence(),
       summary: (id) => this.memberships.current.view.displaySummary(id),
     })
-    this.encryption = new Encryption({ ...ports, ...ports.folder })
+    this.encryption = new Encryption({
+      ...ports,
+      ...ports.folder,
+      onSecret: (passphrase) => this.backup.backups.followCollection(passphrase),
+    })
     this.lock = new DeviceLock({
       ...ports,
       encryption: this.encryption,
@@ -215,6 +219,11 @@ export class DeviceParts {
     this.backup = new BackupApi(member, {
       ...ports,
       isEncrypted,
+      folderKeys: () => this.encryption.keys,
+      groups: async () => [
+        (await member()).identity.clusterId,
+        ...(await memberships.formerGroups()),
+      ],
       install,
       name,
       changed,

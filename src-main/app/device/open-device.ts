@@ -187,7 +187,7 @@ export async function openDevice(
       return opened
     }
     await Promise.all([
-      opened.value.backup.backups.start(),
+      opened.value.backup.backups.start(options.key?.takePassphrase?.()),
       opened.value.mirror.start(options.mirror),
     ])
     return opened

@@ -15,6 +15,7 @@ import type { MeasureSpace } from '../../storage/disk/room.ts'
 import { readKeys, storeKeys } from '../../storage/sealed/key-files.ts'
 import {
   createKeys,
+  type GivenPassphrase,
   type KeyPorts,
   type OpenKeys,
   unwrapKey,
@@ -31,6 +32,8 @@ export interface EncryptionPorts {
   readonly vault: Vault
   /** The folder was opened with the recovery code. */
   readonly isRecovered?: boolean
+  /** A secret was given, or the passphrase has changed. The argument is absent for the recovery code. */
+  readonly onSecret?: (passphrase?: GivenPassphrase) => void
   readonly workFactor?: number | undefined
   readonly measureSpace?: MeasureSpace | undefined
   /** The keys now say that the folder is to be converted, which its next opening does. Absent: nobody here can close and open it. */
@@ -61,6 +64,11 @@ export class Encryption {
   /** Whether the files are encrypted now, also while that is about to change. */
   get isEncrypted(): boolean {
     return this.#ports.keys !== null
+  }
+
+  /** The present keys, from the moment at which encryption is turned on. */
+  get keys(): OpenKeys | null {
+    return this.#open
   }
 
   status(): Omit<EncryptionStatus, 'autoLock'> {
@@ -98,19 +106,26 @@ export class Encryption {
 
   turnOff(secret: string): Result<null> {
     return this.#change(async (open) => {
-      if (!(await keyBySecret(open.keys, secret)).ok) return fail(wrongSecret)
+      const key = await keyBySecret(open.keys, secret)
+      if (!key.ok) return fail(wrongSecret)
+      this.#ports.onSecret?.(key.value.takePassphrase?.())
       return (await this.#refusalToConvert(false)) ?? ok(withState(open, 'unsealing'))
     })
   }
 
   /** `secret` may be the recovery code, for a passphrase that was forgotten. */
-  changePassphrase(secret: string, passphrase: string): Result<null> {
-    return this.#change(async (open) => {
+  async changePassphrase(secret: string, passphrase: string): Result<null> {
+    let salt = ''
+    const result = await this.#change(async (open) => {
       const refusal = refusalOf(passphrase)
       if (refusal !== null) return refusal
       if (!(await keyBySecret(open.keys, secret)).ok) return fail(wrongSecret)
-      return ok(await withPassphrase(this.#keyPorts, open, passphrase))
+      const changed = await withPassphrase(this.#keyPorts, open, passphrase)
+      salt = changed.keys.passphrase.salt
+      return ok(changed)
     })
+    if (result.ok) this.#ports.onSecret?.({ text: passphrase, salt })
+    return result
   }
 
   useKeyring(isUsed: boolean): Result<null> {
@@ -127,8 +142,10 @@ export class Encryption {
   isSecret(secret: string): Promise<boolean> {
     return this.#turns.run(async () => {
       const key = this.#open && (await keyBySecret(this.#open.keys, secret))
-      if (key?.ok) this.#isOfferDue = key.value.isRecovered === true
-      return key?.ok === true
+      if (!key?.ok) return false
+      this.#isOfferDue = key.value.isRecovered === true
+      this.#ports.onSecret?.(key.value.takePassphrase?.())
+      return true
     })
   }
 

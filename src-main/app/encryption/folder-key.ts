@@ -11,6 +11,7 @@ import { scryptInThread, workFactorDefault } from '../../storage/host/scrypt.ts'
 import { systemRandom } from '../../storage/host/system-random.ts'
 import { readKeys, unlock } from '../../storage/sealed/key-files.ts'
 import {
+  type GivenPassphrase,
   isStateProven,
   type KeyPorts,
   type Keys,
@@ -24,6 +25,8 @@ export interface FolderKey {
   readonly startsLocked: boolean
   /** The secret was the recovery code. */
   readonly isRecovered?: boolean
+  /** Gives the passphrase once, for the backups. It is then forgotten. */
+  readonly takePassphrase?: () => GivenPassphrase | undefined
 }
 
 export const wrongSecret = userError(
@@ -59,10 +62,18 @@ export async function keyBySecret(
         dataKey: open.value.dataKey,
         startsLocked: false,
         isRecovered: kind === 'recovery-code',
+        ...(kind === 'passphrase' && {
+          takePassphrase: once({ text: secret, salt: keys.passphrase.salt }),
+        }),
       })
     if (open.error.kind === 'state-forged') return fail(keysChanged)
   }
   return fail(wrongSecret)
+}
+
+function once<T>(value: T): () => T | undefined {
+  const left = [value]
+  return () => left.pop()
 }
 
 /** Null: the keyring was not given the key, or does not release it. */

@@ -10,6 +10,7 @@ export interface PassphraseFlags {
 }
 
 const howToGive = `Give the passphrase with --passphrase-file or in ${passphraseVariable}.`
+const howToOpen = `Give the passphrase or the recovery code with --passphrase-file or in ${passphraseVariable}.`
 
 /** Call once: the file may be a pipe. */
 export function scriptedPassphrase(
@@ -32,9 +33,9 @@ export function scriptedPassphrase(
 
 /** `reason` says why it is needed. */
 export async function askPassphrase(context: Context, reason: string): Promise<string> {
-  if (!canAsk(context)) throw new CommandError(`${reason} ${howToGive}`)
+  if (!canAsk(context)) throw new CommandError(`${reason} ${howToOpen}`)
   context.out.notice(reason)
-  const [passphrase] = await ask(context, ['Passphrase:'], true)
+  const [passphrase] = await ask(context, ['Passphrase or recovery code:'], true)
   if (!passphrase) throw new CommandError('No passphrase was entered.')
   return passphrase
 }
@@ -60,7 +61,8 @@ interface Wording {
 
 const forBackups: Wording = {
   howToGive,
-  warning: 'If you lose this device, only the passphrase opens its backups.',
+  warning:
+    'If you lose this device, its backups need this passphrase, or the recovery code of an encrypted collection.',
 }
 
 export async function newPassphrase(

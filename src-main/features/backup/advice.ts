@@ -14,7 +14,7 @@ export async function refusalOf(
   path: string,
   cipher: Cipher | null,
 ): Promise<Refusal> {
-  const isFinal = error instanceof PassphraseError && error.reason !== 'wrong-or-damaged'
+  const isFinal = error instanceof PassphraseError && !error.reason.endsWith('damaged')
   const missing = error instanceof PartlyDamaged ? error.missing : null
   return {
     ...apiErrorOf(error, path),

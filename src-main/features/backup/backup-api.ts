@@ -27,7 +27,7 @@ export interface BackupParts extends RestoreParts {
 }
 
 export interface Opening {
-  /** Needed for an encrypted backup, unless this device has its key. */
+  /** Needed for an encrypted backup, unless this device has its key. The recovery code is accepted too. */
   readonly passphrase?: string | undefined
   /** Accepts a damaged backup, and leaves out what is lost. */
   readonly partial?: boolean | undefined

@@ -4,20 +4,16 @@ import { join, resolve } from 'node:path'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
-import {
-  causeOf,
-  englishOf,
-  sentences,
-  type Text,
-  textField,
-} from '../../../src-shared/i18n/fields.ts'
+import { causeOf, englishOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { plainWarning } from '../../../src-shared/ipc/backup-passphrase.ts'
-import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backups.ts'
+import type { BackupInfo, BackupStatus, DeletedBackups } from '../../../src-shared/ipc/backups.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Vault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { type BackupKeys, DeviceKeys } from './device-keys.ts'
+import type { GivenPassphrase, OpenKeys } from '../../storage/sealed/keys.ts'
+import { Cleaning } from './cleaning.ts'
+import { type BackupKeys, DeviceKeys, type KeySummary } from './device-keys.ts'
 import { BackupError, PassphraseError, setMissing, toBackupError } from './errors.ts'
 import {
   backupAt,
@@ -26,12 +22,12 @@ import {
   infoOf,
   type NewSetRule,
   prepareFolder,
-  prune,
   setOf,
-  shareKeys,
 } from './folder.ts'
+import { keysForSecret } from './given-secret.ts'
 import { unlock } from './identity-file.ts'
 import { cleaningMsMax, Patience, type PatiencePorts } from './patience.ts'
+import { countPlain, deletePlain, findPlain, type PlainBackups } from './plain-backups.ts'
 import { clearScratch } from './scratch.ts'
 import {
   type BackupSettings,
@@ -53,9 +49,9 @@ const afterStartMs = 60_000
 const rememberedMax = 20
 const scratchDir = 'backup-trial'
 
-const notCleanedUp = message(
-  'backup.not-cleaned-up',
-  'Older backups couldn’t be cleaned up yet. Quire will try again.',
+const notEncrypted = message(
+  'backup.collection-plain',
+  'This collection isn’t encrypted, so its backups need a passphrase of their own.',
 )
 
 export interface BackupsPorts {
@@ -72,6 +68,10 @@ export interface BackupsPorts {
   readonly isEncrypted?: boolean | undefined
   /** Node's name of the system, by default this one. */
   readonly platform?: string
+  /** The keys of the collection; null if it is not encrypted. */
+  folderKeys(): OpenKeys | null
+  /** The ids of the device's group, and of those whose notes it has brought along. */
+  groups(): Promise<readonly string[]>
   name(): string
   input(): Promise<BackupInput>
   /** The status has changed. */
@@ -92,6 +92,7 @@ export class Backups {
   /** Where a trial restore goes. */
   readonly #scratch: string
   #settings = noSettings
+  #summary: KeySummary = { isInUse: false, isDefault: false, secrets: [] }
   readonly #lock = new Lock()
   #loading: Promise<void> | null = null
   #running = 0
@@ -99,22 +100,28 @@ export class Backups {
   #error: Text = unreadableSettings
   /** Set if a later release wrote the settings or the keys. Every change and every backup is then refused. */
   #newer: Text | null = null
-  /** Why the older backups in a folder are not cleaned up. */
-  readonly #untidy = new Map<string, Text>()
+  readonly #cleaning: Cleaning
   #stopTimer: () => void = () => undefined
 
   constructor(ports: BackupsPorts) {
     this.#ports = ports
-    this.keys = new DeviceKeys(ports.disk, ports.vault)
+    this.keys = new DeviceKeys(ports.disk, ports.vault, ports.folderKeys)
+    this.#cleaning = new Cleaning({
+      ...this.#patiencePorts,
+      install: ports.install,
+      log: ports.log,
+    })
     this.#scratch = join(ports.dataDir, scratchDir)
   }
 
-  async start(): Promise<void> {
+  /** `passphrase`: the one that has opened the collection. */
+  async start(passphrase?: GivenPassphrase): Promise<void> {
     await this.#load()
     void this.#inTurn(() => clearScratch(this.#scratch)).catch(() => undefined) // the next trial tries again
     void this.#inTurn(() => this.keys.reseal()).catch(() => undefined) // or the next start
+    if (passphrase !== undefined) this.followCollection(passphrase)
     this.#checkIn(afterStartMs)
-    if (this.#settings !== noSettings) this.#ports.changed()
+    if (this.#settings !== noSettings || this.#isEncrypted) this.#ports.changed()
   }
 
   async close(): Promise<void> {
@@ -124,10 +131,12 @@ export class Backups {
   }
 
   get status(): BackupStatus {
-    const { schedule, verifiedAt, scheduledAt, error, isEncrypted, plainBackups } = this.#settings
+    const { schedule, verifiedAt, scheduledAt, error, plainBackups } = this.#settings
+    const isEncrypted = this.#isEncrypted
     const isOverdue = schedule !== null && this.#msSince(scheduledAt ?? schedule.since) > overdueMs
     const untidy =
-      this.#untidy.get(this.#settings.folders[0] ?? '') ?? this.#untidy.get(schedule?.folder ?? '')
+      this.#cleaning.problemIn(this.#settings.folders[0]) ??
+      this.#cleaning.problemIn(schedule?.folder)
     const missingIn = this.#usedFolders.find((folder) => error === setMissing(folder).text)
     const cause = missingIn === undefined ? this.#error : setMissing(missingIn)
     return {
@@ -139,9 +148,14 @@ export class Backups {
       ...(missingIn !== undefined && { missingIn }),
       isOverdue,
       isEncrypted,
+      opensWith: isEncrypted ? this.#summary.secrets : [],
       ...textField('warning', isEncrypted && plainBackups > 0 ? plainWarning(plainBackups) : null),
       ...(untidy === undefined ? {} : textField('cleanupError', untidy)),
     }
+  }
+
+  get #isEncrypted(): boolean {
+    return this.#settings.isEncrypted || this.#summary.isDefault
   }
 
   get #usedFolders(): readonly string[] {
@@ -159,24 +173,66 @@ export class Backups {
     return infos.sort((a, b) => b.createdAt.localeCompare(a.createdAt))
   }
 
-  /** A passphrase turns encryption on. If it is on, the passphrase must be the present one, and no vault is needed. */
+  /** A passphrase turns encryption on. If it is on, it must be one that opens the backups, and no vault is needed. */
   async create(given: string, { passphrase, startNew }: Creation = {}): Promise<BackupInfo> {
     await this.#loadForChange()
     const folder = await this.#prepare(given, startNew)
     if (passphrase === undefined) return this.#backUp(folder, false)
-    const keys = await this.#inTurn(() =>
-      this.#settings.isEncrypted ? this.keys.openWith(passphrase) : this.#encrypt(passphrase),
-    )
-    if (keys === null) throw new PassphraseError('wrong')
+    const keys = await this.#inTurn(async () => {
+      const device = { ...this.#ports, keys: this.keys, isOn: this.#isEncrypted }
+      return this.#encryptWith(await keysForSecret(passphrase, device))
+    })
     return this.#backUp(folder, false, keys)
+  }
+
+  /** Puts the backups under the collection's present secrets. If that fails, the next backup or passphrase tries again. */
+  followCollection(passphrase?: GivenPassphrase): void {
+    this.#inTurn(() => this.#follow(passphrase)).catch((error: unknown) =>
+      this.#ports.log.warn(`backup: cannot update the keys: ${String(error)}`),
+    )
+  }
+
+  /** Turns encryption on again, with the secrets of the encrypted collection. */
+  encryptLikeCollection(): Promise<BackupStatus> {
+    return this.#inTurn(async () => {
+      if (this.#ports.folderKeys() === null) throw new BackupError(notEncrypted)
+      await this.#encryptWith((await this.keys.follow()) ?? (await this.keys.open()))
+      return this.status
+    })
+  }
+
+  /** Those that `deletePlain` would delete. */
+  async listPlain(folder: string): Promise<readonly BackupInfo[]> {
+    const { replaced } = await this.#findPlain(resolve(folder), await this.keys.open())
+    return replaced.map(infoOf)
+  }
+
+  /** [K12] */
+  deletePlain(given: string): Promise<DeletedBackups> {
+    const folder = resolve(given)
+    return this.#inTurn(async () => {
+      const keys = await this.keys.open()
+      const found = await this.#findPlain(folder, keys)
+      await deletePlain(setOf(folder, this.#ports.install), found, {
+        cipher: keys?.cipher ?? null,
+        patience: new Patience(this.#patiencePorts, cleaningMsMax),
+        verify: (path) => this.#verifyAndRecord(path, keys),
+      })
+      await this.#save({
+        plainBackups: await countPlain(this.#settings.folders, this.#ports.install),
+      })
+      return { deleted: found.replaced.map(({ path }) => path), kept: found.kept }
+    })
   }
 
   /** Null turns encryption off. The encrypted backups keep their passphrase, and this device still opens them. */
   setPassphrase(passphrase: string | null): Promise<BackupStatus> {
     return this.#inTurn(async () => {
-      if (passphrase !== null) await this.#encrypt(passphrase)
+      if (passphrase !== null)
+        await this.#encryptWith(await this.keys.renew(passphrase, this.#ports.workFactor))
       else {
         await this.keys.retire()
+        this.#summary = await this.keys.summary()
         await this.#save({ isEncrypted: false })
       }
       return this.status
@@ -198,18 +254,27 @@ export class Backups {
   verify(given: string, passphrase?: string): Promise<BackupInfo> {
     const path = resolve(given)
     return this.#inTurn(async () => {
-      const others = this.#settings.failed.filter((each) => each !== path)
       const keys = await unlock(path, { keys: await this.keys.open(), passphrase })
-      try {
-        await this.#verify(path, keys)
-      } catch (error) {
-        const isDamage = error instanceof BackupError && !this.#closing.signal.aborted
-        if (isDamage) await this.#save({ failed: [path, ...others].slice(0, rememberedMax) })
-        throw error
-      }
-      await this.#save({ failed: others })
+      await this.#verifyAndRecord(path, keys)
       return this.#infoOf(await backupAt(path, keys?.cipher ?? null))
     })
+  }
+
+  async #verifyAndRecord(path: string, keys: BackupKeys | null): Promise<void> {
+    const others = this.#settings.failed.filter((each) => each !== path)
+    try {
+      await this.#verify(path, keys)
+    } catch (error) {
+      const isDamage = error instanceof BackupError && !this.#closing.signal.aborted
+      if (isDamage) await this.#save({ failed: [path, ...others].slice(0, rememberedMax) })
+      throw error
+    }
+    await this.#save({ failed: others })
+  }
+
+  async #findPlain(folder: string, keys: BackupKeys | null): Promise<PlainBackups> {
+    const { install, groups } = this.#ports
+    return findPlain(setOf(folder, install), keys?.cipher ?? null, await groups())
   }
 
   #prepare(given: string, startNew: boolean | undefined): Promise<string> {
@@ -219,8 +284,9 @@ export class Backups {
   /** Once. A request may come before `start`, while the device still reads its log. */
   #load(): Promise<void> {
     this.#loading ??= readBackupSettings(this.#ports.disk).then(async (settings) => {
+      this.#summary = await this.keys.summary()
       // Either file is enough, so that losing one never turns encryption off.
-      this.#settings = (await this.keys.isInUse()) ? { ...settings, isEncrypted: true } : settings
+      this.#settings = this.#summary.isInUse ? { ...settings, isEncrypted: true } : settings
       this.#newer = await newerSettings(this.#ports.disk)
       if (this.#newer === null) return
       this.#error = this.#newer
@@ -234,42 +300,22 @@ export class Backups {
     if (this.#newer !== null) throw new BackupError(this.#newer)
   }
 
-  async #encrypt(passphrase: string): Promise<BackupKeys> {
-    const keys = await this.keys.renew(passphrase, this.#ports.workFactor)
-    const { folders } = this.#settings
-    for (const folder of folders)
-      await this.#tidy(folder, (set, patience) => shareKeys(set, keys, patience))
-    await this.#save({ isEncrypted: true, plainBackups: await this.#plainBackupsIn(folders) })
+  async #encryptWith(keys: BackupKeys | null): Promise<BackupKeys> {
+    if (keys === null) throw new PassphraseError('unavailable')
+    await this.keys.use()
+    this.#summary = await this.keys.summary()
+    await this.#cleaning.share(this.#settings.folders, keys)
+    const plainBackups = await countPlain(this.#settings.folders, this.#ports.install)
+    await this.#save({ isEncrypted: true, plainBackups })
     return keys
   }
 
-  async #plainBackupsIn(folders: readonly string[]): Promise<number> {
-    const sets = folders.map((folder) => setOf(folder, this.#ports.install))
-    const found = await Promise.all(sets.map((set) => backupsIn(set, null)))
-    return found.flat().filter(({ isEncrypted }) => !isEncrypted).length
-  }
-
-  /** Prunes the folder, and puts its backups under the present passphrase. */
-  async #cleanUp(folder: string, known: BackupKeys | null): Promise<void> {
-    this.#untidy.delete(folder)
-    await this.#tidy(folder, (set, patience) => prune(set, known?.cipher ?? null, patience))
-    if (known !== null && this.#settings.isEncrypted)
-      await this.#tidy(folder, (set, patience) => shareKeys(set, known, patience))
-  }
-
-  /** After a failure, the next check of the schedule or the next backup to the folder tries again. */
-  async #tidy(
-    folder: string,
-    work: (set: string, patience: Patience) => Promise<void>,
-  ): Promise<void> {
-    const { install, log } = this.#ports
-    try {
-      await work(setOf(folder, install), new Patience(this.#patiencePorts, cleaningMsMax))
-    } catch (error) {
-      log.warn(`backup: cannot clean up older backups: ${String(error)}`)
-      const cause = causeOf(toBackupError(error, folder))
-      this.#untidy.set(folder, sentences(notCleanedUp, cause))
-    }
+  async #follow(passphrase?: GivenPassphrase): Promise<void> {
+    const changed = await this.keys.follow(passphrase)
+    this.#summary = await this.keys.summary()
+    if (changed === null) return
+    await this.#cleaning.share(this.#settings.folders, changed)
+    this.#ports.changed()
   }
 
   get #patiencePorts(): PatiencePorts {
@@ -288,8 +334,10 @@ export class Backups {
   }
 
   async #cleanUpAgain(folder: string): Promise<void> {
-    if (!this.#untidy.has(folder)) return
-    await this.#inTurn(async () => this.#cleanUp(folder, await this.keys.open()))
+    if (this.#cleaning.problemIn(folder) === undefined) return
+    await this.#inTurn(async () =>
+      this.#cleaning.cleanUp(folder, await this.keys.open(), this.#isEncrypted),
+    )
     this.#ports.changed()
   }
 
@@ -304,11 +352,16 @@ export class Backups {
     this.#ports.changed()
     return this.#inTurn(async () => {
       try {
-        const info = await this.#write(folder, isScheduled, keys ?? (await this.keys.open()))
+        await this.#follow()
+        const info = await this.#write(
+          folder,
+          isScheduled,
+          (await this.keys.open()) ?? keys ?? null,
+        )
         const others = this.#settings.folders.filter((each) => each !== folder)
         const scheduled = folder === this.status.folder ? { scheduledAt: info.createdAt } : {}
         const folders = [folder, ...others].slice(0, rememberedMax)
-        const plainBackups = info.isEncrypted ? await this.#plainBackupsIn([folder]) : 0
+        const plainBackups = info.isEncrypted ? await countPlain([folder], this.#ports.install) : 0
         const verifiedAt = info.createdAt
         await this.#save({ folders, verifiedAt, plainBackups, error: null, ...scheduled })
         this.#ports.ended?.(null)
@@ -335,8 +388,10 @@ export class Backups {
     known: BackupKeys | null,
   ): Promise<BackupInfo> {
     const { clock, install } = this.#ports
-    const { isEncrypted } = this.#settings
-    if (isEncrypted && known === null) throw new PassphraseError('unavailable')
+    const isEncrypted = this.#isEncrypted
+    if (isEncrypted && (known === null || !this.#settings.isEncrypted))
+      await this.#encryptWith(known)
+    if (isEncrypted) await this.keys.use()
     const keys = isEncrypted ? known : null
     const cipher = known?.cipher ?? null
     const { makeBackup } = await import('./make-backup.ts')
@@ -348,7 +403,7 @@ export class Backups {
       (partial) => this.#verify(partial, keys),
       this.#patiencePorts,
     )
-    await this.#cleanUp(folder, known)
+    await this.#cleaning.cleanUp(folder, known, isEncrypted)
     return this.#infoOf(await backupAt(path, cipher))
   }
 

@@ -90,8 +90,20 @@ export function notAFolder(path: string): Message {
 }
 
 const passphraseMessages = {
-  needed: message('backup.passphrase-needed', 'This backup is encrypted and needs its passphrase.'),
+  needed: message(
+    'backup.passphrase-needed',
+    'This backup is encrypted and needs its passphrase or the recovery code.',
+  ),
   wrong: message('backup.passphrase-wrong', 'Wrong passphrase.'),
+  'wrong-secret': message('backup.secret-wrong', 'Wrong passphrase or recovery code.'),
+  'wrong-code': message(
+    'backup.code-wrong',
+    'That isn’t the recovery code. This backup was made before a passphrase was added, so only the code opens it.',
+  ),
+  'wrong-or-recovery-damaged': message(
+    'backup.code-unsure',
+    'Wrong passphrase or recovery code, or the backup’s file recovery.json is damaged.',
+  ),
   'wrong-or-damaged': message(
     'backup.passphrase-unsure',
     'Wrong passphrase, or the backup’s file identity.age is damaged.',

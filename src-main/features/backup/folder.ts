@@ -7,7 +7,7 @@ import { isWithin } from '../../storage/host/paths.ts'
 import type { Cipher } from './age.ts'
 import type { BackupKeys } from './device-keys.ts'
 import { BackupError, notAFolder, SetMissing, toBackupError } from './errors.ts'
-import { isEncrypted, writeIdentityFile } from './identity-file.ts'
+import { isEncrypted, writeIdentityFiles } from './identity-file.ts'
 import {
   type Cover,
   type Manifest,
@@ -151,14 +151,10 @@ export async function backupBefore(
 }
 
 /** Re-encrypts the identity files of all backups in the set that these keys open, so that only the current passphrase works. */
-export async function shareKeys(
-  set: string,
-  { cipher, wrapped }: BackupKeys,
-  patience: Patience,
-): Promise<void> {
-  await tryEach(await backupsIn(set, cipher), async ({ path, cover, isLocked }) => {
+export async function shareKeys(set: string, keys: BackupKeys, patience: Patience): Promise<void> {
+  await tryEach(await backupsIn(set, keys.cipher), async ({ path, cover, isLocked }) => {
     if (cover === null || isLocked) return
-    await patience.withDisk(set, (disk) => writeIdentityFile(disk, basename(path), cover, wrapped))
+    await patience.withDisk(set, (disk) => writeIdentityFiles(disk, basename(path), cover, keys))
   })
 }
 
@@ -174,7 +170,16 @@ export function prune(set: string, cipher: Cipher | null, patience: Patience): P
     // Renamed first, so that half a backup is never listed.
     await tryEach(findExpired(scheduled), ({ path }) => patience.rename(path, path + partialSuffix))
   }
-  const steps = [expire, () => removePartial(set, patience), () => prunePool(set, cipher, patience)]
+  return tryEach([expire, () => removeUnneeded(set, cipher, patience)], (step) => step())
+}
+
+/** Removes the partial backups, and the attachments that no backup needs. */
+export function removeUnneeded(
+  set: string,
+  cipher: Cipher | null,
+  patience: Patience,
+): Promise<void> {
+  const steps = [() => removePartial(set, patience), () => prunePool(set, cipher, patience)]
   return tryEach(steps, (step) => step())
 }
 

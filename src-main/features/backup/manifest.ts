@@ -10,7 +10,7 @@ import { BackupError, checksumError, newerBackup, notAFolder } from './errors.ts
 
 export const manifestFile = 'manifest.json'
 export const encryptedManifestFile = 'manifest.age'
-export const backupVersion = 3
+export const backupVersion = 4
 /** Beside the backups of one device: each attachment once. */
 export const poolDir = 'files'
 
@@ -21,7 +21,7 @@ export const poolName = /^[0-9a-f]{64}(\.age)?$/
 
 const common = z.object({
   format: z.literal('quire-backup'),
-  version: z.literal([1, 2, backupVersion]),
+  version: z.literal([1, 2, 3, backupVersion]),
   createdAt: z.iso.datetime(),
   clusterId: z.string(),
 })
@@ -47,8 +47,14 @@ export const manifestSchema = common.extend({
   missingNotes: count.default(0),
 })
 
-/** What `manifest.json` says of an encrypted backup: which identity it needs, and the hash of the file that holds it. */
-const coverSchema = common.extend({ keyId: z.string(), identityHash: hash })
+/** What `manifest.json` says of an encrypted backup: which identity it needs, and the hashes of the files that hold it. */
+const coverSchema = common.extend({
+  keyId: z.string(),
+  /** Absent until a passphrase was given. */
+  identityHash: hash.optional(),
+  /** Absent without a recovery code. */
+  recoveryHash: hash.optional(),
+})
 
 export type Manifest = z.infer<typeof manifestSchema>
 export type Cover = z.infer<typeof coverSchema>

@@ -15,7 +15,7 @@ import { SealedDisk } from '../../storage/sealed/sealed-disk.ts'
 import { openJournal } from '../../storage/wal/open.ts'
 import { chunksOf, writeChunksAtomically } from './chunks.ts'
 import { BackupError, checksumError } from './errors.ts'
-import { type Access, checkIdentityFile } from './identity-file.ts'
+import { type Access, checkIdentityFiles } from './identity-file.ts'
 import { SetHash } from './manifest.ts'
 import { type OpenedBackup, withBackup } from './read.ts'
 import { indexFileOf, readIndex } from './record-index.ts'
@@ -38,7 +38,7 @@ export async function verifyBackup(path: string, access: Access, ports: TrialPor
       if (damage !== null) throw damage
       if (manifest.version > 1 && (await readIndex(path, keys?.cipher ?? null)) === null)
         throw checksumError(indexFileOf(keys !== null))
-      if (keys !== null) await checkIdentityFile(path)
+      if (keys !== null) await checkIdentityFiles(path)
       await withDisk(ports.scratch, (scratch) => {
         const { isEncrypted, random, signal } = ports
         const disk = disposable(scratch, signal)

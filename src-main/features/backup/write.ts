@@ -25,7 +25,7 @@ import { encodeChecked } from './checked-json.ts'
 import { writeChunksAtomically } from './chunks.ts'
 import { pieceBytesFor, writeEncryptedData, writePlainData } from './data-file.ts'
 import type { BackupKeys } from './device-keys.ts'
-import { writeIdentityFile } from './identity-file.ts'
+import { writeIdentityFiles } from './identity-file.ts'
 import {
   backupVersion,
   encryptedManifestFile,
@@ -126,7 +126,7 @@ export async function writeBackup(
   if (keys === null) return
   const keyId = keys.cipher.keyIds.at(-1) ?? ''
   const cover = { ...front, createdAt: about.createdAt, clusterId, keyId }
-  await writeIdentityFile(disk, name, cover, keys.wrapped)
+  await writeIdentityFiles(disk, name, cover, keys)
 }
 
 async function* recordsOf(input: BackupInput, tally: Tally): AsyncGenerator<Labeled> {

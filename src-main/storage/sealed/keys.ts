@@ -32,6 +32,13 @@ export interface Secret {
   readonly text: string
 }
 
+/** A passphrase that has just opened the keys. */
+export interface GivenPassphrase {
+  readonly text: string
+  /** Of its entry in the keys, which tells whether it has been changed since. */
+  readonly salt: string
+}
+
 export interface KeyPorts {
   readonly random: Random
   /** For new passphrases. */
@@ -69,9 +76,14 @@ export async function unwrapKey(
   { passphrase, recoveryCode }: Keys,
   { kind, text }: Secret,
 ): Promise<Uint8Array | null> {
-  if (kind === 'recovery-code') return unwrap(recoveryKeyOf(text), recoveryCode.wrapped)
+  if (kind === 'recovery-code') return unwrapByCode(recoveryCode, text)
   const salt = Buffer.from(passphrase.salt, 'base64')
   return unwrap(await stretch(text.normalize(), salt, passphrase.workFactor), passphrase.wrapped)
+}
+
+/** Null: the code is wrong. */
+export function unwrapByCode({ wrapped }: Keys['recoveryCode'], code: string): Uint8Array | null {
+  return unwrap(recoveryKeyOf(code), wrapped)
 }
 
 /** Also checks the recipient: another one would let its owner read what is added. */

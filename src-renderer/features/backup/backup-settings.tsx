@@ -115,7 +115,8 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
         </div>
       )}
       <EncryptionSettings
-        isEncrypted={status.isEncrypted}
+        status={status}
+        folder={path}
         plainBackups={backups.filter(({ isEncrypted }) => !isEncrypted).length}
       />
       {listed?.length === 0 && path !== '' && !status.isRunning ? (
@@ -135,7 +136,9 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
                 variant="quiet"
                 blocked={
                   backup.isLocked
-                    ? t('This backup needs its passphrase. Select Restore… to enter it.')
+                    ? t(
+                        'This backup needs its passphrase or the recovery code. Select Restore… to enter it.',
+                      )
                     : null
                 }
                 onClick={() =>

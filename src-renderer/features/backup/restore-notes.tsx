@@ -95,7 +95,7 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
             }}
           >
             <PassphraseField
-              label={t('Passphrase of this backup')}
+              label={t('Passphrase or recovery code')}
               value={typed}
               onChange={setTyped}
               autoFocus

@@ -65,7 +65,7 @@ function useReadablePlaces(): readonly ReadableProps[] {
   const now = status === null ? {} : readableNow(status)
   return [
     { what: t('The mirror’s folder'), now: now.mirror },
-    { what: t('Backups that have no passphrase of their own'), now: now.backups },
+    { what: t('Earlier backups that aren’t encrypted, until you delete them'), now: now.backups },
     { what: t('Your other devices, unless you encrypt each one'), now: now.devices },
     { what: t('Your phones'), now: namesOf(phones) },
   ]

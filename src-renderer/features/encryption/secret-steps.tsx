@@ -137,6 +137,7 @@ export function TurnOff({ onEnd }: StepProps) {
           'Quire restarts and decrypts your notes. After that it can’t be locked, and anyone who can read this device’s disk can read them.',
         )}
       </p>
+      <p>{t('Keep your recovery code. Encrypted backups stay encrypted, and it opens them.')}</p>
       <PassphraseField
         label={t('Current passphrase or recovery code')}
         value={secret}

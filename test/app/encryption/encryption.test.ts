@@ -176,7 +176,7 @@ test.each([
     const changed = await device.encryption.changePassphrase(testPassphrase, 'a new passphrase')
     expect(changed.ok).toBe(valid !== testPassphrase)
     expect(await device.encryption.isSecret(valid)).toBe(true)
-    expect(await keyOf(dir, valid)).toEqual({ ...key, isRecovered: false })
+    expect(await keyOf(dir, valid)).toMatchObject({ ...key, isRecovered: false })
   },
 )
 
@@ -271,7 +271,9 @@ test('a folder of version 1 opens whole, by either secret', async () => {
     writeFileSync(join(dir, name), Buffer.from(bytes, 'base64'))
   }
   const key = await keyOf(dir)
-  expect(await keyOf(dir, recoveryCode)).toEqual({ ...key, isRecovered: true })
+  const { takePassphrase, ...kept } = key
+  expect([takePassphrase()?.text, takePassphrase()]).toEqual([testPassphrase, undefined])
+  expect(await keyOf(dir, recoveryCode)).toEqual({ ...kept, isRecovered: true })
   const device = await house.start('Laptop', dir, { key })
   await expectWhole(device, id)
   expect(device.lock.autoLock).toEqual({ idleMinutes: 15, isWithScreen: false })

@@ -93,6 +93,20 @@ test('--encrypt asks twice, warns of plain backups, and holds until --stop-encry
   ])
 })
 
+test('--delete-plain is offered after an encrypted backup, and deletes nothing before one', async () => {
+  const run = await device()
+  await run(['add', 'Diary'])
+  await run(['backup', await house.newDir()])
+  expect(await run(['backup', '--delete-plain'])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('Nothing was deleted'),
+  })
+  const env = { QUIRE_BACKUP_PASSPHRASE: passphrase }
+  expect((await run(['backup'], { env })).stderr).toContain('quire backup --delete-plain')
+  expect((await run(['backup', '--delete-plain'])).stdout).toBe('Deleted 1 plain backup.\n')
+  expect((await run(['backup', '--list'])).lines).toEqual([expect.stringMatching(/\tencrypted$/)])
+})
+
 test('a damaged note is named, and --partial restores the others', async () => {
   const run = await device()
   const disk = await house.newDir()

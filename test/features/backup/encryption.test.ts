@@ -1,5 +1,3 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
@@ -18,6 +16,7 @@ import { isInstalled, testIf } from '../../support/skipping.ts'
 import {
   bytesOf,
   cheap,
+  decryptByManual,
   filesIn,
   fill,
   passphrase,
@@ -230,20 +229,13 @@ test('a new passphrase is one line within the limits', () => {
   expect(isValid('two long\nlines')).toBe(false)
 })
 
-// `age` reads a passphrase only from a terminal, which `script` provides.
 testIf(isInstalled('age') && isInstalled('script'), 'it needs age, and script of util-linux')(
   'age decrypts a backup with the commands of the manual, at the full cost of the passphrase',
   async () => {
     const { device, disk } = await laptop({ workFactor: undefined })
     const { path } = value(await backupsOn(device).create(disk, passphrase))
     expect(readFileSync(join(path, 'identity.age'), 'latin1')).toMatch(/^-> scrypt \S+ 18$/m)
-    const manual = readFileSync(join(import.meta.dirname, '../../../docs/backup.md'), 'utf8')
-    const [, commands] = /### Decrypt without Quire.*?```sh\n(.*?)```/s.exec(manual)
-    const out = join(await house.newDir(), 'plain')
-    const env = { PATH: process.env.PATH, SHELL: '/bin/sh', OUT: out }
-    const shell = spawn('script', ['-qec', `set -e\n${commands}`, '/dev/null'], { cwd: path, env })
-    shell.stdout.once('data', () => shell.stdin.write(`${passphrase}\n`))
-    expect((await once(shell, 'close'))[0]).toBe(0)
+    const out = await decryptByManual(path, passphrase, await house.newDir())
     const { hashes, files } = JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8'))
     const data = readFileSync(join(out, 'data'))
     expect([sha256(data), data.includes(soup)]).toEqual([hashes.data, true])

@@ -1,17 +1,32 @@
-/** Writes the fixture of the present backup format: `npx tsx test/features/backup/make-fixture.ts`. That of a released format is never made again. */
+/**
+ * Writes the fixture of the present backup format: `npx tsx test/features/backup/make-fixture.ts`. That of a released format is never
+ * made again. `firstKeys` is a device's `backup-keys/keys.json` of version 1.
+ */
 
 import { writeFileSync } from 'node:fs'
-import { relative } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { carriedPair } from '../../app/support/carried.ts'
+import { encodeChecked } from '../../../src-main/features/backup/checked-json.ts'
 import { Household, value } from '../../app/support/devices.ts'
 import { backupsOn } from '../../app/support/operations.ts'
+import { encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
 import { readFolder } from '../upgrade/folders.ts'
-import { carriedFixtureFile } from './support.ts'
+import { cheap, fill, passphrase, sealedFixtureFile } from './support.ts'
 
 const house = new Household()
-const { desktop } = await carriedPair(house)
+const dir = await house.newDir()
+const { key, recoveryCode } = await encryptFolder(dir)
+const device = await house.start('Laptop', dir, { ...cheap, key })
+await fill(device)
+value(await backupsOn(device).setPassphrase(passphrase))
 const disk = await house.newDir()
-const path = relative(disk, value(await backupsOn(desktop).create(disk)).path)
-writeFileSync(carriedFixtureFile, gzipSync(JSON.stringify({ files: readFolder(disk).files, path })))
+value(await backupsOn(device).create(disk, testPassphrase))
+const { cipher, wrapped } = await device.backup.backups.keys.open()
+const sealed = Buffer.from(cipher.identities.join('\n')).toString('base64')
+const firstKeys = encodeChecked({ version: 1, isInUse: true, vault: 'file', sealed, wrapped })
+const fixture = {
+  files: readFolder(disk).files,
+  secrets: [recoveryCode, testPassphrase, passphrase],
+  firstKeys: firstKeys.toString('base64'),
+}
+writeFileSync(sealedFixtureFile, gzipSync(JSON.stringify(fixture)))
 await house.close()

@@ -1,3 +1,5 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
@@ -13,6 +15,7 @@ export const picture = Buffer.from(`\x89PNG\r\n\x1a\n${'water lilies '.repeat(6_
 export const soup = '# Lentil soup\n\nCumin, then lemon.\n\n![](pond.png)\n'
 const fixtureFile = join(import.meta.dirname, 'fixture-2.json.gz')
 export const carriedFixtureFile = join(import.meta.dirname, 'fixture-3.json.gz')
+export const sealedFixtureFile = join(import.meta.dirname, 'fixture-4.json.gz')
 
 export async function putFile(device: Device, path: string, bytes: Uint8Array): Promise<string> {
   return value(await device.files.put(path, [bytes], { ms: 0 })).info.path
@@ -43,6 +46,19 @@ export function filesIn(dir: string): string[] {
 export function unpackFixture(dir: string): { disk: string; plain: string; encrypted: string } {
   const { files, plain, encrypted } = JSON.parse(String(gunzipSync(readFileSync(fixtureFile))))
   return { disk: unpack({ files }, dir), plain: join(dir, plain), encrypted: join(dir, encrypted) }
+}
+
+/** Runs the manual's commands, and returns their folder. `age` reads a passphrase only from a terminal, which `script` provides. */
+export async function decryptByManual(path: string, secret: string, dir: string): Promise<string> {
+  const manual = readFileSync(join(import.meta.dirname, '../../../docs/backup.md'), 'utf8')
+  const [, commands] = /### Decrypt without Quire.*?```sh\n(.*?)```/s.exec(manual)
+  const out = join(dir, 'plain')
+  const env = { PATH: process.env.PATH, SHELL: '/bin/sh', OUT: out }
+  const shell = spawn('script', ['-qec', `set -e\n${commands}`, '/dev/null'], { cwd: path, env })
+  shell.stdout.once('data', () => shell.stdin.write(`${secret}\n`))
+  const [code] = await once(shell, 'close')
+  if (code !== 0) throw new Error(`the commands ended with ${code}`)
+  return out
 }
 
 /** Null if the device lacks the attachment or its bytes. */

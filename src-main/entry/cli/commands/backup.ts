@@ -16,6 +16,7 @@ interface BackupFlags extends PassphraseFlags {
   readonly list?: boolean
   readonly encrypt?: boolean
   readonly stopEncrypting?: boolean
+  readonly deletePlain?: boolean
   readonly startNew?: boolean
 }
 
@@ -28,21 +29,25 @@ export const backup: Command<BackupFlags> = {
   options: {
     '--list': 'list the existing backups instead',
     '--encrypt': 'set or change the passphrase that encrypts backups from now on',
-    '--stop-encrypting': 'make backups without a passphrase from now on',
+    '--stop-encrypting': 'make plain backups from now on',
+    '--delete-plain': 'delete this device’s plain backups that an encrypted one replaces',
     '--start-new': 'back up even if this device’s earlier backups are missing from the folder',
-    '--passphrase-file <file>': 'read the passphrase from this file instead of asking',
+    '--passphrase-file <file>': 'read the passphrase or the recovery code from this file',
   },
   async run(context, [given], flags) {
-    const { list, encrypt, stopEncrypting } = flags
+    const { list, encrypt, stopEncrypting, deletePlain } = flags
     if (given === '') throw usageError('Name the folder to back up to.')
-    if ([list, encrypt, stopEncrypting].filter(Boolean).length > 1)
-      throw usageError('Use only one of --list, --encrypt and --stop-encrypting.')
-    if ((list || stopEncrypting) && flags.passphraseFile !== undefined)
-      throw usageError('Use --list and --stop-encrypting without --passphrase-file.')
+    if ([list, encrypt, stopEncrypting, deletePlain].filter(Boolean).length > 1)
+      throw usageError('Use only one of --list, --encrypt, --stop-encrypting and --delete-plain.')
+    if ((list || stopEncrypting || deletePlain) && flags.passphraseFile !== undefined)
+      throw usageError(
+        'Use --list, --stop-encrypting and --delete-plain without --passphrase-file.',
+      )
     const folder = given === undefined ? null : resolve(context.cwd, given)
     // A folder that is only remembered may be the empty mount point of its disk.
     const startNew = flags.startNew ?? (folder === null ? false : undefined)
     if (list) return printBackups(context, folder)
+    if (deletePlain) return deletePlainBackups(context, folder)
     const scripted = stopEncrypting ? undefined : scriptedPassphrase(context, flags)
     if (!encrypt && !stopEncrypting) return backUp(context, { folder, startNew }, scripted)
     const passphrase = encrypt ? await newPassphrase(context, scripted) : null
@@ -80,6 +85,28 @@ async function backUp(
   if (made.missingNotes > 0)
     out.notice(`Not included: ${formatCount(made.missingNotes, 'note')} damaged on this device.`)
   warn(context, made.warning)
+  if (made.warning) out.notice('To delete them, run: quire backup --delete-plain')
+}
+
+async function deletePlainBackups(context: Context, given: string | null): Promise<void> {
+  const { out } = context
+  const result = await withDevice(context, async ({ api }) => {
+    const folder = given ?? (await lastFolder(api))
+    return withProgress(out.streams.stderr, 'Verifying', () =>
+      api.call('POST /v1/backups/delete-plain', {}, { folder }),
+    )
+  })
+  out.result(result, [`Deleted ${formatCount(result.deleted.length, 'plain backup')}.`])
+  if (result.kept > 0) {
+    out.notice(
+      `Kept ${formatCount(result.kept, 'plain backup')} that may hold what the encrypted one lacks. See them with: quire backup --list`,
+    )
+  }
+}
+
+/** The one that the last warning was about. */
+async function lastFolder(api: ApiClient): Promise<string> {
+  return (await api.call('GET /v1/status')).backup?.lastFolder ?? previousFolder(api)
 }
 
 function warn({ out }: Context, warning?: string | null): void {

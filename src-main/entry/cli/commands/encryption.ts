@@ -38,7 +38,7 @@ const on: Command<PassphraseFlags & { recoveryFile?: string }> = {
   usage: 'on',
   summary: 'encrypt the data folder while Quire is stopped',
   details:
-    'Shows a recovery code, which you type back. The mirror, exports, plain backups, phones and other devices stay readable.',
+    'Shows a recovery code, which you type back. The mirror, exports, earlier backups, phones and other devices stay readable.',
   examples: ['encryption on', 'encryption on --passphrase-file /run/key --recovery-file code.txt'],
   options: {
     ...passphraseOption,
@@ -80,6 +80,9 @@ const off: Command = {
       encryption.isEncrypted ? encryption.turnOff(secret) : ok(null),
     )
     context.out.result({ isEncrypted: false }, ['The notes are no longer encrypted.'])
+    context.out.notice(
+      'Keep your recovery code. Encrypted backups stay encrypted, and it opens them.',
+    )
   },
 }
 

@@ -34,7 +34,7 @@ export const restore: Command<RestoreFlags> = {
     '--all': 'restore every note that wasn’t in the Trash as a new version',
     '--data-notes': 'has no effect: canvases and bases are always included',
     '--partial': 'leave out what is damaged, and restore the rest',
-    '--passphrase-file <file>': 'read the passphrase from this file instead of asking',
+    '--passphrase-file <file>': 'read the passphrase or the recovery code from this file',
   },
   async run(context, [given = '', ...names], flags) {
     const { list = false, all = false } = flags

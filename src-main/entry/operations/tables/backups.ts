@@ -14,6 +14,7 @@ import {
   backupFields,
   backupInfo,
   backupStatus,
+  deletedBackups,
   mirrorStatus,
   restoredNotes,
 } from '../../../../src-shared/ipc/backups.ts'
@@ -23,7 +24,7 @@ import { backupKeysDir } from '../../../core/data-dir/layout.ts'
 import type { ApiError, Result } from '../../../core/requests/errors.ts'
 import { type Refusal, withAdvice, withStartAdvice } from '../../../features/backup/advice.ts'
 import { apiErrorOf } from '../../../features/backup/errors.ts'
-import { call, fallible, route } from '../operation.ts'
+import { call, fallible, nothing, route } from '../operation.ts'
 import { fileName, invalid, makeRequired, wait } from '../parameters.ts'
 import { ProblemError, unwrap } from '../problem.ts'
 
@@ -36,7 +37,11 @@ const newPassphrase = string.superRefine((text, context) => {
   const problem = validatePassphrase(text)
   if (problem !== null) context.addIssue(problem.text)
 })
-const passphrase = string.min(1).max(passphraseLengthMax).optional()
+const passphrase = string
+  .min(1)
+  .max(passphraseLengthMax)
+  .optional()
+  .describe('Or the recovery code.')
 const ids = z.array(noteIdSchema).min(1).max(restoredNotesMax)
 const confirm = boolean.optional()
 const shareFolder = boolean.optional().describe('Confirms a folder that another group mirrors.')
@@ -108,6 +113,24 @@ export const backupOperations = [
   ).route('PUT /v1/backups/passphrase', 'Set the passphrase of new backups', {
     output: backupStatus,
   }),
+  fallible('backups/encrypt', nothing, (_, { backup }) =>
+    outcomeOf(backupKeysDir, backup.backups.encryptLikeCollection()),
+  ).route('POST /v1/backups/encrypt', 'Encrypt new backups with the secrets of the collection', {
+    output: backupStatus,
+  }),
+  // Those that the next call would delete.
+  call('backups/plain', z.strictObject({ folder: path }), ({ folder }, { backup }) =>
+    backup.backups.listPlain(folder),
+  ),
+  fallible('backups/delete-plain', z.strictObject({ folder: fullPath }), ({ folder }, { backup }) =>
+    outcomeOf(folder, backup.backups.deletePlain(folder)),
+  ).route(
+    'POST /v1/backups/delete-plain',
+    'Delete the plain backups that an encrypted one replaces',
+    {
+      output: deletedBackups,
+    },
+  ),
   fallible('backups/verify', oneBackup, ({ path, passphrase }, { backup }) =>
     outcomeOf(path, backup.backups.verify(path, passphrase)),
   ).route('POST /v1/backups/verify', 'Verify a backup with a trial restore', {
