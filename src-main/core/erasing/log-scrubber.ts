@@ -36,7 +36,7 @@ export interface LogScrubberPorts {
   readonly machine: Pick<StateMachine, 'state'>
   readonly replica: Pick<Replica, 'snapshot'>
   readonly journal: Pick<Journal, 'scrub' | 'reachesBackTo' | 'openSnapshot'>
-  readonly history: Pick<History, 'sweep' | 'sync'>
+  readonly history: Pick<History, 'sweep' | 'sync' | 'repairSince'>
   readonly room: Pick<Room, 'spare'>
   readonly hasSecondCopy: boolean
 }
@@ -84,6 +84,7 @@ export class LogScrubber {
     const areStoresErased = await eraseStores()
     await history.sweep(machine.state.purged)
     await history.sync()
+    await history.repairSince(await this.#snapshotIndex())
     // [ER2] A start replays nothing that a snapshot covers.
     await replica.snapshot(() => history.sync())
     await this.#checkRoom()
@@ -95,6 +96,13 @@ export class LogScrubber {
       await writeJsonFile(disk, file, deletions)
       return true
     })
+  }
+
+  /** The commands after it can still repair a history file. */
+  async #snapshotIndex(): Promise<number> {
+    const snapshot = await this.#ports.journal.openSnapshot()
+    await snapshot?.close()
+    return snapshot?.metadata.index ?? 0
   }
 
   /** The reserve has room for one copy of the snapshot. The second copy must not take that of the edits. */

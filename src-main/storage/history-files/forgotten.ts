@@ -12,6 +12,7 @@ import {
   versionIn,
 } from './frames.ts'
 import { historyOf, textAt } from './note-history.ts'
+import type { WaitingStep } from './waiting-steps.ts'
 import { after, beginning, type Walk } from './walk.ts'
 
 /** Enough bytes to hold a file's first frame, if that is a `start` or `gap` frame. */
@@ -67,6 +68,19 @@ export function without(
     walk = next
   }
   return []
+}
+
+/** The log holds forgotten versions until they are erased, and a repair must not bring them back. */
+export function keptSteps(
+  steps: readonly WaitingStep[],
+  historyStart: HistoryStart | undefined,
+): readonly WaitingStep[] {
+  const first = historyStart?.rev ?? 0
+  return steps
+    .filter((each) => each.after.rev >= first)
+    .map((each) =>
+      each.before.rev < first ? { ...each, step: { ...each.step, removed: '' } } : each,
+    )
 }
 
 /** The first kept text may have to be built up from older ones, if a gap follows it. */

@@ -15,7 +15,7 @@ import { without } from './forgotten.ts'
 import { encodeFrames } from './frames.ts'
 import { NewerHistory } from './history-file.ts'
 import type { HistoryFiles } from './history-files.ts'
-import { repairFile } from './repair.ts'
+import { completeFile, repairFile } from './repair.ts'
 import type { LoggedSteps, Repair } from './salvage.ts'
 import { countWithin, following, lengthOf, type WaitingStep } from './waiting-steps.ts'
 
@@ -214,6 +214,14 @@ export class HistoryWriter {
     const steps = [...(this.#waiting.get(id)?.steps ?? [])]
     const repair = { goal: steps.at(-1)?.after ?? goal, steps }
     if (await repairFile(this.#files, id, repair, this.#options.loggedSteps)) this.onGap()
+  }
+
+  /** Call in turn. Takes from the log what the note's file lacks before its queued steps. */
+  async complete(id: NoteId, goal: Repair['goal']): Promise<void> {
+    const { loggedSteps } = this.#options
+    if (this.#isStopped || loggedSteps === undefined) return
+    const written = this.#waiting.get(id)?.steps[0]?.before ?? goal
+    await completeFile(this.#files, id, written, loggedSteps)
   }
 
   async #writeAll(): Promise<void> {

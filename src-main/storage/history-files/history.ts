@@ -11,6 +11,8 @@ import type {
 import type { LogPosition } from '../../logic/replicated/chain.ts'
 import { noOffload } from '../../logic/scheduling/offload.ts'
 import { type Disk, DiskFailed, nullIfDiskFailed } from '../disk/disk.ts'
+import { isTransient } from '../disk/durable.ts'
+import { keptSteps } from './forgotten.ts'
 import type { HistoryFrame, HistoryMark, StepFrame } from './frames.ts'
 import { NewerHistory } from './history-file.ts'
 import { HistoryFiles } from './history-files.ts'
@@ -51,7 +53,11 @@ export class History {
     this.#files = new HistoryFiles(disk, options.dir, options.offload ?? noOffload)
     this.#clock = options.clock
     this.#authorOf = options.authorOf
-    this.#writer = new HistoryWriter(this.#files, options)
+    this.#writer = new HistoryWriter(this.#files, {
+      ...options,
+      loggedSteps: async (id) =>
+        keptSteps((await options.loggedSteps?.(id)) ?? [], this.#historyStarts.get(id)),
+    })
   }
 
   get hasBacklog(): boolean {
@@ -112,6 +118,29 @@ export class History {
     for (const id of await this.#files.noteIds()) if (purged.has(id)) this.onPurged(id)
     await this.#writer.inTurn(() => this.#files.removeUnfinished())
     await this.flush()
+  }
+
+  /** Reads the files of the notes that have changed after this log index, and repairs them while the log has their commands. */
+  async repairSince(index: number): Promise<void> {
+    await this.flush()
+    for (const [id, mark] of [...this.#known]) {
+      if (mark.index <= index) continue
+      await this.#writer
+        .inTurn(() => this.#check(id))
+        .catch((error: unknown) => {
+          // A disk with room can take the repair later. A file that stays unreadable must not hold up erasing.
+          if (isTransient(error)) throw error
+          noFramesIfUnreadable(error)
+        })
+    }
+  }
+
+  async #check(id: NoteId): Promise<void> {
+    await this.#files.readAll(id)
+    const known = this.#known.get(id)
+    if (known === undefined) return
+    await this.#writer.repair(id, known)
+    await this.#writer.complete(id, known)
   }
 
   /** The note's history, as far as this device has it. */

@@ -28,6 +28,20 @@ export async function repairFile(
   return hasGap()
 }
 
+/** Appends the logged commands to a sound file that ends before `goal`, as one does that was cut or removed. */
+export async function completeFile(
+  files: HistoryFiles,
+  id: NoteId,
+  goal: Repair['goal'],
+  loggedSteps: LoggedSteps,
+): Promise<void> {
+  const state = await files.state(id)
+  if (state.isTorn || state.walk.index >= goal.index) return
+  const { steps } = withLoggedSteps({ goal, steps: [] }, await loggedSteps(id))
+  const { frames, walk } = following(state.walk, steps, null)
+  await files.append(id, state, { bytes: encodeFrames(frames), walk })
+}
+
 /** What a write that was interrupted behind the valid prefix was about to store. */
 function nextBytes({ size, walk }: FileState, { steps }: Repair): Uint8Array {
   const next = following(walk, steps, null).frames.slice(0, 1)

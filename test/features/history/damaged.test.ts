@@ -1,5 +1,5 @@
 /** A flipped bit in a history file, on real devices. */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
@@ -89,6 +89,33 @@ test('the log supplies the version if it still has it', async () => {
   expect(await listOn(device, id)).toMatchObject({ complete: true })
   expect(value(await versionsOf(device).read(id, 5)).text).toBe(textOf(5))
   expect(await (await device.member()).history.lacking(1)).toEqual([])
+})
+
+test.each([
+  ['a bit has flipped', (file, bytes) => writeFileSync(file, bytes)],
+  ['the file is gone', (file) => rmSync(file)],
+])('[ER2] erasing first repairs a history from the log if %s', async (_how, harm) => {
+  const { house, dir, id, damage } = await withDiary()
+  harm(join(dir, 'history', `${id}.hist`), await damage())
+  const device = await house.start('Laptop', dir)
+  await emptyLog(device)
+  expect((await listOn(device, id)).versions).toHaveLength(newest)
+  expect(value(await versionsOf(device).read(id, 5)).text).toBe(textOf(5))
+})
+
+test('[H5] a repair from the log brings no forgotten version back', async () => {
+  const { house, dir, device, id } = await withDiary()
+  const write = async (body) =>
+    applied(await device.notes.putText(id, { body, baseRev: null }, wait))
+  for (const body of ['wombat', 'Fresh', 'Fresh start']) await write(body)
+  value(await versionsOf(device).forget(id, newest + 2, wait))
+  await house.stop(device)
+  rmSync(join(dir, 'history', `${id}.hist`))
+  const again = await house.start('Laptop', dir)
+  value(await run(again, 'deleted-data/erase', null))
+  expect(value(await versionsOf(again).read(id, newest + 2)).text).toBe('Fresh')
+  const files = filesIn(join(dir, 'history')).map((file) => readFileSync(file, 'latin1'))
+  expect([files.join().includes('start'), /wombat|Diary/.test(files.join())]).toEqual([true, false])
 })
 
 test('nothing is called lost while another device is offline, and that device repairs the file', async () => {
