@@ -56,6 +56,11 @@ export const pastOperations = [
   fallible('past/note', position.extend({ id: noteIdSchema }), async ({ index, id }, device) =>
     (await pastOf(device)).read({ index }, id),
   ),
+  fallible(
+    'past/file',
+    position.extend({ id: noteIdSchema, link: string }),
+    async ({ index, id, link }, device) => (await pastOf(device)).restorer.file(index, id, link),
+  ),
   fallible('past/changes', position.extend({ scope }), async ({ index, scope }, device) =>
     (await pastOf(device)).restorer.changes(index, scope),
   ),

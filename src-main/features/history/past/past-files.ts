@@ -1,6 +1,7 @@
 /** [H22] Finds the attachments that were deleted or replaced after a moment, brings them back, and undoes that. */
 import { compareCodeUnits } from '../../../../src-shared/basics/compare.ts'
 import { dataKindOf, dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown } from '../../../../src-shared/canvas/projection.ts'
 import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
@@ -61,6 +62,27 @@ export async function planFiles(
   return plans
     .filter((plan) => hasExisted(plan) || used?.has(fileKey(plan.today)))
     .sort((a, b) => compareCodeUnits(a.change.path, b.change.path))
+}
+
+/** The record with the content that a link of the note showed at the moment. Null: it showed no file, or that content is gone. */
+export function fileAt(
+  { ports: { attachments, machine } }: PastNotes,
+  { moment, notes }: Collection,
+  id: NoteId,
+  link: string,
+): FileRecord | null {
+  const home = homeOfNote(notes.find((note) => note.id === id)?.origin ?? null)
+  const live = [...attachments.records()]
+  const withDeleted = (): FileNames =>
+    new FileNames(live.map((file) => ({ ...file, state: 'active' })))
+  const found = attachments.names.find(link, home) ?? withDeleted().find(link, home)
+  const today = found && attachments.at(addressOf(found))
+  if (today === null) return null
+  const earlier = new FileVersions(machine.state.files).before(today)
+  const past = versionAt([...earlier, ...withCommitted(attachments, today)], moment) ?? today
+  const kind = kindOf(today, past, moment, new Set(live.map(({ hash }) => hash)))
+  if (kind === null) return today.state === 'active' ? today : null
+  return kind === 'replaced' || kind === 'deleted' ? past : null
 }
 
 /** Canvases and view specs are restored as notes. */

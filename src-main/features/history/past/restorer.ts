@@ -9,6 +9,7 @@ import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts
 import type { Random } from '../../../../src-shared/basics/random.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
 import {
   isGoneForGood,
   type PastChange,
@@ -44,7 +45,7 @@ import {
   planRestore,
   type RestorePlan,
 } from './changes.ts'
-import { type FilePlan, planFiles, restoreFile, undoFile } from './past-files.ts'
+import { type FilePlan, fileAt, planFiles, restoreFile, undoFile } from './past-files.ts'
 import { missingPastError, type PastNotes } from './past-notes.ts'
 
 /** Older restorations can no longer be undone, because each keeps the texts that it replaced. */
@@ -119,6 +120,18 @@ export class Restorer {
     const collection = await past.at({ index })
     if (!collection.ok) return collection
     return ok((await planFiles(past, collection.value, scope)).map(({ change }) => change))
+  }
+
+  /** What a link of the note showed at the moment. Content that is on another device is fetched first. */
+  async file(index: number, id: NoteId, link: string): Result<FileInfo | null> {
+    const past = this.#ports.past()
+    const collection = await past.at({ index })
+    if (!collection.ok) return collection
+    const { attachments } = past.ports
+    const file = fileAt(past, collection.value, id, link)
+    if (file === null) return ok(null)
+    await attachments.fetchNow(file.hash)
+    return ok(attachments.info(file))
   }
 
   /** Goes on after a note or an attachment has failed, and fails only if none was restored. Resolves when the edits are saved on this device. */

@@ -85,12 +85,13 @@ function OldText({ index, note, isRendered }: OldTextProps) {
       ownTitle: () => ownTitle,
       pictureUrl: async (link) => {
         if (isExternalAddress(link)) return null
-        const [file] = await bridge.call('files/look', { note: id, links: [link] })
+        const found = await bridge.call('past/file', { index, id, link })
+        const file = found.ok ? found.value : null
         const isShown = file?.isHere && mediaKindOf(file.type) === 'picture'
         return isShown ? bridge.filesAt + file.hash : null
       },
     }),
-    [bridge, id, kind, ownTitle],
+    [bridge, index, id, kind, ownTitle],
   )
   if (value === null) return <p className="past-empty">{problem}</p>
   if (isRendered) return <RenderedVersion context={context} text={value.text} />

@@ -1,4 +1,5 @@
 /** [H22] Going back in time brings attachments back. */
+import { buffer } from 'node:stream/consumers'
 import * as fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { applied, Household, until, value, wait } from '../../../app/support/devices.ts'
@@ -36,6 +37,32 @@ async function started() {
   }
   return { house, clock, device, attachments, settled, put, mark, shown, add, restore }
 }
+
+test('a note of the past shows the pictures of then, and never a later content', async () => {
+  const { device, attachments, put, mark, add } = await started()
+  const paths = ['cat.png', 'dog.png', 'owl.png', 'same.png', 'old.png']
+  for (const path of paths) await put(path, path)
+  await mark('old.png', 'trashed')
+  const id = await add(paths.map((path) => `![](${path})`).join(' '))
+  const index = await atRest(device)
+  await mark('cat.png', 'trashed')
+  for (const path of ['dog.png', 'owl.png']) await put(path, `new ${path}`)
+  await put('dog.png', 'newer dog.png')
+  await mark([...attachments.records()].find(({ path }) => path.startsWith('owl (')).path, 'purged')
+  const shownAt = async (link) => {
+    const file = value(await run(device, 'past/file', { index, id, link }))
+    return (
+      file && String(await buffer((await device.files.content(file.hash)).stream(0, file.size)))
+    )
+  }
+  expect(await Promise.all(paths.map(shownAt))).toEqual([
+    'cat.png',
+    'dog.png',
+    null,
+    'same.png',
+    null,
+  ])
+})
 
 test('deleted and replaced attachments come back, those that are gone are named, and Undo covers them', async () => {
   const { device, attachments, settled, put, mark, shown, add, restore } = await started()
