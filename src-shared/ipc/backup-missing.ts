@@ -1,5 +1,5 @@
 import { type Message, message } from '../i18n/message.ts'
-import type { MissingPart } from './backups.ts'
+import type { LeftOutPart, MissingPart } from './backups.ts'
 
 /** An item of a list. */
 export function describeMissing(part: MissingPart): Message {
@@ -15,6 +15,25 @@ export function describeMissing(part: MissingPart): Message {
       return message('backup.missing-history', 'the version history of “{name}”', { name })
     case 'attachment':
       return message('backup.missing-attachment', 'the attachment “{name}”', { name })
+  }
+}
+
+/** An item of a list of what was not restored. */
+export function describeLeftOut(part: LeftOutPart): Message {
+  const name = part.name || message('backup.missing-untitled', 'Untitled')
+  switch (part.reason) {
+    case 'not-backed-up':
+      return message('backup.left-absent', 'the attachment “{name}”, which isn’t in the backup', {
+        name,
+      })
+    case 'not-linked':
+      return message('backup.left-unlinked', 'the attachment “{name}”, which no note links to', {
+        name,
+      })
+    case 'history-too-large':
+      return message('backup.left-history', 'the version history of “{name}”, which is too large', {
+        name,
+      })
   }
 }
 

@@ -127,11 +127,22 @@ export const backupContents = object(() => ({
   older: backupInfo.nullable(),
 }))
 
+/**
+ * What a restore of single notes does not bring, although it is not damaged. not-backed-up: an attachment whose bytes the backup’s device
+ * lacked. not-linked: one that no note shows, if all notes were chosen. history-too-large: the versions of a note.
+ */
+export type LeftOutPart = Public<typeof leftOutPart>
+const leftOutPart = object(() => ({
+  reason: z.enum(['not-backed-up', 'not-linked', 'history-too-large']),
+  name: string,
+}))
+
 export type Restored = Public<typeof restoredNotes>
 export const restoredNotes = object(() => ({
   /** `id` is new if the note had been deleted permanently. */
   restored: z.array(z.object({ from: string, id: string })),
   missing: z.array(missingPart),
+  leftOut: z.array(leftOutPart),
 }))
 
 export interface RestoreError extends CallError {

@@ -21,6 +21,7 @@ test('an encrypted backup is set up, and restored in part when it is damaged', a
   const id = await device.add({ body: 'Lentil soup' })
   await device.add({ body: 'Roof\n\n![](roof.png)', age: 1 })
   await device.api.files.put('roof.png', [new Uint8Array(50_000)], { ms: 60_000 })
+  await device.api.files.put('lease.txt', [Buffer.from('Lease')], { ms: 60_000 })
   await page.goto(device.open)
   await clickCommand(page, 'Backups…')
   await expectAccessibleInBothThemes(page)
@@ -41,6 +42,7 @@ test('an encrypted backup is set up, and restored in part when it is damaged', a
   const picture = files.find((file) => statSync(join(folder, file)).size > 50_000)
   writeFileSync(join(folder, picture), 'damaged')
   await device.api.notes.putText(id, { body: 'Ruined', baseRev: null }, { ms: 0 })
+  await device.api.files.mark('lease.txt', 'purged')
   await button('Restore…').click()
   await button('Select all').click()
   await expectAccessibleInBothThemes(page)
@@ -49,6 +51,7 @@ test('an encrypted backup is set up, and restored in part when it is damaged', a
   await expectAccessibleInBothThemes(page)
   await button('Restore what is intact').click()
   await expect(dialog).toContainText('2 notes restored.')
+  await expect(dialog).toContainText('“lease.txt”, which no note links to')
   await expectAccessibleInBothThemes(page)
   await expect.poll(() => device.text(id)).toBe('Lentil soup')
 

@@ -238,6 +238,7 @@ test('a damaged, encrypted backup is restored by --restore and by the API, with 
   expect((await restore({ passphrase, partial: true })).body).toEqual({
     restored: [{ from: id, id }],
     missing: [{ kind: 'attachment', name: 'pond.png' }],
+    leftOut: [],
   })
   const short = await laptop.call('PUT', '/v1/backups/passphrase', { passphrase: 'short' })
   expect([short.status, short.body.detail]).toEqual([400, expect.stringContaining('8 to')])

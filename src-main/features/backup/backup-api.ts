@@ -53,7 +53,7 @@ export class BackupApi {
   contents(path: string, opening: Opening = {}): Promise<Outcome<BackupContents, Refusal>> {
     return this.#open(path, opening, async (backup) => {
       const { refuseDamage } = await import('./read.ts')
-      const { missingNotesIn, notesIn } = await import('./restore-notes.ts')
+      const { missingNotesIn, notesIn } = await import('./listing.ts')
       const missing = missingNotesIn(backup)
       const isDamaged = backup.damage !== null
       if (opening.partial !== true) refuseDamage(backup, missing)

@@ -25,6 +25,7 @@ import {
 import {
   attachmentVersions,
   type FileVersion,
+  isFormerData,
   noteVersions,
   type VersionPorts,
   versionOfText,
@@ -32,9 +33,7 @@ import {
 import { shownFiles } from '../../core/attachments/former-paths.ts'
 import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
 import { type ShownNote, withPendingCommands } from '../../logic/edits/shown-note.ts'
-import { headerBytes } from '../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory } from '../../storage/history-files/note-history.ts'
-import { beginning, walkFrames } from '../../storage/history-files/walk.ts'
 import { DamagedAttachment } from './errors.ts'
 import type { OpenedBackup } from './read.ts'
 import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
@@ -51,12 +50,14 @@ export class BackupFiles {
   readonly #data = new Map<NoteId, BackedUpData>()
   /** By `fileKey`. */
   readonly #records = new Map<string, FileRecord>()
-  #histories: Map<NoteId, Uint8Array> | null = null
+  /** The hashes of the contents that the backup has. */
+  readonly #held: ReadonlySet<string>
 
   private constructor(backup: OpenedBackup) {
     const { additions, saved } = splitPendingFiles(backup)
     this.#backup = backup
     this.#saved = saved
+    this.#held = new Set(backup.manifest.files.map(({ hash }) => hash))
     for (const file of [
       ...additions.map((each) => ({ ...each, ...placeholderMetadata })),
       ...shownFiles(backup.state.files),
@@ -80,20 +81,29 @@ export class BackupFiles {
     return this.#records.has(key)
   }
 
-  /** What the note shows, as far as it was backed up. */
+  /** Those outside Trash, without canvases and view specs. */
+  attachments(): readonly FileRecord[] {
+    const data = new Set([...this.#data.values()].map(({ file }) => fileKey(file)))
+    const isListed = (file: FileRecord): boolean =>
+      file.state === 'active' && !data.has(fileKey(file)) && !isFormerData(file)
+    return [...this.#records.values()].filter(isListed)
+  }
+
+  /** What the note shows. The backup's device lacked the bytes of those that are `absent`. */
   linkedFrom({ text, origin, fields }: ShownNote): {
     readonly attachments: readonly FileRecord[]
+    readonly absent: readonly FileRecord[]
     readonly data: readonly BackedUpData[]
   } {
-    const { manifest } = this.#backup
     const note = { body: text, origin, ...dataKindIn(fields) }
     const linked = new Map(
       filesLinkedFrom([note], this.#records.values()).map((file) => [fileKey(file), file]),
     )
     const data = [...this.#data.values()].filter(({ file }) => linked.delete(fileKey(file)))
-    const isHeld = ({ hash }: FileRecord): boolean =>
-      manifest.files.some((file) => file.hash === hash)
-    return { attachments: [...linked.values()].filter(isHeld), data }
+    const { attachments = [], absent = [] } = Object.groupBy(linked.values(), ({ hash }) =>
+      this.#held.has(hash) ? 'attachments' : 'absent',
+    )
+    return { attachments, absent, data }
   }
 
   /** The unsynced saves of a canvas or a view spec. */
@@ -188,9 +198,9 @@ export class BackupFiles {
   }
 
   async #readText({ path, hash, size }: NamedFile): Promise<string | null> {
-    const { manifest, content } = this.#backup
+    const { content } = this.#backup
     const kind = dataKindOfPath(path) as DataKind
-    if (size > dataBytesMax(kind) || !manifest.files.some((file) => file.hash === hash)) return null
+    if (size > dataBytesMax(kind) || !this.#held.has(hash)) return null
     try {
       return decodeData(kind, await buffer(content(hash)))
     } catch (error) {
@@ -200,15 +210,7 @@ export class BackupFiles {
   }
 
   async #historyOf(id: NoteId): Promise<NoteHistory | null> {
-    if (this.#histories === null) {
-      this.#histories = new Map()
-      for await (const [record] of this.#backup.records()) {
-        if (record.kind === 'history' && this.#data.has(record.id))
-          this.#histories.set(record.id, record.bytes)
-      }
-    }
     const note = await this.#backup.note(id)
-    const bytes = this.#histories.get(id)?.subarray(headerBytes)
-    return note && historyOf(note, bytes === undefined ? [] : walkFrames(beginning, bytes).frames)
+    return note && historyOf(note, await this.#backup.history(id))
   }
 }

@@ -19,6 +19,8 @@ const pieceBytesMin = 2 * 1024
 const piecesWanted = 32
 /** Larger than any piece with age's header and tags. */
 const pieceFileBytesMax = pieceBytesMax + 1024
+/** A restore reads notes and their histories by turns, and either may cross into its next block. */
+const cachedBlocksMax = 4
 /** A disk fails by the sector, so a read that fails is tried again in parts of this size. */
 const sectorBytes = 4096
 
@@ -67,13 +69,16 @@ export function dataReader(disk: Disk, { pieces }: Manifest, cipher: Cipher | nu
     const bytes = file && (await cipher.decrypt(file))
     return bytes?.length === length ? bytes : new Uint8Array(length)
   }
-  let last: { readonly number: number; readonly bytes: Uint8Array } | null = null
+  const cached = new Map<number, Uint8Array>()
   return async (from, to) => {
     const parts: Uint8Array[] = []
     for (let at = from; at < to;) {
       const number = Math.floor(at / blockBytes)
-      if (last?.number !== number) last = { number, bytes: await load(number) }
-      const part = last.bytes.subarray(at - number * blockBytes, to - number * blockBytes)
+      const block = cached.get(number) ?? (await load(number))
+      cached.delete(number)
+      cached.set(number, block)
+      for (const old of [...cached.keys()].slice(0, -cachedBlocksMax)) cached.delete(old)
+      const part = block.subarray(at - number * blockBytes, to - number * blockBytes)
       if (part.length === 0) break
       parts.push(part)
       at += part.length

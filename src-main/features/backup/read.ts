@@ -7,6 +7,8 @@ import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { noteIn } from '../../logic/replicated/snapshot-codec.ts'
 import { hashOf } from '../../storage/contents/content-file.ts'
+import { type HistoryFrame, headerBytes } from '../../storage/history-files/frames.ts'
+import { beginning, walkFrames } from '../../storage/history-files/walk.ts'
 import { NodeDisk } from '../../storage/host/node-disk.ts'
 import type { Cipher } from './age.ts'
 import { chunkBytes, chunksOf } from './chunks.ts'
@@ -23,7 +25,7 @@ import { type Access, unlock } from './identity-file.ts'
 import { type Manifest, poolDir, readManifest } from './manifest.ts'
 import { readState } from './read-state.ts'
 import { readIndex } from './record-index.ts'
-import { type ReadData, readRecords } from './records.ts'
+import { historyReader, type ReadData, readRecords } from './records.ts'
 import { type Salvaged, salvage } from './salvage.ts'
 
 export interface OpenedBackup extends Omit<Salvaged, 'spans'> {
@@ -34,6 +36,8 @@ export interface OpenedBackup extends Omit<Salvaged, 'spans'> {
   readonly damage: BackupError | null
   /** Null for a note that was only pending. */
   note(id: NoteId): Promise<Note | null>
+  /** Empty if it has none, or that is damaged. */
+  history(id: NoteId): Promise<readonly HistoryFrame[]>
   /** Throws `DamagedAttachment`, at the latest at the end, if the bytes are not those of the hash. */
   content(hash: string): AsyncIterable<Uint8Array>
 }
@@ -79,6 +83,7 @@ export async function withBackup<T>(
     const isWhole = (await hashOf(chunksFrom(read))) === manifest.hashes.data
     const { spans, ...found } = await (isWhole ? readWhole(read) : readPart(path, read, cipher))
     const names = new Map(manifest.files.map(({ hash, name }) => [hash, name]))
+    const readHistory = historyReader(found.records, read)
     return await work({
       manifest,
       keys,
@@ -87,6 +92,10 @@ export async function withBackup<T>(
       note: async (id) => {
         const span = spans.get(id)
         return span === undefined ? null : noteIn(await read(...span))
+      },
+      history: async (id) => {
+        const bytes = await readHistory(id)
+        return bytes === null ? [] : walkFrames(beginning, bytes.subarray(headerBytes)).frames
       },
       content: (hash) => {
         const file = `${poolDir}/${names.get(hash) ?? hash}`

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { checksumError } from './errors.ts'
+import { inSlices } from './slices.ts'
 import { fromStoredPending, toStoredPending } from './stored-pending.ts'
 
 const headerBytes = 5
@@ -44,6 +45,27 @@ export async function* readRecords(read: ReadData): AsyncGenerator<RecordWithOff
     const from = at + headerBytes
     at = from + header.readUInt32BE(1)
     yield [decodeRecord(recordKinds[header.readUInt8(0) - 1], await read(from, at)), from]
+  }
+}
+
+/** Reads the history files one at a time. The first call finds where they are. Null: the note has none. */
+export function historyReader(
+  records: () => AsyncIterable<RecordWithOffset>,
+  read: ReadData,
+): (id: NoteId) => Promise<Buffer | null> {
+  const findSpans = async (): Promise<ReadonlyMap<NoteId, readonly [number, number]>> => {
+    const found = new Map<NoteId, readonly [number, number]>()
+    for await (const [record, from] of inSlices(records())) {
+      const start = from + idBytes + 1
+      if (record.kind === 'history') found.set(record.id, [start, start + record.bytes.length])
+    }
+    return found
+  }
+  let spans: ReturnType<typeof findSpans> | undefined
+  return async (id) => {
+    spans ??= findSpans()
+    const span = (await spans).get(id)
+    return span === undefined ? null : read(...span)
   }
 }
 

@@ -1,21 +1,21 @@
-/** Restores notes from a backup into the running group. Each gets a new version, so nothing that was written since is lost. */
+/**
+ * Restores notes from a backup into the running group. One that the group has gets a new version, so nothing that was written since is
+ * lost. Any other comes with its history. [K13]
+ */
 
-import { dataKindIn, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
-import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { addressOf, fileKey, type NamedFile, toNamedFile } from '../../../src-shared/files/file.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { BackedUpNote, MissingPart, Restored } from '../../../src-shared/ipc/backups.ts'
+import type { LeftOutPart, MissingPart, Restored } from '../../../src-shared/ipc/backups.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
-import { byAge } from '../../../src-shared/notes/list-order.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { restoredId } from '../../../src-shared/notes/restored-id.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
@@ -33,12 +33,15 @@ import type { Writes } from '../../core/notes/writes/writes.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
+import type { PendingNote } from '../../logic/edits/pending.ts'
 import { backupField, shortHash } from '../../logic/edits/restorations/records.ts'
 import { type ShownNote, withPendingCommands } from '../../logic/edits/shown-note.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { History } from '../../storage/history-files/history.ts'
 import { type BackedUpData, BackupFiles } from './backup-files.ts'
 import { BackupError } from './errors.ts'
+import { missingNotesIn, notesIn } from './listing.ts'
+import { ownFields, replayFromBackup } from './note-history.ts'
 import { isIntact, type OpenedBackup, refuseDamage } from './read.ts'
 
 /** What a restore needs of the current membership. */
@@ -60,6 +63,10 @@ export interface RestoreParts extends IntakeGroup {
 interface Restoring {
   readonly backup: OpenedBackup
   readonly files: BackupFiles
+  readonly pending: ReadonlyMap<NoteId, PendingNote>
+  /** Both grow as the notes are restored. */
+  readonly missing: MissingPart[]
+  readonly leftOut: LeftOutPart[]
   /** The hashes of the attachments that are left out. */
   readonly damaged: ReadonlySet<string>
   /** By its address in the backup: the group's file for each canvas and view spec that is done. */
@@ -93,10 +100,12 @@ export async function restoreNotes(
   const shownNoteFor = async (id: NoteId) =>
     withPendingCommands(await backup.note(id), pending.get(id) ?? null) as ShownNote
   const linked = new Map<string, NamedFile>()
+  const absent = new Map<string, NamedFile>()
   const data = new Set(requested.flatMap((id) => files.data.get(id) ?? []))
   const addLinked = (shown: ShownNote): void => {
     const used = files.linkedFrom(shown)
     for (const file of used.attachments) linked.set(addressOf(file), file)
+    for (const file of used.absent) absent.set(addressOf(file), file)
     for (const each of used.data) data.add(each)
   }
   for (const id of ids) addLinked(await shownNoteFor(id))
@@ -123,16 +132,15 @@ export async function restoreNotes(
   const restoring: Restoring = {
     backup,
     files,
+    pending,
+    missing,
+    leftOut: [],
     damaged,
     arrived: new Map(),
     presentId: (id) => restoredId(id, isPurged),
   }
-  const hasDetails = (from: NoteId): boolean =>
-    !missing.some(({ kind, id }) => kind === 'details' && id === from)
-  for (const each of [...data].reverse()) {
-    const how = { isChosen: wanted.has(each.id), hasDetails: hasDetails(each.id) }
-    now.set(each.id, await restoreData(restoring, await parts(), each, how))
-  }
+  for (const each of [...data].reverse())
+    now.set(each.id, await restoreData(restoring, await parts(), each, wanted.has(each.id)))
   await batch.inBatch(async () => {
     for (const from of ids) {
       const shown = await shownNoteFor(from)
@@ -140,19 +148,40 @@ export async function restoreNotes(
       const text = await withFilesRestored(restoring, member, shown)
       const id = restoring.presentId(from)
       const writes = member === first ? batch : member.writes()
-      now.set(from, await restoreNote(member, writes, id, { ...shown, text }, hasDetails(from)))
+      now.set(
+        from,
+        await restoreNote(restoring, member, writes, { from, id, shown: { ...shown, text } }),
+      )
     }
   })
   const restored = [...wanted].flatMap((from) => {
     const id = now.get(from)
     return id === undefined ? [] : [{ from, id }]
   })
-  return { restored, missing }
+  const isAll = (await notesIn(backup, files)).every(({ id, trashed }) => trashed || wanted.has(id))
+  const isUnlinked = (file: NamedFile): boolean =>
+    !linked.has(addressOf(file)) && !absent.has(addressOf(file))
+  const unlinked = isAll ? files.attachments().filter(isUnlinked) : []
+  const last = await parts()
+  const leftOut = [
+    ...restoring.leftOut,
+    ...lackedAmong(absent.values(), 'not-backed-up', last),
+    ...lackedAmong(unlinked, 'not-linked', last),
+  ]
+  return { restored, missing, leftOut }
 }
 
-/** Without the histories, which only a restore of everything brings back. */
-export function missingNotesIn({ missing }: OpenedBackup): MissingPart[] {
-  return missing.filter(({ kind }) => kind !== 'history')
+/** Names the attachments whose content the group does not have outside Trash. */
+function lackedAmong(
+  files: Iterable<NamedFile>,
+  reason: LeftOutPart['reason'],
+  { attachments }: RestoreParts,
+): LeftOutPart[] {
+  const active = [...attachments.records()].filter(({ state }) => state === 'active')
+  const present = new Set(active.map(({ hash }) => hash))
+  return [...files]
+    .filter(({ hash }) => !present.has(hash))
+    .map((file) => ({ reason, name: addressOf(file) }))
 }
 
 /** One that the user has chosen gets the backup's text as a new version. One that a restored note shows is merged. */
@@ -160,7 +189,7 @@ async function restoreData(
   restoring: Restoring,
   member: RestoreParts,
   data: BackedUpData,
-  { isChosen, hasDetails }: { readonly isChosen: boolean; readonly hasDetails: boolean },
+  isChosen: boolean,
 ): Promise<NoteId> {
   const { backup, files, arrived } = restoring
   const { attachments, identity, machine } = member
@@ -179,7 +208,11 @@ async function restoreData(
   let now = isChosen && isSameNote ? null : await intake.takeIn(brought, isChosen)
   if (now === null && isNote) {
     const placed = intake.place(brought, id, { ...data, text })
-    await restoreNote(member, member.writes(), placed.id, placed.note, hasDetails)
+    await restoreNote(restoring, member, member.writes(), {
+      from: data.id,
+      id: placed.id,
+      shown: placed.note,
+    })
     now = attachments.dataFiles.of(placed.id) ?? file
   }
   now ??= await intake.create(brought, text)
@@ -209,51 +242,35 @@ function intakeFor({ backup, files, presentId }: Restoring, member: RestoreParts
 }
 
 async function restoreNote(
+  { backup, pending, missing, leftOut }: Restoring,
   member: RestoreParts,
   writes: Writes,
-  id: NoteId,
-  shown: ShownNote,
-  hasDetails: boolean,
+  { from, id, shown }: { readonly from: NoteId; readonly id: NoteId; readonly shown: ShownNote },
 ): Promise<NoteId> {
-  const { title, text: body, tags, fields, origin, createdAt } = shown
-  if (member.view.summary(id) === null) {
-    const marked = withField(fields, { field: backupField, value: shortHash(body) })
+  const { view, documents, selfId: client, clock } = member
+  const { title, text: body, tags, fields, origin, createdAt, updatedAt } = shown
+  const lost = backup.missing.filter((part) => part.id === from)
+  const source = { from, shown, pending: pending.get(from) ?? null }
+  const replay =
+    view.summary(id) === null
+      ? await replayFromBackup(backup, source, { noteId: id, client }, clock.wall())
+      : null
+  // It may have arrived from another device meanwhile.
+  if (view.summary(id) === null) {
+    missing.push(...lost.filter(({ kind }) => kind === 'history'))
+    if (replay !== null && !documents.isIdTaken(id))
+      return idOf(await writes.recreate(replay, saved))
+    leftOut.push({ reason: 'history-too-large', name: headOf({ ...shown, body }).title })
+    const marked = withField(ownFields(fields), { field: backupField, value: shortHash(body) })
     const note = { title, body, tags, fields: marked, origin, createdAt }
-    return idOf(await writes.create(note, saved, id))
+    const created = idOf(await writes.create(note, saved, id))
+    return idOf(await writes.edit(created, { updatedAt }, saved))
   }
-  if (member.view.summary(id)?.trashed)
-    idOf(await writes.editMetadata(id, { kind: 'restore' }, saved))
+  if (view.summary(id)?.trashed) idOf(await writes.editMetadata(id, { kind: 'restore' }, saved))
   const written = idOf(await writes.restoreText(id, body, saved))
-  if (!hasDetails) return written
-  return idOf(
-    await writes.edit(id, { title, tags, keepsText: true, ...fieldsWithDefaults(fields) }, saved),
-  )
-}
-
-/** Newest first. A canvas or a view spec has its file name as its title. */
-export async function notesIn(backup: OpenedBackup): Promise<readonly BackedUpNote[]> {
-  const { state, pending } = backup
-  const notes = new Map<NoteId, BackedUpNote>()
-  for (const note of state.notes.values()) {
-    const { id, updatedAt, trashed, fields } = note
-    if (dataKindOf(fields) !== null) continue
-    const { title } = isLoaded(note) ? headOf(note) : note.body.head
-    notes.set(id, { id, title, updatedAt, trashed })
-  }
-  for (const each of pending) {
-    const { noteId: id } = each
-    const note = state.notes.get(id)
-    const shown = withPendingCommands(note !== undefined && isLoaded(note) ? note : null, each)
-    if (shown === null || dataKindOf(shown.fields) !== null) continue
-    const { updatedAt, trashed, text } = shown
-    if (shown.purged) notes.delete(id)
-    else notes.set(id, { id, title: headOf({ ...shown, body: text }).title, updatedAt, trashed })
-  }
-  const data = (await BackupFiles.read(backup)).data.values()
-  for (const { id, file, updatedAt, trashed, fields } of data) {
-    notes.set(id, { id, title: fileNameOf(file.path), updatedAt, trashed, ...dataKindIn(fields) })
-  }
-  return [...notes.values()].sort(byAge)
+  if (lost.some(({ kind }) => kind === 'details')) return written
+  const details = { title, tags, ...fieldsWithDefaults(fields), createdAt, updatedAt }
+  return idOf(await writes.edit(id, { ...details, keepsText: true }, saved))
 }
 
 /** Adds the attachments that the note shows. Returns its text, with new links where a name has been taken since. */

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import { translateText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { describeMissing } from '../../../src-shared/ipc/backup-missing.ts'
-import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
+import { describeLeftOut, describeMissing } from '../../../src-shared/ipc/backup-missing.ts'
+import type { BackupInfo, LeftOutPart, MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { Button, ShowMore } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
 import { ManualLink } from '../../workspace/manual-link.tsx'
@@ -53,6 +53,31 @@ export function DamageReport({ damage: { missing, older }, onOpen }: DamageRepor
         <div className="backup-actions">
           <ShowMore count={count} onClick={() => setExpanded(true)} />
           {offer}
+        </div>
+      )}
+    </div>
+  )
+}
+
+/** What a restore of single notes has not brought. */
+export function LeftOutReport({ parts }: { readonly parts: readonly LeftOutPart[] }) {
+  const [isExpanded, setExpanded] = useState(false)
+  const listed = isExpanded ? parts : parts.slice(0, listedAtFirstMax)
+  const count = parts.length - listed.length
+  return (
+    <div className="backup-damage" role="alert">
+      <p className="backup-summary">{t('These parts weren’t restored:')}</p>
+      <ul>
+        {listed.map((part) => (
+          <li key={`${part.reason} ${part.name}`}>{translateText(describeLeftOut(part))}</li>
+        ))}
+      </ul>
+      {parts.some(({ reason }) => reason !== 'not-backed-up') ? (
+        <p>{t('To get all that the backup holds, restore the whole backup.')}</p>
+      ) : null}
+      {count === 0 ? null : (
+        <div className="backup-actions">
+          <ShowMore count={count} onClick={() => setExpanded(true)} />
         </div>
       )}
     </div>

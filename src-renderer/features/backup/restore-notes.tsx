@@ -2,13 +2,18 @@ import { useEffect, useState } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { BackedUpNote, BackupInfo, RestoreError } from '../../../src-shared/ipc/backups.ts'
+import type {
+  BackedUpNote,
+  BackupInfo,
+  LeftOutPart,
+  RestoreError,
+} from '../../../src-shared/ipc/backups.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { useNow } from '../../ui/time.ts'
 import { PassphraseField } from '../../workspace/passphrase-form.tsx'
 import { backupTime } from './backup-time.ts'
-import { type Damage, DamageReport } from './damage-report.tsx'
+import { type Damage, DamageReport, LeftOutReport } from './damage-report.tsx'
 
 /** More are found by typing. */
 const visibleMax = 200
@@ -28,6 +33,7 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
   const [chosen, setChosen] = useState<ReadonlySet<NoteId>>(new Set())
   const [message, setMessage] = useState('')
   const [damage, setDamage] = useState<Damage | null>(null)
+  const [leftOut, setLeftOut] = useState<readonly LeftOutPart[]>([])
   const [isLocked, setLocked] = useState(backup.isLocked)
   const [typed, setTyped] = useState('')
   /** A new object for each attempt to open the backup. */
@@ -54,26 +60,24 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
   }
   /** The user has seen what is missing. */
   const isPartial = damage !== null && damage.missing !== null
-  const reportRestored = (count: number): void => {
-    setMessage(t('{count, plural, one {# note} other {# notes}} restored.', { count }))
-  }
   const reportError = ({ missing = null, older = null, ...error }: RestoreError): void => {
     setChosen(chosen)
     setDamage({ missing, older })
     setMessage(missing === null ? errorText(error) : t('Nothing has been restored yet.'))
   }
   const restore = async (): Promise<void> => {
-    const request = { path, ...access, ids: [...chosen] }
+    const request = { path, ...access, ids: [...chosen], partial: isPartial }
+    setLeftOut([])
     setChosen(new Set())
     setMessage(t('Restoring…'))
-    if (!isPartial) {
-      const result = await bridge.call('backups/restore', request)
-      return result.ok ? reportRestored(result.value.length) : reportError(result.error)
-    }
-    const result = await bridge.call('backups/restore-partial', request)
+    const result = await bridge.call('backups/restore', request)
     if (!result.ok) return reportError(result.error)
-    setDamage({ ...damage, missing: result.value.missing })
-    reportRestored(result.value.restored.length)
+    const { restored, missing } = result.value
+    if (isPartial) setDamage({ ...damage, missing })
+    setLeftOut(result.value.leftOut)
+    setMessage(
+      t('{count, plural, one {# note} other {# notes}} restored.', { count: restored.length }),
+    )
   }
   const countLabel = isPartial
     ? t('Restore what is intact')
@@ -124,6 +128,7 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
           {message}
         </p>
         {damage === null ? null : <DamageReport damage={damage} onOpen={onOpen} />}
+        {leftOut.length === 0 ? null : <LeftOutReport parts={leftOut} />}
         <ul className="record-list" aria-label={t('Notes in this backup')}>
           {found.slice(0, visibleMax).map(({ id, title, trashed }) => (
             <li key={id}>

@@ -127,13 +127,15 @@ test('the inbox is among the copies, and is erased with the device', async () =>
   expect(readdirSync(join(dir, 'inbox'))).toEqual([])
 })
 
-test('the trial of a backup writes no word', async () => {
+test('a backup and its trial write no word', async () => {
   const { dir, start } = await encrypted()
   const device = await start()
   applied(await device.notes.create({ body: 'A wombat' }, wait))
   value(await device.files.put('numbat.txt', [Buffer.from('a bilby')], wait, true))
   const writes = vi.spyOn(NodeDisk.prototype, 'write')
-  value(await backupsOn(device).create(await house.newDir()))
+  const disk = await house.newDir()
+  value(await backupsOn(device).create(disk))
+  expect(withWords(disk)).toEqual([])
   const inTrial = writes.mock.calls.filter(([name]) => name.startsWith('device/'))
   expect(inTrial.length).toBeGreaterThan(3)
   expect(inTrial.filter(([, , bytes]) => /wombat|numbat|bilby/.test(Buffer.from(bytes)))).toEqual(

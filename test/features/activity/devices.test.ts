@@ -1,5 +1,5 @@
 /** The activity log of real devices, through the API and the command line. */
-import { appendFile, mkdir, readdir, readFile, rename, rm, symlink } from 'node:fs/promises'
+import { appendFile, mkdir, readdir, readFile, rename, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
@@ -194,7 +194,7 @@ test('backups and failures are stored as kinds, without the words of their error
 
   const { backups } = device.backup
   await backups.setPassphrase('a long canary passphrase')
-  await rm(join(dir, 'backup-keys'), { recursive: true })
+  await device.copies.disk.remove('backup-keys/keys.json')
   await expect(backups.create(join(outside, 'canary-backups'))).rejects.toThrow()
   expect(await sentencesOn(device)).toEqual(
     expect.arrayContaining([

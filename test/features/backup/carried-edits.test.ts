@@ -19,7 +19,7 @@ test('a restored device has the carried edits, and their author does not commit 
   const { desktop, ofLaptop, fresh } = await carriedPair(house)
   const disk = await house.newDir()
   const { path, notes } = value(await backupsOn(desktop).create(disk))
-  expect([notes, (await readFront(path)).version]).toEqual([2, 3])
+  expect([notes, (await readFront(path)).version]).toEqual([2, 4])
   await house.stop(desktop)
   const restored = await house.start('New', undefined, { restoreFrom: path })
   expect(await settledNotes(restored)).toEqual(carriedNotes)
@@ -28,7 +28,7 @@ test('a restored device has the carried edits, and their author does not commit 
   expect(await settledNotes(laptop)).toEqual(carriedNotes)
 
   const without = value(await backupsOn(restored).create(disk))
-  expect((await readFront(without.path)).version).toBe(3)
+  expect((await readFront(without.path)).version).toBe(4)
   const other = await house.start('Other')
   value(await other.backup.restore(path, [fresh], { wait }))
   expect(await textOf(other, fresh)).toBe(route)

@@ -230,9 +230,14 @@ export class Documents {
 
   /** Opens a note that is not open yet, with these pending commands. Resolves when they are durable. */
   enqueue(pending: PendingNote): Promise<void> {
+    return this.#ports.proposer.saveAndSend(this.openWith(pending))
+  }
+
+  /** The same, but it saves nothing yet. */
+  openWith(pending: PendingNote): OpenNote {
     const open = this.#notes.addUnsaved(this.#notes.documentOf(pending.noteId, pending))
     open.document = this.#notes.withoutOutdated(open)
-    return this.#ports.proposer.saveAndSend(open)
+    return open
   }
 
   /** Replaces the note's document by an edited one. Resolves when the edit is durable; rejects if the write fails. */

@@ -5,6 +5,7 @@ import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import { type Document, isPurged } from '../../../logic/edits/document.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import type { Creation } from '../../../logic/edits/opening.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
 import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
 import { type ApiError, noSuchNote } from '../../requests/errors.ts'
@@ -117,6 +118,14 @@ export class Writes {
     if (!created.ok) return fail(doesNotFit(created.error))
     const { document } = created.value
     return this.#submitChange(created.value, { before: null, after: document }, wait)
+  }
+
+  /** Creates a note with its versions, from their commands. Its id must be free. No assistant writes so. */
+  async recreate(pending: PendingNote, wait: Wait): Promise<Result> {
+    const error = this.#ports.writeBlocker()
+    if (error !== null) return fail(error)
+    const open = this.#ports.documents.openWith(pending)
+    return this.#submitChange(open, { before: null, after: open.document }, wait)
   }
 
   /** The writes that `work` makes here count as one, so their links mean what they mean when it has ended. */

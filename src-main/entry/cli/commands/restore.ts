@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import type {
   BackedUpNote,
   BackupContents,
+  LeftOutPart,
   MissingPart,
 } from '../../../../src-shared/ipc/backups.ts'
 import { candidates } from '../../../features/backup/candidates.ts'
@@ -27,7 +28,7 @@ export const restore: Command<RestoreFlags> = {
   usage: 'restore <backup> [notes...]',
   summary: 'restore notes, or a whole device, from a backup',
   details:
-    'BACKUP is a backup, or a folder, for the newest backup of this group in it. An empty data directory gets everything, with its history. Otherwise the named notes come back as new versions.',
+    'BACKUP is a backup, or a folder, for the newest backup of this group in it. An empty data directory gets everything, with its history. Otherwise the named notes come back as new versions, or with their history if they are gone.',
   examples: ['restore /mnt/usb "Shopping list"', 'restore /mnt/usb --data-dir ~/restored'],
   options: {
     '--list': 'list the notes in the backup instead',
@@ -74,18 +75,21 @@ async function restoreNotes(
     const chosen = all
       ? contents.notes.filter((note) => !note.trashed)
       : names.map((name) => pick(contents, name))
-    if (list || chosen.length === 0) return { ...contents, restored: [] }
+    if (list || chosen.length === 0) return { ...contents, restored: [], leftOut: [] }
     const request = { ...opening, ids: chosen.map(({ id }) => id) }
     return { ...contents, ...(await api.call('POST /v1/backups/restore', { wait }, request)) }
   }
-  const { notes, restored, missing } = await withPassphrase(context, given, (passphrase) =>
+  const { notes, restored, missing, leftOut } = await withPassphrase(context, given, (passphrase) =>
     withProgress(out.streams.stderr, list ? 'Reading' : 'Restoring', () =>
       onDevice((connection) => run(connection, passphrase)),
     ),
   )
   await reportMissing(context, missing)
+  await reportLeftOut(context, leftOut)
   if (!list)
-    return out.result({ restored, missing }, [`Restored ${formatCount(restored.length, 'note')}.`])
+    return out.result({ restored, missing, leftOut }, [
+      `Restored ${formatCount(restored.length, 'note')}.`,
+    ])
   const rows = notes.map(({ id, updatedAt, title }) => [
     displayId(context, id),
     out.isTerminal ? formatTime(updatedAt) : updatedAt,
@@ -116,6 +120,14 @@ async function restoreAll(context: Context, from: string, flags: RestoreFlags): 
 async function reportMissing({ out }: Context, missing: readonly MissingPart[]): Promise<void> {
   const { missingLine } = await import('../../../../src-shared/ipc/backup-missing.ts')
   for (const part of missing) out.notice(printableField(missingLine(part)))
+}
+
+async function reportLeftOut({ out }: Context, leftOut: readonly LeftOutPart[]): Promise<void> {
+  const { describeLeftOut } = await import('../../../../src-shared/ipc/backup-missing.ts')
+  for (const part of leftOut)
+    out.notice(printableField(`Not restored: ${describeLeftOut(part).text}`))
+  if (leftOut.some(({ reason }) => reason !== 'not-backed-up'))
+    out.notice('To get all that the backup holds, restore it into an empty --data-dir.')
 }
 
 function pick(

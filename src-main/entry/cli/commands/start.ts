@@ -38,7 +38,8 @@ export const deviceOptions = {
   '--mirror <dir>': 'keep a Markdown copy of the notes in this folder',
   '--restore <backup>': 'fill an empty data directory from a backup',
   '--partial': 'with --restore: leave out what is damaged, and restore the rest',
-  '--passphrase-file <file>': 'with --restore: read the backup’s passphrase from this file',
+  '--passphrase-file <file>':
+    'with --restore: read the backup’s passphrase or recovery code from this file',
 }
 
 export const serve: Command<DeviceFlags> = {

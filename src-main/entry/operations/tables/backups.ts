@@ -49,7 +49,7 @@ const startNew = boolean.optional()
 const folderOrNone = z.strictObject({ folder: path.nullable() })
 const passphraseChange = z.strictObject({ passphrase: newPassphrase.nullable() })
 const oneBackup = z.strictObject({ path, passphrase })
-const someNotes = oneBackup.extend({ ids })
+const someNotes = oneBackup.extend({ ids, partial: boolean })
 
 /** A script's working directory is not the device's. */
 const fullPath = path.refine(isAbsolute, 'expected the full path')
@@ -155,12 +155,8 @@ export const backupOperations = [
       addAdvice(await backup.contents(path, { passphrase, partial })),
   }),
 
-  fallible('backups/restore', someNotes, async ({ path, ids, passphrase }, { backup }) => {
-    const result = await backup.restore(path, ids, { passphrase })
-    return result.ok ? ok(result.value.restored) : result
-  }),
-  fallible('backups/restore-partial', someNotes, ({ path, ids, passphrase }, { backup }) =>
-    backup.restore(path, ids, { passphrase, partial: true }),
+  fallible('backups/restore', someNotes, ({ path, ids, ...how }, { backup }) =>
+    backup.restore(path, ids, how),
   ),
   route('POST /v1/backups/restore', 'Restore notes from a backup as new versions', {
     params: { wait },

@@ -1,5 +1,6 @@
 /** The ways to find the base of a merge: the newest of our versions that the group's note has had. */
 import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import { type LocalVersion, textOfVersions } from '../../../core/notes/replaying/local-versions.ts'
 import { mergeEdit } from '../../../logic/edits/merge-edit.ts'
 import { rewritesIn } from '../../../logic/edits/rewrites/records.ts'
 import {
@@ -8,7 +9,6 @@ import {
   textAt,
   versionsOf,
 } from '../../../storage/history-files/note-history.ts'
-import { type LocalVersion, textOfVersions } from './local-versions.ts'
 
 /** The newest version that both groups have. */
 export interface CommonVersion {

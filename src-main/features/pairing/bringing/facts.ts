@@ -2,7 +2,7 @@
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import type { NoteSide } from '../../../core/notes/diverged/note-side.ts'
-import type { PendingNote } from '../../../logic/edits/pending.ts'
+import type { SourceNote } from '../../../core/notes/replaying/local-versions.ts'
 import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Split } from './split.ts'
@@ -10,15 +10,8 @@ import type { Split } from './split.ts'
 /** A note as the old membership shows it, with its pending edits. */
 export type OldNote = ShownNote & { readonly id: NoteId }
 
-export interface Ours {
-  /** This device's id in the old group. */
-  readonly selfId: DeviceId
-  readonly members: NotesState['members']
+export interface Ours extends SourceNote {
   readonly shown: OldNote
-  /** The committed note with its history. Null: the old group has not committed its creation. */
-  readonly committed: NoteSide | null
-  /** The unsent edits. */
-  readonly pending: PendingNote | null
 }
 
 export interface Theirs {

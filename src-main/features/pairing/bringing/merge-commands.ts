@@ -18,6 +18,7 @@ import {
   deduplicationKey,
   metadataCommands,
 } from '../../../core/notes/diverged/repeated-commands.ts'
+import { localNote } from '../../../core/notes/replaying/local-versions.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
@@ -32,7 +33,6 @@ import {
 } from './common-version.ts'
 import { restoringEdited } from './deletions.ts'
 import type { JoinFacts } from './facts.ts'
-import { localNote } from './local-versions.ts'
 import { replaySince } from './replay.ts'
 
 /** The commands of the merge. `isOlder`: the group has had our text. Null: there is no common version, or a version is too large. */

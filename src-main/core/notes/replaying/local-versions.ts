@@ -1,17 +1,32 @@
-/** The versions of a note in the old membership, as a sequence of changes that another group can apply. */
+/** The versions of a note in an old membership or in a backup, as a sequence of changes that another group can apply. */
 
-import { isPhoneId } from '../../../../src-shared/basics/ids.ts'
+import { type DeviceId, isPhoneId } from '../../../../src-shared/basics/ids.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import type { MergedFrom } from '../../../../src-shared/notes/replicated/command.ts'
 import type { ConflictRecord } from '../../../../src-shared/notes/replicated/note.ts'
 import { type Changes, replacing } from '../../../../src-shared/notes/replicated/splice.ts'
 import { authorIn } from '../../../logic/edits/parcels/authors.ts'
 import { withoutParcels } from '../../../logic/edits/parcels/unsealing.ts'
+import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { resolvedConflictOf } from '../../../logic/edits/resolving.ts'
+import type { ShownNote } from '../../../logic/edits/shown-note.ts'
 import { spliceAll } from '../../../logic/edits/text.ts'
+import type { NotesState } from '../../../logic/replicated/state.ts'
 import { type Author, Authors } from '../../../storage/history-files/authors.ts'
 import { historyOf, type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
-import type { Ours } from './facts.ts'
+import type { NoteSide } from '../diverged/note-side.ts'
+
+export interface SourceNote {
+  /** This device's id in the old group. */
+  readonly selfId: DeviceId
+  readonly members: NotesState['members']
+  /** With its pending edits. */
+  readonly shown: ShownNote
+  /** The committed note with its history. Null: the old group has not committed its creation. */
+  readonly committed: NoteSide | null
+  /** The unsent edits. */
+  readonly pending: PendingNote | null
+}
 
 export interface LocalVersion {
   /** Its revision in the old group; an unsent version has the one that it would get there. */
@@ -34,7 +49,7 @@ export interface LocalNote {
   readonly lostTitle: string | null
 }
 
-export function localNote(ours: Ours): LocalNote {
+export function localNote(ours: SourceNote): LocalNote {
   const { committed, pending, shown, members } = ours
   const { note = null, frames = [], steps: applied = [] } = committed ?? {}
   const unsent = pending === null ? [] : withoutParcels(pending).commands
@@ -77,7 +92,7 @@ export function localNote(ours: Ours): LocalNote {
 }
 
 /** Adds the device's name. Null for this device, which is known by its name because its id changes with each group. */
-function namedAuthor({ members, selfId }: Ours, author: Author): LocalVersion['author'] {
+function namedAuthor({ members, selfId }: SourceNote, author: Author): LocalVersion['author'] {
   const { deviceId } = author
   // Phones are not members, so they have no name here. A placeholder is enough, because a window names a phone by its id.
   const placeholder = isPhoneId(deviceId) ? 'Phone' : undefined
@@ -104,7 +119,7 @@ export function textOfVersions(versions: readonly LocalVersion[]): string {
 function appliedVersions(
   history: NoteHistory,
   conflicts: readonly ConflictRecord[],
-  ours: Ours,
+  ours: SourceNote,
 ): LocalVersion[] {
   const versions: LocalVersion[] = []
   for (const [rev, { version, changes: local }] of [...history.known].sort(([a], [b]) => a - b)) {
