@@ -1,4 +1,6 @@
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { DeviceKeys } from '../../features/backup/device-keys.ts'
+import { fileVault } from '../../network/identity/vault.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import { lockAfterCommands } from '../../storage/host/directory-lock.ts'
 import { NodeDisk } from '../../storage/host/node-disk.ts'
@@ -31,6 +33,12 @@ export async function withClosedFolder<T>(
       throw cause
     return fail(unusable(dataDir, cause))
   }
+}
+
+/** Puts the next backups under the folder's present secrets. If that fails, the recovery code still opens them. */
+export async function updateBackupKeys(data: DataDisk, key: Options['key']): Promise<void> {
+  const keys = new DeviceKeys(data.disk, fileVault, () => data.keys)
+  await keys.follow(key?.takePassphrase?.()).catch(() => undefined)
 }
 
 /** For the shell whose device has turned encryption on or off, and is closed now. */

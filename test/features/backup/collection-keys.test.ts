@@ -264,6 +264,15 @@ test('backups stay encrypted after encryption is turned off, and get the new sec
   expect(await opening(await backUp(restored, await house.newDir()), ...all)).toEqual([code])
 })
 
+test('the command adds the present passphrase before it decrypts the folder', async () => {
+  const { device, dir, disk, key, code } = await encrypted()
+  await backUp(device, disk)
+  await house.stop(device)
+  value(await changeEncryption(dir, { key: await keyOf(dir) }, (each) => each.turnOff(code)))
+  const path = await backUp(await start(dir, key), disk)
+  expect(await opening(path, code, testPassphrase)).toEqual([code, testPassphrase])
+})
+
 test('a collection that never made an encrypted backup makes plain ones once it is plain', async () => {
   const { device, dir, disk, key } = await encrypted()
   const plain = await turnedOff(device, dir, key)

@@ -178,7 +178,8 @@ test('a history that is too large for commands is named, and the note keeps its 
   const fresh = await start('New')
   const { leftOut } = value(await fresh.backup.restore(await backUp(device), [id], { wait }))
   expect(leftOut).toEqual([{ reason: 'history-too-large', name: 'Log' }])
-  const [theirs, ours] = [await noteOn(device, id), await noteOn(fresh, id)]
+  const theirs = await noteOn(device, id)
+  const ours = await noteOn(fresh, id)
   expect([ours.body === theirs.body, ours.updatedAt]).toEqual([true, theirs.updatedAt])
 })
 

@@ -4,12 +4,11 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import { withClosedFolder } from '../../../app/encryption/closed-folder.ts'
+import { updateBackupKeys, withClosedFolder } from '../../../app/encryption/closed-folder.ts'
 import { openDataDisk, sealedPartOf } from '../../../app/encryption/data-disk.ts'
 import { Encryption } from '../../../app/encryption/encryption.ts'
 import type { FolderKey } from '../../../app/encryption/folder-key.ts'
 import type { Result } from '../../../core/requests/errors.ts'
-import { DeviceKeys } from '../../../features/backup/device-keys.ts'
 import { fileVault } from '../../../network/identity/vault.ts'
 import { chunksOf } from '../../../storage/contents/content-file.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
@@ -40,9 +39,7 @@ export async function changeEncryption(
     const changed = await change(encryption)
     if (turned === undefined) return changed
     // Backups may stay encrypted, and this is the last chance to put them under the present passphrase.
-    await new DeviceKeys(data.disk, fileVault, () => data.keys)
-      .follow(options.key?.takePassphrase?.())
-      .catch(() => undefined) // the recovery code still opens them
+    await updateBackupKeys(data, options.key)
     const converting = { key: turned, random: systemRandom, onConverting: progressPrinter() }
     return openDataDisk(data.stored, converting)
   })
