@@ -1,4 +1,12 @@
-import { ChevronLeft, List, Menu, MonitorSmartphone, PanelLeftOpen, Upload } from 'lucide-react'
+import {
+  ChevronLeft,
+  DatabaseBackup,
+  List,
+  Menu,
+  MonitorSmartphone,
+  PanelLeftOpen,
+  Upload,
+} from 'lucide-react'
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -193,7 +201,7 @@ function Back({ toNotes }: { readonly toNotes?: boolean }) {
   )
 }
 
-/** Offers two ways to get existing notes into the app, until there is a first note. */
+/** Offers the ways to get existing notes into the app, until there is a first note. */
 function FirstRun() {
   const { has, run } = useCommands()
   const store = useNoteStore()
@@ -209,6 +217,9 @@ function FirstRun() {
       <Button variant="quiet" onClick={() => run(isAlone ? 'devices.open' : 'devices.add')}>
         <MonitorSmartphone size={15} aria-hidden />{' '}
         {isAlone ? t('Join your other devices') : t('Add a device')}
+      </Button>
+      <Button variant="quiet" onClick={() => run('backups.restore')}>
+        <DatabaseBackup size={15} aria-hidden /> {t('Restore a backup…')}
       </Button>
     </div>
   )

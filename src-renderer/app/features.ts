@@ -7,6 +7,7 @@ import { activityFeature } from '../features/activity/feature.ts'
 import { assistantsFeature } from '../features/assistants/feature.ts'
 import { attachmentsFeature, pictureTextFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
+import { openRestore } from '../features/backup/restoring/open-restore.tsx'
 import { canvasFeature, canvasViewer } from '../features/canvas/feature.tsx'
 import type { CardPorts } from '../features/canvas/ports.ts'
 import { collectionsFeature } from '../features/collections/feature.ts'
@@ -125,10 +126,10 @@ export function createFeatures(services: Services): readonly Feature[] {
     dailyFeature(services),
     collectionsFeature(services, suggestAccent),
     ...unlessPhone(() => [
-      importFeature(services, attach),
+      importFeature(services, attach, (folder) => openRestore(services, { folder })),
       devicesFeature(services),
       activityFeature,
-      backupFeature,
+      backupFeature(services),
       encryptionFeature(services),
       assistantsFeature,
       pictureTextFeature,

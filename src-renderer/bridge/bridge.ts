@@ -30,7 +30,7 @@ import { createService } from '../ui/service.ts'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { followLock, type LockableTransport } from './device-lock.ts'
-import { type PickedEntry, pickOnDesktop } from './picked-files.ts'
+import { locateOnDesktop, type PickedEntry, pickOnDesktop } from './picked-files.ts'
 import { startHeartbeat } from './process-check.ts'
 import { shareEvents } from './shared-events.ts'
 import {
@@ -40,6 +40,7 @@ import {
   socketBridge,
   unlessLost,
 } from './socket-bridge.ts'
+import type { Bytes } from './upload.ts'
 
 const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
@@ -84,6 +85,8 @@ export interface WindowBridge extends Bridge {
   readonly chooseFolder: (() => Promise<string | null>) | null
   /** Shows the system's dialog, and resolves to null if it is canceled. Null in a browser; see `FilePicker`. */
   readonly pickFiles: ((request: PickRequest) => Promise<readonly PickedEntry[] | null>) | null
+  /** The full path of a backup's manifest that was picked or dropped. Only the desktop app knows it. */
+  locate?(file: Bytes): string | undefined
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
   opensFile(file: FileInfo): boolean
   /** Opens the file in another program or a new tab. */
@@ -158,6 +161,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     print: (title) => desktop.print(title),
     chooseFolder: () => desktop.chooseFolder(),
     pickFiles: (request) => pickOnDesktop(desktop, request),
+    locate: (file) => locateOnDesktop(desktop, file),
     opensFile: ({ path }) => mayBeOpened(path),
     openFile: (file) => errorMessageOf(desktop.openFile(file)),
     openLink: (address) => {

@@ -1,5 +1,5 @@
 import type { DesktopBridge, PickedFile, PickRequest } from '../../src-shared/ipc/desktop.ts'
-import type { NamedBytes } from './upload.ts'
+import type { Bytes, NamedBytes } from './upload.ts'
 
 export interface PickedEntry {
   /** The file's name. In a picked folder, its path from that folder's name on. */
@@ -20,7 +20,15 @@ export async function pickOnDesktop(
   return picked?.map((each) => ({ path: each.path, file: asFile(desktop, each) })) ?? null
 }
 
-function asFile(desktop: DesktopBridge, { key, path, size, lastModified }: PickedFile): NamedBytes {
+/** The full path of a backup's manifest that was picked or dropped. */
+export function locateOnDesktop(desktop: DesktopBridge, file: Bytes): string | undefined {
+  return file instanceof File ? desktop.locateDropped(file) : locations.get(file)
+}
+
+const locations = new WeakMap<Bytes, string | undefined>()
+
+function asFile(desktop: DesktopBridge, picked: PickedFile): NamedBytes {
+  const { key, path, size, lastModified, location } = picked
   const slice = (from: number, to: number) => {
     const length = Math.min(to, size) - from
     const arrayBuffer = async (): Promise<ArrayBuffer> => {
@@ -30,5 +38,7 @@ function asFile(desktop: DesktopBridge, { key, path, size, lastModified }: Picke
     }
     return { size: length, arrayBuffer }
   }
-  return { name: path.slice(path.lastIndexOf('/') + 1), size, lastModified, slice }
+  const file = { name: path.slice(path.lastIndexOf('/') + 1), size, lastModified, slice }
+  locations.set(file, location)
+  return file
 }

@@ -24,6 +24,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'note.html',
   'note.print',
   'backups.open',
+  'backups.restore',
   'mirror.open',
   'encryption.open',
   'assistants.open',

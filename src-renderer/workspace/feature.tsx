@@ -3,6 +3,8 @@ import type { LucideIcon } from 'lucide-react'
 import type { ComponentType, ReactNode } from 'react'
 import type { DataKind } from '../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
+import type { Outcome } from '../../src-shared/basics/outcome.ts'
+import type { CallError } from '../../src-shared/i18n/fields.ts'
 import type { ManualSection } from '../../src-shared/i18n/manual-sections.ts'
 import type { AssistantConnection } from '../../src-shared/ipc/assistants.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
@@ -60,6 +62,19 @@ export interface DataVersionProps {
   readonly text: string
 }
 
+/** The steps that make the keys of an encrypted collection: a passphrase, and a recovery code that is typed back. */
+export interface KeyStepsProps {
+  prepare(passphrase: string): Promise<Outcome<{ readonly recoveryCode: string }, CallError>>
+  confirm(recoveryCode: string): Promise<Outcome<unknown, CallError>>
+  readonly confirmLabel: string
+  /** False: it is a new one, which has no mirror, backups or other devices. */
+  readonly isThisCollection: boolean
+  /** Says what follows the last step. */
+  readonly children: ReactNode
+  /** False: the user has canceled. */
+  onEnd(isDone: boolean): Promise<void>
+}
+
 /** The places for components, with their props. */
 interface Slots {
   /** Always mounted: dialogs that follow a feature's state, and hidden inputs. */
@@ -85,6 +100,8 @@ interface Slots {
     readonly connection: AssistantConnection
     readonly onClose: () => void
   }
+  /** In the dialog that restores a backup. */
+  readonly keySteps: KeyStepsProps
   /** The end of the Editor page in Settings. `onLeave` closes Settings, to show a note. */
   readonly editorSettings: { readonly onLeave: () => void }
 }

@@ -32,6 +32,7 @@ export const manualSections = {
   notStarting: 'troubleshooting.md#it-does-not-start',
   notSyncing: 'troubleshooting.md#it-does-not-sync',
   damagedFile: 'troubleshooting.md#a-file-is-damaged',
+  restoring: 'backup.md#restore-everything',
   damagedBackup: 'backup.md#if-a-backup-is-damaged',
   encryption: 'backup.md#encrypt-backups',
   conflict: 'history.md#review-a-conflict',

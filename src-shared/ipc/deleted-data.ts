@@ -16,6 +16,7 @@ import {
 const copyKind = z.enum([
   'former-group',
   'before-recovery',
+  'before-restore',
   'before-upgrade',
   'before-repair',
   'damaged-log',

@@ -136,7 +136,12 @@ export interface PickedFile {
   readonly size: number
   /** In ms since 1970. */
   readonly lastModified: number
+  /** Its full path, only for what may be a backup's manifest: the device reads a backup by itself. */
+  readonly location?: string
 }
+
+/** Each backup has a file of this name. */
+export const backupManifestName = 'manifest.json'
 
 /** The most that one call reads of a picked file. */
 export const pickedBytesMax = 4 * 1024 * 1024
@@ -194,6 +199,8 @@ export interface DesktopBridge extends Bridge {
   chooseFolder(): Promise<string | null>
   /** Shows the system's dialog, which needs no click or key in the page. Null if canceled. */
   pickFiles(request: PickRequest): Promise<readonly PickedFile[] | null>
+  /** The `location` of a dropped file, by the rule of `PickedFile`. */
+  locateDropped(file: { readonly name: string }): string | undefined
   /** Null if the file cannot be read, or has changed since it was picked. */
   readPicked(part: PickedPart): Promise<Uint8Array<ArrayBuffer> | null>
   copyText(text: string): Promise<void>

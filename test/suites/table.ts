@@ -520,6 +520,7 @@ const sweep = [
   'features/backup/collection-keys.test.ts',
   'features/backup/plain-backups.test.ts',
   'features/backup/restored-history.test.ts',
+  'features/backup/restoring.test.ts',
   'features/backup/unplugged.test.ts',
   'features/history/damaged.test.ts',
   'features/history/past/files.test.ts',

@@ -46,6 +46,7 @@ import { DeviceEvents } from './device-events.ts'
 import { GroupApi } from './group-api.ts'
 import { Notices } from './notices.ts'
 import { type BatteryPorts, PictureReading } from './picture-reading.ts'
+import type { CreateCollection } from './restoring/new-collection.ts'
 import { StoredSettings } from './stored-settings.ts'
 
 export interface DevicePorts
@@ -90,6 +91,7 @@ export interface DevicePorts
   readonly peerHost: string | null
   readonly importing?: ImportOptions | undefined
   readonly web?: Partial<WebOptions> | undefined
+  readonly createCollection?: CreateCollection | undefined
   mcpLaunch(): McpLaunch
   collectionName(): string | null
   otherCollections(): readonly string[]

@@ -15,6 +15,7 @@ import type { DeviceEvent } from './device-events.ts'
 import { DeviceParts, type DevicePorts } from './device-parts.ts'
 import { membershipEvents, startLinks } from './membership-events.ts'
 import type { NoticeName } from './notices.ts'
+import type { Restorer } from './restoring/restorer.ts'
 
 const nameWaitMs = 60_000
 
@@ -25,6 +26,7 @@ const nameWaitMs = 60_000
 export class Device {
   readonly #ports: DevicePorts
   readonly #parts: DeviceParts
+  #restorer: Restorer | null = null
   readonly notes: DeviceParts['notes']
   readonly backup: DeviceParts['backup']
   readonly mirror: DeviceParts['mirror']
@@ -195,6 +197,12 @@ export class Device {
   /** The current membership; waits while it is being opened or replaced. */
   member(): Promise<Membership> {
     return this.#parts.memberships.settled()
+  }
+
+  async restorer(): Promise<Restorer> {
+    const { Restorer } = await import('./restoring/restorer.ts')
+    this.#restorer ??= new Restorer(this.#parts)
+    return this.#restorer
   }
 
   async status(): Promise<Status> {

@@ -66,7 +66,7 @@ export function startLinks(parts: DeviceParts, { links }: Membership): void {
   links.start((event) => parts.events.emit({ name: 'links', event }))
 }
 
-/** The device has joined a group, recovered or been erased, so `now` takes over from `before`. */
+/** The device has joined a group, recovered, restored a backup or been erased, so `now` takes over from `before`. */
 function onReplaced(
   parts: DeviceParts,
   before: Membership,
@@ -78,6 +78,9 @@ function onReplaced(
     parts.phones.erase()
     parts.drafts.erase()
     parts.assistants.erase()
+  } else if (parts.memberships.isRestoring) {
+    parts.activity.record({ kind: 'restored' })
+    parts.events.files()
   } else parts.activity.record({ kind: now.isAlone() ? 'recovered' : 'joined' })
   parts.activity.follow(now)
   parts.assistants.sweep()

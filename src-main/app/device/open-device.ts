@@ -66,6 +66,7 @@ import {
   unusable,
 } from './open-errors.ts'
 import { choosePort, createListener, type ListenAddress } from './peer-port.ts'
+import type { CreateCollection } from './restoring/new-collection.ts'
 
 export type { Device, RestoreOptions }
 
@@ -119,6 +120,8 @@ export interface DeviceOptions {
   readonly collectionKey?: () => string | null
   /** The data folders of this user's other collections. */
   readonly otherCollections?: () => readonly string[]
+  /** Without it, a backup can be restored only while this collection is empty. */
+  readonly createCollection?: CreateCollection | undefined
   /** For a system that sends no event about its battery. Asked while pictures are read; it must not reject. */
   readonly isOnBattery?: (() => Promise<boolean>) | undefined
   /** Replaces the stored table, for guests that connect without the listener. */
@@ -293,6 +296,7 @@ export async function openLocked(parts: {
     }),
     collectionName: () => options.collectionName?.() ?? null,
     otherCollections: () => options.otherCollections?.() ?? [],
+    createCollection: options.createCollection,
     peerHost: options.listen.host,
     release,
   })

@@ -228,7 +228,10 @@ function notStored(cause: DiskFailed): Message {
   })
 }
 
-const wrongCode = message('encryption.wrong-code', 'That isn’t the recovery code that was shown.')
+export const wrongCode = message(
+  'encryption.wrong-code',
+  'That isn’t the recovery code that was shown.',
+)
 const noKeyring = message('encryption.no-keyring', 'This system has no keyring that Quire can use.')
 export const notEncrypted = message('encryption.off', 'These notes aren’t encrypted.')
 const alreadyOn = message('encryption.on', 'These notes are encrypted already.')

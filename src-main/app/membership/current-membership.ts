@@ -85,6 +85,8 @@ export class CurrentMembership {
   #hasOpened: () => void = () => undefined
   /** Blocks reads and writes while one membership replaces another. */
   #switching: Promise<unknown> | null = null
+  /** A backup is being written beside the current membership, so no other may be prepared there. */
+  isRestoring = false
   isClosed = false
 
   constructor(ports: MembershipsPorts) {
@@ -198,10 +200,10 @@ export class CurrentMembership {
 
   /**
    * Blocks writes to the old membership before the first `await`, so that no edit arrives after the notes were copied. Returns
-   * where the old membership was moved to.
+   * where the old membership was moved to. `joining` null: it is a restored one, which cannot open before its attachments are in place.
    */
   async takeOver(
-    joining: Membership,
+    joining: Membership | null,
     how: {
       readonly bring?: (before: Membership) => Promise<void>
       readonly archiveName: string
@@ -215,10 +217,10 @@ export class CurrentMembership {
       await this.ports.guests?.leave(before, how.isErasing === true)
       await how.bring?.(before)
       // Or the notes would stay behind in the old membership.
-      if (joining.proposer.isStopped)
+      if (joining?.proposer.isStopped)
         throw new TextError(message('joining.stopped', 'Syncing notes to the new group stopped.'))
     } catch (error) {
-      if (joining !== this.entering?.member) await joining.lifecycle.close() // a founding is given up
+      if (joining !== this.entering?.member) await joining?.lifecycle.close() // a founding is given up
       throw error
     }
     const handed = before.documents.handover()
@@ -226,9 +228,9 @@ export class CurrentMembership {
     // A queued join may finish without a leader, and then has none to wait for.
     const awaitsLeader = joining === this.entering?.member && joining.self.leaderId !== null
     await before.lifecycle.close()
-    await joining.lifecycle.close()
+    await joining?.lifecycle.close()
     const backup = await takeOver(disk, how.archiveName, how.isErasing)
-    if (how.isErasing) this.ports.contents.resetCaches()
+    if (how.isErasing || joining === null) this.ports.contents.resetCaches()
     const identity = await withRoom(disk, () => openIdentity(disk, this.ports.vault))
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
     const opened = await this.openOn(disk, identity.value, { kind: 'found' }, versionFloor)

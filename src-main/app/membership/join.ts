@@ -65,7 +65,7 @@ export async function joinGroup(
 ): Promise<Outcome<null, Text>> {
   const { disk, clock } = memberships.ports
   // A new join empties the directory from which the takeover is just moving its files.
-  if (memberships.isSwitching)
+  if (memberships.isSwitching || memberships.isRestoring)
     return fail(message('joining.switching', 'This device is already switching to another group.'))
   try {
     const { member, host, ended } = await begin(memberships, joining)

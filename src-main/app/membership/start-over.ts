@@ -1,4 +1,4 @@
-/** Recovering and erasing: each founds a group of one beside the current membership, and then replaces it [E10]. */
+/** Recovering, erasing and restoring: each founds a group of one beside the current membership, and then replaces it [E10]. */
 
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
@@ -74,8 +74,30 @@ export function eraseDevice(memberships: CurrentMembership): Promise<Outcome<nul
   })
 }
 
-/** Blocks reads and writes while `replace` runs. */
+/** Switches to the backup that is staged in `joining/`. `check` runs when no more edits can arrive, and throws to keep the old membership. */
+export function switchToRestored(
+  memberships: CurrentMembership,
+  check: (before: Membership) => void,
+): Promise<Outcome<null, Text>> {
+  return switchOver(memberships, async ({ selfId }) => {
+    const bring = async (before: Membership): Promise<void> => {
+      await before.documents.flush()
+      check(before)
+    }
+    await memberships.takeOver(null, { bring, archiveName: `before-restore-${selfId}` })
+    return null
+  })
+}
+
 async function startOver<T>(
+  memberships: CurrentMembership,
+  replace: (before: Membership) => Promise<T>,
+): Promise<Outcome<T, Text>> {
+  return memberships.isRestoring ? fail(restoreRunning) : switchOver(memberships, replace)
+}
+
+/** Blocks reads and writes while `replace` runs. */
+async function switchOver<T>(
   memberships: CurrentMembership,
   replace: (before: Membership) => Promise<T>,
 ): Promise<Outcome<T, Text>> {
@@ -128,6 +150,10 @@ async function returnTo(
   return message('recover.failed', '{cause} Nothing was changed.', { cause: causeOf(error) })
 }
 
+export const restoreRunning = message(
+  'restore.running',
+  'A backup is being restored. Wait until that has finished.',
+)
 const deviceReturned = message(
   'recover.device-returned',
   'Another device just came online. Check your devices before you recover.',

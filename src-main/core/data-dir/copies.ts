@@ -38,6 +38,9 @@ const looseFiles: readonly (readonly [CopyKind, path: string, name: RegExp])[] =
 /** Each draft is a copy of its own, because the user may still need another. */
 const draftName = /^[0-9a-f]{32}\.json$/
 
+/** Their folders' names begin with their kind. */
+const namedArchives = ['before-recovery', 'before-restore', 'before-upgrade'] as const
+
 /** They say which groups this device's notes come from, and hold no word of a note. */
 const keptInArchive: readonly string[] = [identityFile, parentFile.path]
 
@@ -54,7 +57,7 @@ export async function findCopies(disk: Disk): Promise<readonly Copy[]> {
 
 /** Whether it is the folder of a former membership. */
 export function isArchive({ kind }: Pick<Copy, 'kind'>): boolean {
-  return kind === 'former-group' || kind === 'before-recovery' || kind === 'before-upgrade'
+  return kind === 'former-group' || namedArchives.some((each) => each === kind)
 }
 
 /** Until a start has completed the switch, it may move more into `old/`. */
@@ -91,8 +94,7 @@ async function findArchives(disk: Disk): Promise<Copy[]> {
 }
 
 function archiveKind(name: string): CopyKind {
-  const kinds = ['before-recovery', 'before-upgrade'] as const
-  return kinds.find((kind) => name.startsWith(kind)) ?? 'former-group'
+  return namedArchives.find((kind) => name.startsWith(kind)) ?? 'former-group'
 }
 
 /** A symbolic link counts as a file, and is not followed. */

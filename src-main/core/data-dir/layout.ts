@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { type Disk, DiskFailed, type HostDisk } from '../../storage/disk/disk.ts'
 import {
+  makeDurableDir,
   readSmallFile,
   removeForGood,
   syncDirOrFail,
@@ -42,6 +43,8 @@ export const membershipDirs = [
 ] as const
 /** Attachment contents belong to the install and survive a membership switch, except when the device is erased. */
 const erasedDirs = [...membershipDirs, 'files'] as const
+/** A restore brings files for these directories of the install. They wait in `joining/` too, so that an unfinished one leaves none. */
+const restoredDirs = ['files', backupKeysDir] as const
 export const joiningDir = 'joining'
 /** While this file exists, the next start resumes the join. */
 export const invitationFile = `${joiningDir}/invitation.json`
@@ -169,7 +172,10 @@ async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
   await syncDirOrFail(disk, joiningDir)
   await syncDirOrFail(disk, '')
   await disk.close()
-  if (incoming.length > 0) await forgetJoining(disk)
+  if (incoming.length > 0) {
+    for (const dir of restoredDirs) await moveRestoredFiles(disk, dir)
+    await forgetJoining(disk)
+  }
   if (isErasing) {
     // Clear the lists: a later start that finishes the wipe must not move the directories of a new join.
     const cleared = { ...intent, outgoing: [], incoming: [] }
@@ -178,6 +184,17 @@ async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
     await wipe(disk)
   }
   await removeJsonFile(disk, intentFile)
+}
+
+async function moveRestoredFiles(disk: Disk, dir: string): Promise<void> {
+  const from = `${joiningDir}/${dir}`
+  if (!(await disk.names(joiningDir)).includes(`${dir}/`)) return
+  const names = await disk.names(from)
+  await makeDurableDir(disk, dir)
+  for (const name of names) await disk.rename(`${from}/${name}`, `${dir}/${name}`)
+  // Also without names: a killed attempt may have moved them, and a power cut would take that back.
+  await syncDirOrFail(disk, dir)
+  await syncDirOrFail(disk, from)
 }
 
 /** The intent file stays until the last file is deleted, so that no data survives because of a crash. */

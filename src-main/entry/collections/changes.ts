@@ -77,7 +77,7 @@ function without(all: readonly Collection[], left: Collection): readonly Collect
 }
 
 /** A name must not pass for a path or an option after `--collection`, or turn a window's title around. */
-function validateName(name: string, others: readonly Collection[]): string | null {
+export function validateName(name: string, others: readonly Collection[]): string | null {
   if (name === '') return t('Enter a name.')
   if ([...name].length > collectionNameLengthMax)
     return t('A name can have up to {count} characters.', { count: collectionNameLengthMax })
@@ -101,7 +101,7 @@ function validateFolder(dataDir: string, list: CollectionList): string | null {
 }
 
 /** A removed collection keeps its folder and its profile, so a reused name gets a new one. The number also avoids Windows' device names. */
-function freeFolder({ all }: CollectionList, name: string): string {
+export function freeFolder({ all }: CollectionList, name: string): string {
   const words = name.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
   for (let number = 1; ; number++) {
     const dataDir = join(collectionsFolder(all[0].dataDir), [...words, number].join('-'))
@@ -110,7 +110,7 @@ function freeFolder({ all }: CollectionList, name: string): string {
   }
 }
 
-async function store(
+export async function store(
   { all: [{ dataDir: defaultDir }], problem }: CollectionList,
   [first, ...collections]: readonly Collection[],
   quickNote: string,

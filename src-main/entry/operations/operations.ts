@@ -24,6 +24,7 @@ import { periodicOperations } from './tables/periodic.ts'
 import { phoneOperations } from './tables/phones.ts'
 import { pictureOperations } from './tables/pictures.ts'
 import { propertyOperations } from './tables/properties.ts'
+import { restoringOperations } from './tables/restoring.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
 import { taskOperations } from './tables/tasks.ts'
@@ -49,6 +50,7 @@ export const operations = [
   ...clipOperations,
   ...moveOperations,
   ...backupOperations,
+  ...restoringOperations,
   ...deletedDataOperations,
   ...encryptionOperations,
   ...statusOperations,

@@ -59,6 +59,7 @@ export class Collections {
       this.#change(changeSchema.parse(change)),
     )
     handleFromApp(channels.openCollection, async (_event, folder) => {
+      this.#refresh() // a restore may have listed it just now
       const listed = collectionAt(ownCollection().list, dataDir.parse(folder))
       if (listed === null) return fail(t('This collection is no longer on the list.'))
       return (await processes()).startCollection(listed.dataDir)

@@ -257,6 +257,7 @@ export class DesktopApp {
     this.#tray.setStatus(await link.device.status())
     this.#collections.watch()
     await link.importInbox()
+    await link.settleRestores()
     const { startReminders } = await import('./reminders.ts')
     if (this.#ending !== null) return
     this.#reminders = startReminders({

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { WebContents } from 'electron'
 import { translateText } from '../../../src-shared/i18n/fields.ts'
@@ -5,6 +6,7 @@ import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { type DeviceEvent, isForWindow } from '../../app/device/device-events.ts'
 import type { Device } from '../../app/device/open-device.ts'
 import { leavingDetail, unsentCount } from '../../core/cluster/quit-warning.ts'
+import { collectionsFolder } from '../collections/list.ts'
 import { importInbox } from '../serve/inbox.ts'
 import { eventChannel } from './channels.ts'
 import type { GroupState } from './closing.ts'
@@ -14,6 +16,7 @@ import { type FileServer, fileServer } from './file-server.ts'
 import { removeOpenedCopies } from './files-out.ts'
 import { type DeviceHandlers, windowName } from './ipc.ts'
 import type { KeptStorage } from './kept-storage.ts'
+import { ownFolders } from './own-collection.ts'
 import { storagePlace } from './page-session.ts'
 
 /** What the shell does with its device. The windows open before this code is loaded. */
@@ -57,6 +60,16 @@ export class DeviceLink {
 
   async importInbox(): Promise<void> {
     if (!this.#isClosed) await importInbox(this.device)
+  }
+
+  /** Finishes or removes a collection that this one was restoring when it was killed. If that fails, the next start tries again. */
+  async settleRestores(): Promise<void> {
+    const maker = ownFolders()
+    if (!existsSync(collectionsFolder(maker.defaultDir))) return
+    const { settleFilled } = await import('../collections/filling.ts')
+    await settleFilled(maker).catch((error: Error) =>
+      this.device.log.warn(`shell: ${error.message}`),
+    )
   }
 
   async groupState(): Promise<GroupState> {

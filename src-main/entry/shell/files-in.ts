@@ -1,4 +1,4 @@
-/** Lets a page read the files that the user picked in the system's dialog, and no others. The page never learns where they lie. */
+/** Lets a page read the files that the user picked in the system's dialog, and no others. The page learns only where a backup lies. */
 import { randomUUID } from 'node:crypto'
 import type { Stats } from 'node:fs'
 import { open, stat } from 'node:fs/promises'
@@ -7,6 +7,7 @@ import type { OpenDialogOptions, WebContents } from 'electron'
 import { z } from 'zod'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import {
+  backupManifestName,
   type PickedFile,
   type PickRequest,
   pickedBytesMax,
@@ -52,11 +53,12 @@ export async function pickFiles(
     purpose === 'import-folder' ? await filesIn(chosen[0]) : await Promise.all(chosen.map(fileAt))
   const pick = new Map(found.map((file) => [randomUUID(), file]))
   picks.set(owner.contents, [pick, ...(picks.get(owner.contents) ?? [])].slice(0, picksMax))
-  return [...pick].map(([key, { path, stats }]) => ({
+  return [...pick].map(([key, { location, path, stats }]) => ({
     key,
     path,
     size: stats?.size ?? 0,
     lastModified: Math.floor(stats?.mtimeMs ?? 0),
+    ...(basename(location) === backupManifestName && { location }),
   }))
 }
 

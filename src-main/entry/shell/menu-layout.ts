@@ -100,7 +100,7 @@ function fileMenu(isMac: boolean): Submenu {
       ),
       'note.print',
     ],
-    ['go.past', 'backups.open', 'mirror.open', 'assistants.open'],
+    ['go.past', 'backups.open', 'backups.restore', 'mirror.open', 'assistants.open'],
     isMac ? [] : ['settings.open', optionsMenu()],
     isMac ? [] : ['quit'],
   )

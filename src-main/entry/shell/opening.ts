@@ -13,6 +13,7 @@ import { keyRing } from './key-ring.ts'
 import { systemTimeLocale } from './language.ts'
 import { thisInstall } from './mcp-install.ts'
 import { mcpProgram } from './mcp-program.ts'
+import { ownFolders } from './own-collection.ts'
 import { type Choice, conversionQuestion, openErrorQuestion, openKeyQuestion } from './problem.ts'
 import type { Question } from './question.ts'
 import { startUtilityProcess } from './utility-process.ts'
@@ -74,6 +75,8 @@ export async function openWithRetry(
         onConverting?.(progress)
       },
       startProcess: startUtilityProcess,
+      createCollection: async (name, fill) =>
+        (await import('../collections/filling.ts')).createFilled(ownFolders(), name, fill),
       mcpProgram: () => mcpProgram(thisInstall()),
       early: (device) => {
         isVisible = true

@@ -1,6 +1,8 @@
 /** Which collection this process runs. Like the language, it is state of the process, because every dialog and menu may name it. */
+
 import { basename } from 'node:path'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Maker } from '../collections/filling.ts'
 import {
   type Collection,
   type CollectionList,
@@ -69,4 +71,9 @@ export function openLabel(): string {
 /** In a menu, a single `&` would mark the item's key. */
 function menuText(name: string): string {
   return name.replaceAll('&', '&&')
+}
+
+export function ownFolders(): Maker {
+  const { list, collection } = ownCollection()
+  return { defaultDir: list.all[0].dataDir, dataDir: collection.dataDir }
 }

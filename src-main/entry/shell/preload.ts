@@ -1,4 +1,4 @@
-import { contextBridge, ipcRenderer } from 'electron'
+import { contextBridge, ipcRenderer, webUtils } from 'electron'
 import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
 import type { CollectionsState } from '../../../src-shared/ipc/collections.ts'
 import { type CommandId, isCommandId } from '../../../src-shared/ipc/commands.ts'
@@ -11,6 +11,7 @@ import type {
   ReminderNotice,
   Unconfirmed,
 } from '../../../src-shared/ipc/desktop.ts'
+import { backupManifestName } from '../../../src-shared/ipc/desktop.ts'
 import {
   callChannel,
   channels,
@@ -84,6 +85,8 @@ const desktop: DesktopBridge = {
   print: (title) => ipcRenderer.invoke(channels.print, title),
   chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),
   pickFiles: (request) => ipcRenderer.invoke(channels.pickFiles, request),
+  locateDropped: (file) =>
+    (file.name === backupManifestName && webUtils.getPathForFile(file as File)) || undefined,
   readPicked: (part) => ipcRenderer.invoke(channels.readPicked, part),
   copyText: (text) => ipcRenderer.invoke(channels.copyText, text),
   menus: {

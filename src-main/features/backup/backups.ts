@@ -260,6 +260,17 @@ export class Backups {
     })
   }
 
+  /** Runs a restore while no backup is made or pruned. It may bring keys, which the next backup must use [K8]. */
+  whileRestoring<T>(restore: (closing: AbortSignal) => Promise<T>): Promise<T> {
+    return this.#inTurn(async () => {
+      const restored = await restore(this.#closing.signal)
+      this.#summary = await this.keys.summary()
+      if (this.#summary.isInUse) await this.#save({ isEncrypted: true })
+      this.followCollection()
+      return restored
+    })
+  }
+
   async #verifyAndRecord(path: string, keys: BackupKeys | null): Promise<void> {
     const others = this.#settings.failed.filter((each) => each !== path)
     try {

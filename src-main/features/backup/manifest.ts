@@ -66,7 +66,7 @@ export function incompleteBackup(path: string): Message {
 /** The names in a backup, in a set, and in the folder that holds sets. */
 const backupParts = /^(data$|index\.|manifest\.|quire-backups-|\d{4}-\d\d-\d\dT)/
 
-async function whyNoManifest(path: string): Promise<Message> {
+export async function whyNoManifest(path: string): Promise<Message> {
   try {
     if ((await readdir(path)).some((name) => backupParts.test(name))) return incompleteBackup(path)
     return message('backup.none-there', 'There are no Quire backups in {path}.', { path })

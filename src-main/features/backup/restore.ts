@@ -1,4 +1,4 @@
-/** Makes a new group of one from a backup, in an empty data directory. */
+/** Makes a new group of one from a backup. */
 
 import { assert } from '../../../src-shared/basics/assert.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
@@ -7,6 +7,7 @@ import { fileKey } from '../../../src-shared/files/file.ts'
 import { causeOf, sentences, type Text } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
+import type { RestoredBackup } from '../../../src-shared/ipc/restoring.ts'
 import { isFormerData } from '../../core/attachments/data-notes/file-versions.ts'
 import { replacementFiles } from '../../core/attachments/pending/formats.ts'
 import { type FounderPorts, foundFrom } from '../../core/data-dir/founding.ts'
@@ -36,10 +37,11 @@ import { writeChunksAtomically } from './chunks.ts'
 import { DeviceKeys } from './device-keys.ts'
 import { BackupError, DamagedAttachment } from './errors.ts'
 import { backupAt, backupsIn, infoOf, partialSuffix } from './folder.ts'
-import { isEncrypted } from './identity-file.ts'
+import { type Access, isEncrypted } from './identity-file.ts'
 import { incompleteBackup } from './manifest.ts'
 import { namesOf, type OpenedBackup, refuseDamage, withBackup } from './read.ts'
 import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
+import { type Watcher, watched } from './watched.ts'
 
 export type RestorePorts = FounderPorts
 
@@ -78,8 +80,9 @@ export async function restoreInto(
   if (choices.length > 1) return refuse(severalGroups(choices))
   const chosen = choices[0]?.path ?? path
   try {
-    if (chosen.endsWith(partialSuffix)) throw new BackupError(incompleteBackup(chosen))
-    const missing = await restoreDirectory(disk, chosen, ports, options)
+    const passphrase = (await isEncrypted(chosen)) ? options.passphrase?.() : undefined
+    const staging = { access: { passphrase }, isPartial: options.onMissing !== undefined }
+    const { missing } = await restoreDirectory(disk, chosen, ports, staging)
     for (const part of missing) options.onMissing?.(part)
     return ok(null)
   } catch (error) {
@@ -100,29 +103,52 @@ function severalGroups(choices: readonly BackupInfo[]): Message {
   )
 }
 
-/** The new group takes over in one step, so a crash leaves the directory without a group, or with the whole of it. */
-async function restoreDirectory(
+export interface Staging extends Partial<Watcher> {
+  readonly access: Access
+  /** Accepts a damaged backup, and leaves out what is lost. */
+  readonly isPartial: boolean
+  /** The device's own keys for backups stay, in place of the backup's. */
+  readonly keepsKeys?: boolean
+}
+
+/** [K14] The new group takes over in one step, so a crash leaves the directory without a group, or with the whole of it. */
+export async function restoreDirectory(
   disk: HostDisk,
   path: string,
   ports: RestorePorts,
-  options: RestoreOptions,
-): Promise<readonly MissingPart[]> {
-  const passphrase = (await isEncrypted(path)) ? options.passphrase?.() : undefined
-  const missing = await withBackup(path, { passphrase }, async (backup) => {
-    const damaged = await writeContents(disk, backup)
-    const missing = [...backup.missing, ...attachmentsWith(backup, damaged)]
-    if (options.onMissing === undefined) refuseDamage(backup, missing)
+  staging: Staging,
+): Promise<RestoredBackup> {
+  const restored = await stageRestore(disk, path, ports, staging)
+  await takeOver(disk, 'before-restore')
+  return restored
+}
+
+/** [K14] Writes the new group, its attachments and the backup's keys into `joining/`, and nowhere else. A failure removes them. */
+export async function stageRestore(
+  disk: Disk,
+  path: string,
+  ports: RestorePorts,
+  { access, isPartial, keepsKeys, ...watcher }: Staging,
+): Promise<RestoredBackup> {
+  if (path.endsWith(partialSuffix)) throw new BackupError(incompleteBackup(path))
+  const staged = diskUnder(disk, joiningDir)
+  return withBackup(path, access, async (opened) => {
+    const backup = watched(opened, watcher)
     await makeDurableDir(disk, joiningDir)
-    await writeGroup(diskUnder(disk, joiningDir), backup, ports, damaged)
+    const damaged = await writeContents(staged, backup)
+    const missing = [...backup.missing, ...attachmentsWith(backup, damaged)]
+    if (!isPartial) refuseDamage(backup, missing)
+    await writeGroup(staged, backup, ports, damaged)
     // Or the new device's first backup would put plain text on the same disk.
-    if (backup.keys !== null) await new DeviceKeys(disk, ports.vault).store(backup.keys)
-    return missing
+    if (backup.keys !== null && !keepsKeys)
+      await new DeviceKeys(staged, ports.vault).store(backup.keys)
+    watcher.signal?.throwIfAborted()
+    const { missingFiles, missingNotes } = backup.manifest
+    return { missing, missingFiles, missingNotes }
   }).catch(async (error: unknown) => {
     await forgetJoining(disk).catch(() => undefined) // else the next start does it
     throw error
   })
-  await takeOver(disk, 'before-restore')
-  return missing
 }
 
 /** Returns the hashes of those that are damaged. */

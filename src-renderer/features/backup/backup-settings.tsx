@@ -7,12 +7,14 @@ import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button, classes } from '../../ui/button.tsx'
+import { useDialogs } from '../../ui/dialogs.tsx'
 import { useNow } from '../../ui/time.ts'
 import { Explained } from '../../workspace/manual-link.tsx'
-import { backupTime, summaryOf } from './backup-time.ts'
+import { backupTime, detailOf, summaryOf } from './backup-time.ts'
 import { EncryptionSettings } from './encryption-settings.tsx'
 import { FolderField } from './folder-field.tsx'
 import { RestoreNotes } from './restore-notes.tsx'
+import { openRestore } from './restoring/open-restore.tsx'
 import '../../ui/record-list.css'
 import './backup.css'
 
@@ -30,6 +32,7 @@ interface Result {
 
 function BackupSettings({ status }: { readonly status: BackupStatus }) {
   const bridge = useBridge()
+  const dialogs = useDialogs()
   const [folder, setFolder] = useState(status.folder ?? status.lastFolder ?? '')
   const [restoring, setRestoring] = useState<BackupInfo | null>(null)
   const [result, setResult] = useState<Result | null>(null)
@@ -105,6 +108,9 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
         >
           {t('Back up now')}
         </Button>
+        <Button onClick={() => openRestore({ dialogs }, { folder: path })}>
+          {t('Restore a backup…')}
+        </Button>
       </div>
       <p className={classes('backup-message', message?.isError && 'attention')} role="status">
         <Explained text={message?.text} />
@@ -160,25 +166,4 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
       )}
     </div>
   )
-}
-
-function detailOf(backup: BackupInfo, shouldBeEncrypted: boolean): string {
-  const { verified, notes, device, missingFiles: count, missingNotes, isEncrypted } = backup
-  if (!verified) return t('Damaged')
-  if (backup.isLocked) return t('Encrypted')
-  const parts = [t('{count, plural, one {# note} other {# notes}}', { count: notes })]
-  if (backup.dataNotes)
-    parts.push(
-      t('{count, plural, one {# canvas or base} other {# canvases and bases}}', {
-        count: backup.dataNotes,
-      }),
-    )
-  if (count > 0)
-    parts.push(t('{count, plural, one {# attachment} other {# attachments}} missing', { count }))
-  if (missingNotes > 0)
-    parts.push(t('{count, plural, one {# note} other {# notes}} missing', { count: missingNotes }))
-  parts.push(device)
-  if (isEncrypted || shouldBeEncrypted)
-    parts.push(isEncrypted ? t('Encrypted') : t('Not encrypted'))
-  return parts.join(' · ')
 }

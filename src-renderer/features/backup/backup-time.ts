@@ -1,5 +1,5 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { BackupStatus } from '../../../src-shared/ipc/backups.ts'
+import type { BackupInfo, BackupStatus } from '../../../src-shared/ipc/backups.ts'
 import { calendarDate, clockTime, sameDay } from '../../ui/time.ts'
 
 const dayMs = 86_400_000
@@ -31,4 +31,25 @@ export function summaryOf(
       ? t('No backup yet')
       : t('Backed up and verified {time}', { time: backupTime(verifiedAt, now) })
   return { text, needsAttention: false }
+}
+
+export function detailOf(backup: BackupInfo, shouldBeEncrypted: boolean): string {
+  const { verified, notes, device, missingFiles: count, missingNotes, isEncrypted } = backup
+  if (!verified) return t('Damaged')
+  if (backup.isLocked) return t('Encrypted')
+  const parts = [t('{count, plural, one {# note} other {# notes}}', { count: notes })]
+  if (backup.dataNotes)
+    parts.push(
+      t('{count, plural, one {# canvas or base} other {# canvases and bases}}', {
+        count: backup.dataNotes,
+      }),
+    )
+  if (count > 0)
+    parts.push(t('{count, plural, one {# attachment} other {# attachments}} missing', { count }))
+  if (missingNotes > 0)
+    parts.push(t('{count, plural, one {# note} other {# notes}} missing', { count: missingNotes }))
+  parts.push(device)
+  if (isEncrypted || shouldBeEncrypted)
+    parts.push(isEncrypted ? t('Encrypted') : t('Not encrypted'))
+  return parts.join(' · ')
 }

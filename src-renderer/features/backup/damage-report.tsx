@@ -19,7 +19,7 @@ export interface Damage {
 
 interface DamageReportProps {
   readonly damage: Damage
-  readonly onOpen: (older: BackupInfo) => void
+  readonly onOpen?: (older: BackupInfo) => void
 }
 
 export function DamageReport({ damage: { missing, older }, onOpen }: DamageReportProps) {
@@ -27,7 +27,7 @@ export function DamageReport({ damage: { missing, older }, onOpen }: DamageRepor
   const [isExpanded, setExpanded] = useState(false)
   const offer =
     older === null ? null : (
-      <Button onClick={() => onOpen(older)}>
+      <Button onClick={() => onOpen?.(older)}>
         {t('Open the older backup from {time}', { time: backupTime(older.createdAt, now) })}
       </Button>
     )

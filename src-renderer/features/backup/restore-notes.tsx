@@ -10,10 +10,12 @@ import type {
 } from '../../../src-shared/ipc/backups.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
+import { useDialogs } from '../../ui/dialogs.tsx'
 import { useNow } from '../../ui/time.ts'
 import { PassphraseField } from '../../workspace/passphrase-form.tsx'
 import { backupTime } from './backup-time.ts'
 import { type Damage, DamageReport, LeftOutReport } from './damage-report.tsx'
+import { openRestore } from './restoring/open-restore.tsx'
 
 /** More are found by typing. */
 const visibleMax = 200
@@ -27,6 +29,7 @@ interface RestoreNotesProps {
 export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
   const bridge = useBridge()
   const { path, createdAt } = backup
+  const dialogs = useDialogs()
   const now = useNow()
   const [notes, setNotes] = useState<readonly BackedUpNote[]>([])
   const [filter, setFilter] = useState('')
@@ -152,6 +155,9 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
       <div className="restore-actions">
         <Button autoFocus={!backup.isLocked} onClick={() => onOpen(null)}>
           {t('Back')}
+        </Button>
+        <Button onClick={() => openRestore({ dialogs }, { folder: path, isChosen: true })}>
+          {t('Restore everything…')}
         </Button>
         <Button
           variant="main"

@@ -10,9 +10,14 @@ const Content = defer(async () => (await import('./encryption-page.tsx')).Encryp
   isPreloaded: false,
 })
 
+const KeySteps = defer(async () => (await import('./secret-steps.tsx')).KeySteps, {
+  isPreloaded: false,
+})
+
 export function encryptionFeature(services: Services): Feature {
   return {
     start: () => followUnlocks(services),
+    slots: { keySteps: KeySteps },
     settings: [
       {
         command: 'encryption.open',

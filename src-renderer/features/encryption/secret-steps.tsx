@@ -8,9 +8,11 @@ import { attempt, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { first } from '../../ui/dialog.tsx'
 import { Field } from '../../ui/field.tsx'
+import type { KeyStepsProps } from '../../workspace/feature.tsx'
 import { NewPassphraseForm, PassphraseField, SecretForm } from '../../workspace/passphrase-form.tsx'
 import { ReadableElsewhere } from './protection.tsx'
 import { KeepRecoveryCode } from './recovery-sheet.tsx'
+import './encryption.css'
 
 interface StepProps {
   /** False: the user has canceled. */
@@ -29,10 +31,29 @@ async function endAfter(
 
 export function TurnOn({ onEnd }: StepProps) {
   const bridge = useBridge()
+  return (
+    <KeySteps
+      prepare={(passphrase) => bridge.call('encryption/prepare', { passphrase })}
+      confirm={(recoveryCode) => bridge.call('encryption/turn-on', { recoveryCode })}
+      confirmLabel={t('Encrypt and restart')}
+      isThisCollection
+      onEnd={onEnd}
+    >
+      <p>
+        {t(
+          'Quire then restarts and encrypts your notes, their history and attachments. If that is interrupted, it goes on at the next start.',
+        )}
+      </p>
+    </KeySteps>
+  )
+}
+
+export function KeySteps(props: KeyStepsProps) {
+  const { onEnd } = props
   const [code, setCode] = useState<string | null>(null)
-  if (code !== null) return <RecoveryCode code={code} onEnd={onEnd} />
+  if (code !== null) return <RecoveryCode {...props} code={code} />
   const prepare = async (passphrase: string): Promise<string | null> => {
-    const prepared = await attempt(bridge.call('encryption/prepare', { passphrase }))
+    const prepared = await attempt(props.prepare(passphrase))
     if (!prepared.ok) return prepared.error
     setCode(prepared.value.recoveryCode)
     return null
@@ -50,8 +71,8 @@ export function TurnOn({ onEnd }: StepProps) {
 }
 
 /** The code is typed while it is hidden, which shows that the user has a copy of it. */
-function RecoveryCode({ code, onEnd }: StepProps & { readonly code: string }) {
-  const bridge = useBridge()
+function RecoveryCode(props: KeyStepsProps & { readonly code: string }) {
+  const { code, confirm, confirmLabel, isThisCollection, children, onEnd } = props
   const [isShown, setShown] = useState(true)
   const [typed, setTyped] = useState('')
   if (isShown) {
@@ -87,18 +108,14 @@ function RecoveryCode({ code, onEnd }: StepProps & { readonly code: string }) {
   }
   return (
     <SecretForm
-      submitLabel={t('Encrypt and restart')}
-      onSubmit={() => endAfter(bridge.call('encryption/turn-on', { recoveryCode: typed }), onEnd)}
+      submitLabel={confirmLabel}
+      onSubmit={() => endAfter(confirm(typed), onEnd)}
       cancelLabel={t('Back')}
       onCancel={showAgain}
     >
       <Heading step={3}>{t('Type your recovery code')}</Heading>
-      <p>
-        {t(
-          'Quire then restarts and encrypts your notes, their history and attachments. If that is interrupted, it goes on at the next start.',
-        )}
-      </p>
-      <ReadableElsewhere />
+      {children}
+      {isThisCollection ? <ReadableElsewhere /> : null}
       <Field
         label={t('Recovery code')}
         className="recovery-code-field"

@@ -1,25 +1,26 @@
 import { createRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { noteEndings } from '../../../src-shared/markdown/paths.ts'
 import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
 import type { PickedEntry } from '../../bridge/picked-files.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
-import { exportEndings, fromPicker } from './chosen-files.ts'
+import { fromPicker, importable } from './chosen-files.ts'
 import { ImportDialog } from './import-dialog.tsx'
 import { AttachDrop, ImportDrop, type ImportDropProps } from './import-drop.tsx'
 import { createImports, provideImports } from './imports.ts'
-
-const otherEndings = ['.json', '.html', '.htm', '.tgz', '.gz', '.tar']
-const importable = [...noteEndings, ...exportEndings, ...otherEndings]
 
 /** A phone imports nothing, so it attaches what is dropped. */
 export function phoneDropFeature(attach: ImportDropProps['attach']): Feature {
   return { slots: { window: () => <AttachDrop attach={attach} /> } }
 }
 
-export function importFeature({ bridge }: Services, attach: ImportDropProps['attach']): Feature {
-  const imports = createImports(bridge)
+/** `restore` gets a folder of backups that was chosen for an import. */
+export function importFeature(
+  { bridge }: Services,
+  attach: ImportDropProps['attach'],
+  restore: (folder: string) => void,
+): Feature {
+  const imports = createImports(bridge, restore)
   const files = createRef<FilePickerHandle>()
   const folder = createRef<FilePickerHandle>()
   const pick = (picked: readonly PickedEntry[]): Promise<void> =>

@@ -14,7 +14,7 @@ import { pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Readable, type Store } from '../../ui/store.ts'
-import type { ChosenFile } from './chosen-files.ts'
+import { backupFolderOf, type ChosenFile } from './chosen-files.ts'
 import { batchesOf } from './sending.ts'
 
 export type ImportState =
@@ -66,7 +66,11 @@ interface Run {
   options: { readonly codePage?: string; readonly confirmed?: true }
 }
 
-export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
+/** `restore` gets the files that turn out to be backups, as their folder. */
+export function createImports(
+  bridge: Pick<WindowBridge, 'call' | 'locate'>,
+  restore: (folder: string) => void,
+): Imports {
   const store = createStore<ImportState>({ kind: 'idle' })
   const destination = createStore('')
   let current: Run | null = null
@@ -163,6 +167,8 @@ export function createImports(bridge: Pick<WindowBridge, 'call'>): Imports {
     start,
     async import(files, how = 'dropped') {
       if (isBusy()) return
+      const backups = backupFolderOf(files, (file) => bridge.locate?.(file))
+      if (backups !== null) return restore(backups)
       const run: Run = { run: crypto.randomUUID(), refused: [], options: {} }
       current = run
       destination.set('')

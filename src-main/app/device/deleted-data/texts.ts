@@ -66,6 +66,10 @@ export const copyKinds: Readonly<Record<CopyKind, CopyFacts>> = {
     title: message('copy.before-recovery', 'Notes from before a recovery'),
     mayBeOnlyCopy: false,
   },
+  'before-restore': {
+    title: message('copy.before-restore', 'The empty collection that a backup has replaced'),
+    mayBeOnlyCopy: false,
+  },
   'before-upgrade': {
     title: message('copy.before-upgrade', 'Notes from before an update'),
     mayBeOnlyCopy: false,

@@ -32,12 +32,12 @@ const folderPathLengthMax = 4096
 const restoredNotesMax = 100_000
 const howToShare = 'To use it anyway, repeat the request with "shareFolder": true.'
 
-const path = string.min(1).max(folderPathLengthMax)
-const newPassphrase = string.superRefine((text, context) => {
+export const path = string.min(1).max(folderPathLengthMax)
+export const newPassphrase = string.superRefine((text, context) => {
   const problem = validatePassphrase(text)
   if (problem !== null) context.addIssue(problem.text)
 })
-const passphrase = string
+export const passphrase = string
   .min(1)
   .max(passphraseLengthMax)
   .optional()

@@ -31,8 +31,11 @@ function importsWith(responses: Record<string, (request: never) => unknown> = {}
     calls.push([name, request])
     return (responses[name] ?? usual[name])?.(request) ?? ok(null)
   }
+  const restored: string[] = []
+  const locate = (file) => file.location
   return {
-    imports: createImports({ call: call as never }),
+    imports: createImports({ call: call as never, locate }, (folder) => restored.push(folder)),
+    restored,
     calls,
     names: () => calls.map(([name]) => name),
   }
@@ -135,4 +138,31 @@ test('a title becomes a file name on every system', () => {
   expect(fileName('\u202e\n')).toBe('Note.md')
   expect(fileName('con')).toBe('con_.md')
   expect(fileName('x'.repeat(500))).toHaveLength(103)
+})
+
+test('a folder of backups leads to their restore, unless it has something to import too', async () => {
+  const backup = (at: string, data = 'data') => [`${at}manifest.json`, `${at}${data}`]
+  const restoredFrom = async (root: string | null, paths: readonly string[]) => {
+    const { imports, restored, names } = importsWith()
+    const located = (path: string) =>
+      root === null ? undefined : root + (root.includes('\\') ? path.replaceAll('/', '\\') : path)
+    await imports.import(
+      paths.map((path) => {
+        const chosen = file(path)
+        Object.assign(chosen.file, { location: located(path) })
+        return { ...chosen, source: 'usb' }
+      }),
+    )
+    expect(names().length === 0).toBe(restored.length === 1)
+    return restored[0]
+  }
+  const set = [...backup('a/1/'), 'a/1/index.json', ...backup('a/2/', 'manifest.age'), 'a/files/0f']
+  expect(await restoredFrom('/usb/', backup(''))).toBe('/usb')
+  expect(await restoredFrom('/usb/', backup('a/1/'))).toBe('/usb/a/1')
+  expect(await restoredFrom('/usb/', [...set, 'photo.jpg'])).toBe('/usb/a')
+  expect(await restoredFrom('/usb/', [...set, ...backup('b/1/')])).toBe('/usb')
+  expect(await restoredFrom('E:\\', [...set, ...backup('b/1/')])).toBe('E:\\')
+  expect(await restoredFrom(null, set)).toBe('')
+  expect(await restoredFrom('/usb/', [...set, 'Note.md'])).toBeUndefined()
+  expect(await restoredFrom('/usb/', ['plugin/manifest.json', 'plugin/main.js'])).toBeUndefined()
 })

@@ -1,0 +1,151 @@
+/** Offers to encrypt the collection before the backup's first note is written into it. */
+import { useState } from 'react'
+import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
+import type { RestorePlan } from '../../../../src-shared/ipc/restoring.ts'
+import { useBridge } from '../../../bridge/bridge.ts'
+import { Button } from '../../../ui/button.tsx'
+import { DialogActions, first } from '../../../ui/dialog.tsx'
+import { tryToStore } from '../../../ui/storage.ts'
+import { Slot } from '../../../workspace/feature.tsx'
+import { resumeKey } from './restore-start.ts'
+
+interface EncryptionChoiceProps {
+  readonly plan: RestorePlan
+  readonly backup: BackupInfo
+  /** True: the device has the keys of the new collection. This one is encrypted by a restart instead. */
+  readonly onAnswer: (isEncrypted: boolean) => void
+  readonly onBack: () => void
+}
+
+export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionChoiceProps) {
+  const [isWanted, setWanted] = useState(true)
+  const [isMakingKeys, setMakingKeys] = useState(false)
+  const isHere = plan.target === 'here'
+  const onCancel = () => setMakingKeys(false)
+  if (isMakingKeys) {
+    return (
+      <div className="dialog-body encryption">
+        {isHere ? (
+          <EncryptHere backup={backup} onCancel={onCancel} />
+        ) : (
+          <NewCollectionKeys onDone={() => onAnswer(true)} onCancel={onCancel} />
+        )}
+      </div>
+    )
+  }
+  const needsCommand = isWanted && isHere && !plan.canEncrypt
+  const option = (isOn: boolean, label: string, detail: string) => (
+    <label>
+      <input
+        type="radio"
+        name="encryption"
+        {...(isOn && first)}
+        checked={isWanted === isOn}
+        onChange={() => setWanted(isOn)}
+      />
+      <span>{label}</span>
+      <small>{detail}</small>
+    </label>
+  )
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (!isWanted) onAnswer(false)
+        else if (!needsCommand) setMakingKeys(true)
+      }}
+    >
+      <div className="dialog-body">
+        <p>
+          {backup.isEncrypted
+            ? t('This backup is encrypted. Should the restored notes be encrypted too?')
+            : t('This collection is encrypted. Should the new one be encrypted too?')}
+        </p>
+        <div role="radiogroup" aria-label={t('Encryption')} className="restore-options">
+          {option(
+            true,
+            t('Restore into an encrypted collection'),
+            t(
+              'You choose a passphrase and get a new recovery code. No note is stored unencrypted.',
+            ),
+          )}
+          {option(
+            false,
+            t('Restore without encryption'),
+            t('Anyone who can read this device’s disk can read your notes.'),
+          )}
+        </div>
+        {needsCommand ? (
+          <>
+            <p>
+              {t(
+                'Stop this device, and run this command on its computer. Then start it, and restore the backup.',
+              )}
+            </p>
+            <code className="restore-command">quire encryption on</code>
+          </>
+        ) : null}
+      </div>
+      <DialogActions>
+        <Button onClick={onBack}>{t('Back')}</Button>
+        <Button
+          variant="main"
+          type="submit"
+          blocked={needsCommand ? t('Turn on encryption with the command first.') : null}
+        >
+          {t('Continue')}
+        </Button>
+      </DialogActions>
+    </form>
+  )
+}
+
+interface KeysProps {
+  readonly onCancel: () => void
+}
+
+function EncryptHere({ backup, onCancel }: KeysProps & { readonly backup: BackupInfo }) {
+  const bridge = useBridge()
+  const [isRestarting, setRestarting] = useState(false)
+  const confirm = async (recoveryCode: string) => {
+    // The window may close as soon as the call has succeeded.
+    tryToStore(localStorage, resumeKey, backup.path)
+    const turned = await bridge.call('encryption/turn-on', { recoveryCode })
+    if (!turned.ok) localStorage.removeItem(resumeKey)
+    return turned
+  }
+  if (isRestarting) return <p role="status">{t('Restart Quire to encrypt your notes.')}</p>
+  return (
+    <Slot
+      name="keySteps"
+      prepare={(passphrase) => bridge.call('encryption/prepare', { passphrase })}
+      confirm={confirm}
+      confirmLabel={t('Encrypt and restart')}
+      isThisCollection
+      onEnd={async (isDone) => (isDone ? setRestarting(true) : onCancel())}
+    >
+      <p>
+        {t(
+          'Type the new code. Quire then restarts with encryption on. Unlock it with your new passphrase, and the restore goes on.',
+        )}
+      </p>
+    </Slot>
+  )
+}
+
+function NewCollectionKeys({ onDone, onCancel }: KeysProps & { readonly onDone: () => void }) {
+  const bridge = useBridge()
+  return (
+    <Slot
+      name="keySteps"
+      prepare={(passphrase) => bridge.call('restoring/prepare-keys', { passphrase })}
+      confirm={(recoveryCode) => bridge.call('restoring/confirm-keys', { recoveryCode })}
+      confirmLabel={t('Continue')}
+      isThisCollection={false}
+      onEnd={async (isDone) => (isDone ? onDone() : onCancel())}
+    >
+      <p>{t('Type the new code, which opens the restored collection.')}</p>
+    </Slot>
+  )
+}
