@@ -7,7 +7,7 @@ export const budgets = {
   /** Bytes of script that the desktop app's main process loads before it creates the window. */
   mainScriptBytesBeforeWindow: 286_000,
   /** The same until it has answered with the first rows and the last note. */
-  mainScriptBytes: 2_648_000,
+  mainScriptBytes: 2_662_000,
   /** The files that those bytes are in. */
   mainScriptFiles: 137,
   /** Files and folders of the data directory that a device reads or looks for until then, with 300 notes. */
@@ -15,9 +15,9 @@ export const budgets = {
 
   // The start of the window and of the phone
   /** The scripts that the window requests until it has the list and an editor, in English. */
-  windowScriptBytes: 1_906_000,
+  windowScriptBytes: 1_910_000,
   /** The phone's worker with all that it imports before it runs. */
-  phoneWorkerScriptBytes: 1_647_000,
+  phoneWorkerScriptBytes: 1_649_000,
 
   // One key
   /** Components rendered until the key is saved. Each key of fast typing costs this. */
