@@ -97,10 +97,11 @@ function fileMenu(isMac: boolean): Submenu {
         tIn('menu', 'Export'),
         ['note.export', 'note.pdf', 'note.word', 'note.html'],
         ['list.export', 'files.export'],
+        ['mirror.open'],
       ),
       'note.print',
     ],
-    ['go.past', 'backups.open', 'backups.restore', 'mirror.open', 'assistants.open'],
+    ['go.past', 'backups.open', 'backups.restore', 'assistants.open'],
     isMac ? [] : ['settings.open', optionsMenu()],
     isMac ? [] : ['quit'],
   )
