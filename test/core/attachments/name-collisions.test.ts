@@ -37,7 +37,7 @@ test.each([false, true])(
     )
     await world.run(10_000)
     const logs = world.machines.map(({ disk }) => disk.files().get('activity/events.log')).join('')
-    expect(logs).toMatch(/"version":2[^\n]*file-name-taken/)
+    expect(logs).toMatch(/"version":3[^\n]*file-name-taken/)
     expect(logs).not.toContain('.png')
   },
 )
