@@ -52,7 +52,7 @@ export class BundleEncoder {
 
 /**
  * The entries after the `storedCount` that the log has, up to the length of the longest command: the link to the leader holds no
- * more. A resend brings the rest.
+ * more. The rest follows when the log has these.
  */
 export function nextEntries(
   { entries }: EncodedBundle,

@@ -87,6 +87,7 @@ export class LogFollower {
       if (!isDeferred) this.#catchUp(open, changes)
     }
     this.mergeAwaited()
+    this.#ports.proposer.continueBundle()
   }
 
   /** Call when a snapshot has replaced the whole state. `isSuspect`: the previous state may have been damaged. */

@@ -74,6 +74,8 @@ export class Proposer {
   readonly #waitingForRoom = new Set<NoteId>()
   readonly #encoder: CommandEncoder
   readonly #bundles: BundleEncoder
+  /** A bundle of which only the first `count` parts are proposed. */
+  #turn: { readonly noteId: NoteId; readonly series: string; readonly count: number } | null = null
   #mayPropose = false
   /** When a message to the leader was last reported lost. */
   #lostAt = Number.NEGATIVE_INFINITY
@@ -198,6 +200,16 @@ export class Proposer {
       const open = this.#pending.get(each)
       if (open !== undefined) this.#propose(open)
     }
+  }
+
+  /** Call after entries were applied. Proposes the next parts of a long bundle once the log has those before them. */
+  continueBundle(): void {
+    const turn = this.#turn
+    const open = turn && this.#pending.get(turn.noteId)
+    if (!turn || !open) return
+    if (this.#ports.gate.storedPartsOf(open.document.client, turn.series) < turn.count) return
+    this.#turn = null
+    this.#resend(open)
   }
 
   /** Call when a message to the leader was lost. What is in flight is then resent after `resendMs`, however large it is. */
@@ -335,7 +347,14 @@ export class Proposer {
       bundle.kind === 'commands'
         ? bundle.commands
         : bundle.list.parcels.map(({ command }) => command)
-    const entries = () => nextEntries(encoded, gate.storedPartsOf(document.client, encoded.series))
+    const entries = (): readonly Uint8Array[] => {
+      const { series } = encoded
+      const storedCount = gate.storedPartsOf(document.client, series)
+      const next = nextEntries(encoded, storedCount)
+      const count = storedCount + next.length
+      if (count < encoded.entries.length) this.#turn = { noteId: document.noteId, series, count }
+      return next
+    }
     return { document: taken.document, commands, entries }
   }
 

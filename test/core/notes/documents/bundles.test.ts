@@ -181,17 +181,14 @@ test('after a proposal that got no answer, all versions go together', async () =
   expect(committed()).toMatchObject({ body: atBeach, rev: 7 })
 })
 
-test('a bundle that is longer than a command goes in turns, and takes effect with the last', async () => {
-  const { laptop, setHasLeader, write, commit, pass, committed } = await pair()
+test('a bundle that is longer than a command goes in turns without a pause, and takes effect with the last', async () => {
+  const { laptop, setHasLeader, write, commit, committed } = await pair()
   await setHasLeader(false)
   const pasted = 'y'.repeat(0.55 * commandBytesMax)
   await write(laptop, pasted, '', pasted, atBeach)
   await setHasLeader(true)
   await commit(laptop.sent.splice(0))
   expect(committed().rev).toBe(1)
-  await pass(resendMsMax)
-  laptop.proposer.tick()
-  await turns()
   await commit(laptop.sent.splice(0))
   expect(committed()).toMatchObject({ body: atBeach, rev: 5 })
 })
