@@ -37,7 +37,7 @@ test('list, search, tasks, links, an export and the mirror show carried edits, a
   for (const text of [packed, route]) expect(exported).toContain(text)
 
   const folder = await house.newDir()
-  value(await run(desktop, 'PUT /v1/mirror', { folder }))
+  expect((await run(desktop, 'PUT /v1/mirror', { folder })).mirror).toMatchObject({ folder })
   const file = join(folder, 'Route.md')
   const mirrored = await until('the file', () => readFile(file, 'utf8').catch(() => null))
   expect(mirrored).toContain(route)

@@ -170,9 +170,10 @@ test.each(forms)(
     const hit = { path, page: 1, excerpt: expect.stringContaining('Buy ripe plums') }
     expect((await search('"ripe plums"')).unlinkedFiles).toMatchObject([hit])
     expect((await search('afterwards')).unlinkedFiles).toHaveLength(1)
-    const ripened = { query: 'ripes', limit: 9, files: true, forms: true }
-    expect((await run(device, 'GET /v1/search', ripened)).unlinkedFiles).toMatchObject([hit])
-    for (const query of ['width', 'ripes', 'plums -ripe'])
+    expect((await search('ripes')).unlinkedFiles).toMatchObject([hit])
+    const exact = { query: 'ripes', limit: 9, files: true, forms: false }
+    expect((await run(device, 'GET /v1/search', exact)).unlinkedFiles).toEqual([])
+    for (const query of ['width', 'plums -ripe'])
       expect((await search(query)).unlinkedFiles).toEqual([])
     const { id } = applied(await device.notes.create({ body: `Market\n\n![[${path}]]` }, wait))
     expect((await search('market plums')).notes).toMatchObject([{ id, files: [hit] }])

@@ -134,7 +134,7 @@ test('the deb has its menu entry, icons, licenses and nothing that only a termin
   )
   expect(
     packed.filter((name) =>
-      /(?<!dist\/cli\/)serve|(?<!renderer\/assets\/)start|demo|stamp|\.map$|node_modules/.test(
+      /(?<!dist\/cli\/)\bserve|(?<!renderer\/assets\/)start|demo|stamp|\.map$|node_modules/.test(
         name,
       ),
     ),

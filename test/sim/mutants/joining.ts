@@ -44,8 +44,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'what only the lost leader knew to be agreed is left behind',
     file: 'src-main/features/pairing/bringing/last-state.ts',
-    from: '(!isToLogEnd || applyRest(',
-    to: '(isToLogEnd || applyRest(',
+    from: '(!isToLogEnd || replica.logAfter(',
+    to: '(isToLogEnd || replica.logAfter(',
     tests,
   },
   {

@@ -197,7 +197,7 @@ test('a rename to a name that is taken by then is dropped, and later changes sti
   expect(await world.problems()).toEqual(problems)
   await world.run(10_000)
   expect(String(world.host.disk.files().get('activity/events.log'))).toMatch(
-    /"version":2[^\n]*file-not-renamed/,
+    /"version":3[^\n]*file-not-renamed/,
   )
   expect(String(world.host.disk.files().get('activity/events.log'))).not.toContain('.png')
 })
