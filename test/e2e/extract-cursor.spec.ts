@@ -18,7 +18,8 @@ test('typing goes on behind the link even if the response overtakes the edit, as
   await expect(page.locator('.notice')).toContainText('Extracted to “Packing”.')
   device.proxy.delivery.toPage = (deliver) => deliver()
   for (const deliver of late) deliver()
-  await page.keyboard.type(' Soon')
+  // In one piece, because a busy machine can pause long enough between two keys to start another undo step.
+  await page.keyboard.insertText(' Soon')
   await note.becomes('Trip\n\nSee [[Map]]\n\n[[Packing]] Soon')
   await press(page, 'ControlOrMeta+z', 'ControlOrMeta+z')
   await note.becomes('Trip\n\nSee [[Map]]\n\nPack the tent.')
