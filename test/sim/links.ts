@@ -10,6 +10,7 @@ import {
 } from '../../src-main/network/transport/frame.ts'
 import type { Bye, Hello } from '../../src-main/network/transport/hello.ts'
 import {
+  incarnationAfter,
   judgeHello,
   judgeMessage,
   removedBye,
@@ -154,7 +155,7 @@ export class Links implements MemberNetwork {
 
   /** The first frame of a new link. */
   hello(): Uint8Array {
-    const { self, session, lastIndex, clock, members } = this.#options
+    const { self, session, lastIndex, term, clock, members } = this.#options
     const hello: Hello = {
       cluster: self.clusterId,
       id: self.nodeId,
@@ -163,6 +164,7 @@ export class Links implements MemberNetwork {
       boot: self.bootCounter,
       session,
       lastIndex: lastIndex(),
+      term: term() || null,
       wall: clock.wall(),
       isJoining: self.isJoining,
       addresses: [],
@@ -298,8 +300,7 @@ export class Links implements MemberNetwork {
     const verdict = judgeHello(hello, proof, judging)
     if (verdict.kind === 'reject') return verdict.bye
     const before = incarnations.get(hello.id)
-    const acknowledged = before?.acknowledged ?? 0
-    incarnations.set(hello.id, { boot: hello.boot, session: hello.session, acknowledged })
+    incarnations.set(hello.id, incarnationAfter(hello, before))
     if (before !== undefined && before.session !== hello.session) {
       this.#snapshots.onRestarted(hello.id)
     }

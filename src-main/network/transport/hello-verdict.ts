@@ -27,6 +27,14 @@ export interface KnownIncarnation extends Incarnation {
   readonly isFenced?: boolean
 }
 
+/** What is known of a member once its hello is accepted. That also ends a fence. */
+export function incarnationAfter(
+  { boot, session }: Incarnation,
+  before: KnownIncarnation | undefined,
+): KnownIncarnation {
+  return { boot, session, acknowledged: before?.acknowledged ?? 0, ledTerm: before?.ledTerm ?? 0 }
+}
+
 export interface Judging {
   readonly self: { readonly clusterId: ClusterId; readonly nodeId: DeviceId } & Incarnation
   readonly members: readonly MemberRecord[]

@@ -5,7 +5,7 @@ import type { Address } from './address-syntax.ts'
 import type { DialResult } from './dialer.ts'
 import { encodeFrame } from './frame.ts'
 import type { Bye, Hello } from './hello.ts'
-import { type HelloVerdict, judgeHello } from './hello-verdict.ts'
+import { type HelloVerdict, incarnationAfter, judgeHello } from './hello-verdict.ts'
 import { helloMs } from './limits.ts'
 import { brokenReason, PeerLink } from './link.ts'
 import type { Incoming } from './listener.ts'
@@ -185,10 +185,9 @@ export class Introductions {
   #connect(link: PeerLink, hello: Hello): void {
     const { incarnations } = this.#options
     const before = incarnations.get(hello.id)
-    const { boot, session } = hello
     this.#failures.forget()
-    const { acknowledged = 0, ledTerm = 0 } = before ?? {}
-    incarnations.set(hello.id, { boot, session, acknowledged, ledTerm })
-    this.#handlers.onConnected(link, hello, before !== undefined && before.session !== session)
+    incarnations.set(hello.id, incarnationAfter(hello, before))
+    const isRestarted = before !== undefined && before.session !== hello.session
+    this.#handlers.onConnected(link, hello, isRestarted)
   }
 }
