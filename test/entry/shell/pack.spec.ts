@@ -16,6 +16,7 @@ import { dirname, join } from 'node:path'
 import { listPackage } from '@electron/asar'
 import { expect, test } from '@playwright/test'
 import { appVersion } from '../../../src-main/app/version.ts'
+import { budgets } from '../../budgets/budgets.ts'
 import { needsPrograms } from './support/fixture.ts'
 import { electronBuilder, root } from './support/runtime.ts'
 
@@ -139,7 +140,7 @@ test('the deb has its menu entry, icons, licenses and nothing that only a termin
       ),
     ),
   ).toEqual([])
-  expect(statSync(join(resources, 'app.asar')).size).toBeLessThan(37_200_000) // 9 MB of it read pictures
+  expect(statSync(join(resources, 'app.asar')).size).toBeLessThanOrEqual(budgets.archiveBytes)
 })
 
 test('the AppImage’s menu entry starts the app with its sandbox', () => {
