@@ -81,6 +81,7 @@ export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[]
     'status.recover',
     'status.deadlock-advice',
     'trouble.disputed',
+    'removal.follow',
     'removal.needs-both',
     'removal.no-majority',
     'queue.last-resort',

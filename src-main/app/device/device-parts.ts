@@ -25,7 +25,7 @@ import type { StoredPhones } from '../../features/guests/phones/phones-file.ts'
 import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { ClipApi } from '../../features/import/clip/clip-api.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
-import { mayJoin } from '../../features/pairing/inviting.ts'
+import { mayJoinAny } from '../../features/pairing/joiner-info.ts'
 import { PairingApi, type PairingPorts } from '../../features/pairing/pairing-api.ts'
 import type { PeerListener } from '../../network/transport/listener.ts'
 import { Contents } from '../../storage/contents/contents.ts'
@@ -290,7 +290,7 @@ export class DeviceParts {
       isDiscovering: ports.discovery,
       member: current,
       entering: () => memberships.entering?.member ?? null,
-      mayJoin: () => mayJoin(current()),
+      mayJoin: () => mayJoinAny(current()),
       expectsPeers: () => this.pairing.expectsPeers,
       announced: () => this.pairing.announcement(),
       changed,

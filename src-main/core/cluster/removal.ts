@@ -37,6 +37,12 @@ const onlyDevice = message(
   'This is the only device, so there is no group to leave.',
 )
 
+/** A device that has recovered looks offline to its old group. */
+const followAdvice = message(
+  'removal.follow',
+  'If you have recovered on another device, you needn’t leave first: show a code here under Devices, Advanced, and enter it there.',
+)
+
 /** Null lines are left out. */
 export function consequences(allowed: boolean, lines: readonly (Text | null)[]): Consequences {
   const linesI18n = lines.filter((line) => line !== null)
@@ -55,7 +61,11 @@ export function removalConsequences(view: RemovalView): Consequences {
   const error = others.length === 0 ? onlyDevice : removalBlocker(view, target)
   const move = voteMoveBefore(view, target)
   if (error !== null && move === null)
-    return consequences(false, [updateAdvice(view.members), error])
+    return consequences(false, [
+      updateAdvice(view.members),
+      target.isSelf && !others.every(isOnline) ? followAdvice : null,
+      error,
+    ])
   const learners = others.filter(({ role, online }) => role === 'learner' && online === true)
   const oneRemains = message('removal.one-remains', 'Your notes will then be on one device only.')
   return consequences(true, [

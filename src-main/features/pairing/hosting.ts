@@ -19,6 +19,7 @@ import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import { chooseAdmission } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
 import { collectionsText, mismatchWarning } from './collection-names.ts'
+import { invitedAncestors } from './invitation.ts'
 import type { InvitingPorts } from './inviting.ts'
 import { burntMessage } from './join-messages.ts'
 import { admitRelink, claimOf, isRelink, type Relink, relationTo } from './relinking.ts'
@@ -116,12 +117,13 @@ export class Hosting {
 
   /** Describes only this device, not the other members, because the user has not approved the joiner yet. */
   #describeSelf(): JoinerInfo {
-    const { side, addresses, member } = this.#ports
+    const { side, addresses, member, invitingPorts } = this.#ports
     const { selfId, identity } = member()
     const { pin } = identity.credential
     const claim = claimOf(member())
     const info = { id: selfId, ...side(), addresses: addresses(), pin, hasNotes: false }
-    return { ...info, isHost: true, ...(claim && { member: claim }) }
+    const ancestors = invitedAncestors(invitingPorts())
+    return { ...info, isHost: true, ancestors, ...(claim && { member: claim }) }
   }
 
   async #onJoinRequest(request: PendingJoin, mayQueue: boolean): Promise<void> {
@@ -130,8 +132,8 @@ export class Hosting {
     const params = { name: joiner.name }
     const relation = relationTo(member(), joiner)
     if (isRelink(relation)) return this.#relink(request, relation)
-    // A former member is added like a new device. So is one of another group: it asks only if it has no leader there, as after a
-    // recovery that left it out.
+    // A former member is added like a new device. So is one of another group: it asks only if it has no leader there, or a
+    // recovery has left it out.
     if (relation.kind === 'duplicate' || relation.kind === 'stranger') {
       request.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
       return this.#setState('closed')

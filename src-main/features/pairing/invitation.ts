@@ -1,5 +1,5 @@
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
-import { ancestorsOf, type Parent } from '../../core/data-dir/parent-file.ts'
+import { type Ancestor, ancestorsOf, type Parent } from '../../core/data-dir/parent-file.ts'
 import { type Invitation, invitedAncestorsMax } from '../../network/identity/pairing.ts'
 import type { PairingMember } from './pairing-member.ts'
 
@@ -9,6 +9,10 @@ export interface InvitationPorts {
   readonly member: PairingMember
   /** The group that ours was recovered from. */
   readonly parent: Parent | null
+}
+
+export function invitedAncestors({ parent }: Pick<InvitationPorts, 'parent'>): readonly Ancestor[] {
+  return ancestorsOf(parent).slice(0, invitedAncestorsMax)
 }
 
 /** What the host tells a joiner of its group. */
@@ -23,6 +27,6 @@ export function invitationFor(
     .addressBook()
     .filter(({ isUnconfirmed }) => !isUnconfirmed)
     .map((record) => (record.id === member.selfId ? { ...record, addresses } : record))
-  const ancestors = ancestorsOf(ports.parent).slice(0, invitedAncestorsMax)
+  const ancestors = invitedAncestors(ports)
   return { clusterId: member.identity.clusterId, id, members, bring, ancestors }
 }

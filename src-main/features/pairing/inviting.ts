@@ -1,6 +1,6 @@
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, sentences, userError } from '../../../src-shared/i18n/fields.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { withProven } from '../../core/cluster/discovery/member-addresses.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
@@ -12,9 +12,12 @@ import { dialFirstAvailable, pairingDialer } from '../../network/transport/pairi
 import { type AddResult, type AdmissionPorts, chooseAdmission } from './admission.ts'
 import type { CodePorts } from './code-ports.ts'
 import { collectionsText, describeJoin, mismatchWarning } from './collection-names.ts'
+import { follows, joinerMustLeaveFirst } from './following.ts'
+import { invitedAncestors } from './invitation.ts'
+import { alreadyMemberMessage } from './join-messages.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
-import { claimOf, finishRelink, isRelink, type Relink, relationTo } from './relinking.ts'
+import { claimOf, finishRelink, isRelink, type Relation, type Relink, relationTo } from './relinking.ts'
 
 export interface InvitingPorts extends AdmissionPorts, Pick<CodePorts, 'clock'> {
   readonly channel: ChannelOf
@@ -63,7 +66,7 @@ export interface InviteRequest {
 export async function invite(ports: InvitingPorts, request: InviteRequest): Promise<AddResult> {
   const { random, clock, member, side } = ports
   // This device may turn out to be the joiner, and a new membership needs a new key.
-  const credential = mayJoin(member) ? newCredential(random) : member.identity.credential
+  const credential = newCredential(random)
   const { addresses, code, bring, queue, checkCollections, checkLeaving } = request
   const [address = ''] = addresses
   const dialOne = pairingDialer(ports.channel(credential), clock)
@@ -86,6 +89,11 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   }
   const relation = relationTo(member, joiner)
   if (isRelink(relation)) return relink(ports, paired.value, relation)
+  const stays = membershipBlocker(ports, joiner, relation)
+  if (stays !== null) {
+    paired.value.abandon()
+    return failWith('not-now', stays)
+  }
   const mismatch = checkCollections ? mismatchWarning(joiner, side) : null
   if (mismatch !== null) {
     paired.value.postpone(side)
@@ -96,8 +104,10 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     return ports.recoverAndInvite(request)
   }
   const error = invitationBlocker(ports, paired.value, bring)
-  // A former member has no group whose majority could return, though it may not know that.
-  const candidate: JoinerInfo = relation.kind === 'former' ? { ...joiner, mayQueue: true } : joiner
+  // A former member, or one that was left out of a recovery, has no group to wait for, though it may not know that.
+  const isLeftOut =
+    relation.kind === 'former' || follows(joiner.present?.clusterId, invitedAncestors(ports))
+  const candidate: JoinerInfo = isLeftOut ? { ...joiner, mayQueue: true } : joiner
   const admit = error === null ? await chooseAdmission(ports, candidate, queue) : fail(error)
   if (!admit.ok) {
     if (error?.kind === 'newcomer-has-notes') paired.value.postpone(side)
@@ -143,10 +153,14 @@ function needsRecovery(member: PairingMember, joiner: JoinerInfo, bring: boolean
   return (bring || !joiner.hasNotes) && member.outdatedMembers.isDeadlocked
 }
 
-/** Whether the device may join a group without leaving its own first: it is alone or removed, or has no leader that could remove it. */
-export function mayJoin({ roster, self }: PairingMember): boolean {
-  const { isRemoved, leaderId } = self
-  return isRemoved || leaderId === null || roster.members().every(({ isSelf }) => isSelf)
+/** Why the joiner stays in the group that it has; null if it may change to this one. */
+function membershipBlocker(
+  ports: InvitingPorts,
+  joiner: JoinerInfo,
+  relation: Relation,
+): Message | null {
+  const reason = joinerMustLeaveFirst(joiner, invitedAncestors(ports))
+  return reason !== null && relation.kind === 'duplicate' ? alreadyMemberMessage(joiner.name) : reason
 }
 
 function firewallError(name: string): ApiError {

@@ -28,7 +28,13 @@ interface Candidacy {
   readonly mayQueue: boolean
 }
 
-/** A device that is still in a group does not wait for another: its own may get a majority again meanwhile. */
+/** Whether the device may join any group without leaving its own first: it is alone or removed, or has no leader that could remove it. */
+export function mayJoinAny({ roster, self }: PairingMember): boolean {
+  const { isRemoved, leaderId } = self
+  return isRemoved || leaderId === null || roster.members().every(({ isSelf }) => isSelf)
+}
+
+/** A device that is still in a group does not offer to wait for another: its own may get a majority again meanwhile. */
 export function describeJoiner(
   ports: JoinerInfoPorts,
   { id, pin, mayQueue }: Candidacy,
@@ -42,7 +48,8 @@ export function describeJoiner(
   const claim = claimOf(member)
   const others = roster.memberIds().filter((each) => each !== selfId)
   if (others.length === 0 || isRemoved || isFenced) return mayQueue ? { ...info, mayQueue } : info
-  const present = { clusterId: identity.clusterId, id: selfId, others }
+  const leader = mayJoinAny(member) ? {} : { hasLeader: true as const }
+  const present = { clusterId: identity.clusterId, id: selfId, others, ...leader }
   return { ...info, present, ...(claim && { member: claim }) }
 }
 
@@ -82,18 +89,17 @@ export function questionBeforeJoining(
 export function leaveWarning(member: PairingMember): Message | null {
   const others = member.roster.members().filter(({ isSelf }) => !isSelf)
   if (member.self.isRemoved || others.length === 0) return null
+  if (!mayJoinAny(member)) {
+    return message(
+      'joining.will-follow',
+      'Enter this code in the group that you have recovered from this one. This device then leaves its group with {names}, and brings its notes along. To join any other group, leave this one first.',
+      { names: nameList(others) },
+    )
+  }
   return message(
     'joining.will-leave',
     'On a device of this group, this code only reconnects the two. If you enter it in another group, this device leaves its group with {names} and brings its notes to the new one.',
     { names: nameList(others) },
-  )
-}
-
-export function leaveFirst(member: PairingMember): Message {
-  return message(
-    'joining.leave-first',
-    'This device is in a group with {names}. Leave that group before you join another.',
-    { names: otherNames(member) },
   )
 }
 

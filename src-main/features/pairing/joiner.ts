@@ -17,6 +17,7 @@ import { type Credential, newCredential } from '../../network/identity/credentia
 import { wrongInvitation } from '../../network/identity/error-messages.ts'
 import {
   type Host,
+  type JoinerInfo,
   joiningMs,
   type PairingWindowState,
   windowMs,
@@ -25,13 +26,13 @@ import { PairingWindow } from '../../network/identity/pairing-window.ts'
 import type { AddResult } from './admission.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
 import { collectionsText, type Sides } from './collection-names.ts'
-import { type JoinByCode, mayJoin } from './inviting.ts'
+import { follows, mustLeaveFirst } from './following.ts'
+import type { JoinByCode } from './inviting.ts'
 import * as messages from './join-messages.ts'
 import {
   describeJoiner,
   isMemberOf,
   type JoinerInfoPorts,
-  leaveFirst,
   otherNames,
   questionBeforeJoining,
 } from './joiner-info.ts'
@@ -99,7 +100,7 @@ export class Joiner {
 
   /** Each call shows a new code and invalidates the previous one. */
   open(): Outcome<PairingState, ApiError> {
-    const error = this.#pairingBlocker()
+    const error = this.#busyBlocker()
     if (error !== null) return failWith('not-now', error)
     this.#window?.close()
     const isLong = this.#ports.isGuessedAt()
@@ -146,10 +147,12 @@ export class Joiner {
     const { id: hostId, name: host } = paired.joiner
     const member = this.#ports.member()
     const id = newDeviceId(this.#ports.random)
-    const info = describeJoiner(this.#ports, { id, pin: credential.pin, mayQueue: queue })
+    const described = describeJoiner(this.#ports, { id, pin: credential.pin, mayQueue: queue })
+    const isLeftOut = follows(member.identity.clusterId, paired.joiner.ancestors)
+    const info: JoinerInfo = queue && isLeftOut ? { ...described, mayQueue: true } : described
     const relation = relationTo(member, paired.joiner)
     const isRelinking = isRelink(relation) || (info.present?.others.includes(hostId) ?? false)
-    const error = this.#typedCodeBlocker(relation, host)
+    const error = this.#typedCodeBlocker(relation, paired.joiner)
     if (error !== null) {
       paired.abandon()
       return failWith('not-now', error)
@@ -181,13 +184,6 @@ export class Joiner {
       return linked.ok ? ok({ deviceId: member.selfId, reconnected: true }) : linked
     }
     const { invitation } = response.value
-    // A device with a leader came only to relink, and has no new key.
-    if (credential.pin === member.identity.credential.pin) {
-      const text = leaveFirst(member)
-      paired.joined(text.text)
-      this.#setState(pairingState('failed', text))
-      return failWith('not-now', text)
-    }
     const joined = await this.#join(invitation, paired.joiner, credential, paired.address)
     // The host would remove this device, whose join continues at the next start [N16].
     if (!joined.ok && this.#ports.isQuitting()) paired.abandon()
@@ -206,11 +202,12 @@ export class Joiner {
   }
 
   /** Why this device may not go on with the code that a host shows, or null. */
-  #typedCodeBlocker(relation: Relation, host: string): Message | null {
+  #typedCodeBlocker(relation: Relation, host: JoinerInfo): Message | null {
     if (this.#ports.hasSecondAddition()) return messages.alsoAdding
     if (relation.kind === 'former' || relation.kind === 'stranger')
-      return notMemberMessage(host, this.#ports.name())
-    return isRelink(relation) ? this.#busyBlocker() : this.#pairingBlocker()
+      return notMemberMessage(host.name, this.#ports.name())
+    if (isRelink(relation)) return this.#busyBlocker()
+    return this.#busyBlocker() ?? mustLeaveFirst(this.#ports.member(), host.ancestors)
   }
 
   #join(
@@ -219,6 +216,9 @@ export class Joiner {
     credential: Credential,
     dialedAt?: string,
   ): Promise<Outcome<null, Text>> {
+    // A host of 0.8.0 has not checked this, and the leader may be new.
+    const stays = mustLeaveFirst(this.#ports.member(), invitation.ancestors)
+    if (stays !== null) return Promise.resolve(fail(stays))
     const dialed = dialedAt === undefined ? null : { hostId, address: dialedAt }
     const onProgress = (progress: JoiningProgress) => this.#setState({ ...this.#state, progress })
     const join = () =>
@@ -291,18 +291,12 @@ export class Joiner {
   /** Why a member may not add this device right now, or null. Two devices that add each other at the same time would swap groups. */
   #joinBlocker(): Message | null {
     const { isAdding, name } = this.#ports
-    if (!isAdding()) return this.#pairingBlocker()
+    if (!isAdding()) return this.#busyBlocker()
     return message(
       'joining.both-adding',
       '{name} is also adding a device. Enter a code on only one of the two; the code is still valid.',
       { name: name() },
     )
-  }
-
-  /** Why this device may not start to join a group, or null. */
-  #pairingBlocker(): Message | null {
-    const member = this.#ports.member()
-    return this.#busyBlocker() ?? (mayJoin(member) ? null : leaveFirst(member))
   }
 
   #busyBlocker(): Message | null {

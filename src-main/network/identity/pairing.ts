@@ -151,6 +151,8 @@ const presentGroupSchema = z.object({
   id: deviceIdSchema,
   /** The other members that the device knows. */
   others: z.array(deviceIdSchema).max(membersMax).readonly(),
+  /** It can leave that group, so it joins only one that was recovered from it. */
+  hasLeader: z.literal(true).optional(),
 })
 
 /** What a member says about its place in its group. The key is proven only by a link: the code may have been proven with another. */
@@ -174,6 +176,15 @@ export const relinkerSchema = z.object({
 })
 export type Relinker = Readonly<z.infer<typeof relinkerSchema>>
 
+/** So many fit into an invitation beside the members. A joiner tells a more distant relation from the notes. */
+export const invitedAncestorsMax = 128
+
+/** The groups that one was recovered from, nearest first, and how far their logs are the same. */
+const ancestorsSchema = z
+  .array(z.object({ clusterId: clusterIdSchema, index: countSchema }))
+  .max(invitedAncestorsMax)
+  .readonly()
+
 /** The device that wants to join. The id is new: no identity is used twice. */
 export const joinerSchema = z
   .object({
@@ -195,6 +206,8 @@ export const joinerSchema = z
     present: lenient(presentGroupSchema),
     /** Absent: it is in no group. */
     member: lenient(memberClaimSchema),
+    /** With `isHost`: those of its group. */
+    ancestors: lenient(ancestorsSchema),
   })
   .transform(withoutAbsent)
 export type JoinerInfo = Readonly<z.infer<typeof joinerSchema>>
@@ -202,11 +215,6 @@ export type JoinerInfo = Readonly<z.infer<typeof joinerSchema>>
 /** The member that admits the joiner, shown on the joiner's screen. `bring`: the joiner's own notes come along. */
 export const hostSchema = z.object({ id: deviceIdSchema, ...sideSchema.shape, bring: z.boolean() })
 export type Host = Readonly<z.infer<typeof hostSchema>>
-
-const ancestorSchema = z.object({ clusterId: clusterIdSchema, index: countSchema })
-
-/** So many fit into an invitation beside the members. A joiner tells a more distant relation from the notes. */
-export const invitedAncestorsMax = 128
 
 /** What the joiner needs to find the others. Sent once its addition is committed, or queued. */
 export const invitationSchema = z.object({
@@ -217,8 +225,7 @@ export const invitationSchema = z.object({
   members: membersSchema,
   /** The addition is queued, so `members` lacks the joiner. */
   queueToken: queueTokenSchema.optional(),
-  /** The groups that this one was recovered from, nearest first, and how far their logs are the same. */
-  ancestors: lenient(z.array(ancestorSchema).max(invitedAncestorsMax).readonly()),
+  ancestors: lenient(ancestorsSchema),
 })
 export type Invitation = Readonly<z.infer<typeof invitationSchema>>
 
