@@ -1,6 +1,8 @@
 /** Finding, adding, diagnosing and removing devices. */
 
 import { z } from 'zod'
+import type { DeviceId } from '../basics/ids.ts'
+import type { Text } from '../i18n/fields.ts'
 import { dataKindSchema } from './note-schemas.ts'
 import {
   boolean,
@@ -101,6 +103,20 @@ export const destructiveAction = namedObject('Consequences', () => ({
   linesI18n: z.array(z.union([string, translation.unwrap()])).optional(),
   confirm: string,
 }))
+
+/** What has become of a device. `meets`: it can be online together with this one. `apart`: it never meets this one. */
+export type LossAnswer = 'lost' | 'meets' | 'apart'
+export type LossAnswers = Readonly<Record<DeviceId, LossAnswer>>
+
+/** The next step in shutting lost devices out. */
+export interface LossPlan {
+  readonly step: 'ask' | 'remove' | 'wait' | 'recover' | 'done'
+  /** The devices that still need an answer. */
+  readonly asked: readonly DeviceId[]
+  /** What the user should know before the step, and after it. */
+  readonly lines: readonly Text[]
+  readonly after: readonly Text[]
+}
 
 /** A note with `pending` edits that only this device holds. */
 export const unsent = object(() => ({

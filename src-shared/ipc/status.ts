@@ -66,6 +66,8 @@ export const memberStatus = namedObject('Member', () => ({
 export interface MemberStatus extends Omit<Public<typeof memberStatus>, 'version'> {
   /** The data notes that it holds completely. They are not among `holds`. Absent: none. */
   readonly dataNotes?: number
+  /** The user has marked it as lost, and its removal waits for a majority. */
+  readonly isLost?: true
   /** The version of Quire that it runs; absent unless it is this device or connected to it. */
   readonly version?: string
 }

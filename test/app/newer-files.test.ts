@@ -170,6 +170,7 @@ const preventingStart: Record<string, Planter> = {
   'identity/met.json': plant,
   'identity/lasting-addresses.json': plant,
   'identity/chosen-voters.json': plant,
+  'identity/lost.json': plant,
   'identity/unconfirmed.json': plant,
   'identity/informed.json': plant,
   'identity/parent.json': plant,

@@ -23,6 +23,16 @@ async function choosePi(page: Page, device: TestDevice) {
   return { pi, code: code ?? '' }
 }
 
+/** ThinkPad is lost. `answer` is that for Desktop. */
+async function reportLost(page: Page, answer?: string): Promise<void> {
+  await devices(page)
+  const card = page.locator('.member-card', { hasText: 'ThinkPad' })
+  await card.getByRole('button', { name: 'This device is lost…' }).click()
+  if (answer === undefined) return
+  await page.getByRole('radio', { name: answer }).check()
+  await page.getByRole('dialog').getByRole('button', { name: 'Continue' }).click()
+}
+
 async function enterCode(page: Page, code: string): Promise<void> {
   await page.getByLabel('Pairing code').fill(code)
   await page.keyboard.press('Enter')
@@ -183,14 +193,47 @@ export const deviceStates: readonly State[] = [
     },
   },
   {
+    name: 'devices-lost-remove',
+    set: async (device) => {
+      await fill(device)
+      await device.member('ThinkPad').stop()
+    },
+    go: async (page) => {
+      await reportLost(page)
+      await page.getByRole('button', { name: 'Remove device' }).waitFor()
+    },
+  },
+  {
+    name: 'devices-lost-questions',
+    set: loseMajority,
+    go: async (page) => {
+      await reportLost(page)
+      await page.getByRole('radio', { name: 'It never meets' }).check()
+    },
+  },
+  {
+    name: 'devices-lost-wait',
+    set: loseMajority,
+    go: async (page) => {
+      await reportLost(page, 'It can be online')
+      await page.getByRole('button', { name: 'Wait and remove' }).waitFor()
+    },
+  },
+  {
     name: 'devices-recover',
     set: loseMajority,
     go: async (page) => {
-      await devices(page)
-      await page.getByText('Advanced').click()
-      await page.getByRole('button', { name: 'Recover with this copy…' }).click()
+      await reportLost(page, 'It never meets')
       await page.getByLabel('To confirm, type').fill('Lap')
     },
+  },
+  {
+    name: 'devices-needs-update',
+    set: async (device) => {
+      await fill(device)
+      await device.proxy.setStatus(groups.oneTooOld)
+    },
+    go: devices,
   },
   {
     name: 'devices-follow',

@@ -182,7 +182,7 @@ test('a message links to its remedy, in the sidebar and on the Devices screen', 
   await page.getByRole('region', { name: 'Your devices' }).getByRole('button', more).click()
   await expectSection(page, 'A device that comes back')
   await page.keyboard.press('Escape')
-  await device.proxy.setStatus(groups.noMajority)
+  await device.proxy.setStatus({ ...groups.noMajority, trouble: 'Editing is paused.' })
   await page.getByRole('button', { name: 'Manage devices' }).click()
   await page.getByText('Advanced', { exact: true }).click()
   await page.locator('.advanced').getByRole('button', more).click()

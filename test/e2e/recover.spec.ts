@@ -20,8 +20,9 @@ test('Recover after losing two of three devices says that it is done, and keeps 
 
   await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
-  await page.getByText('Advanced').click()
-  await page.getByRole('button', { name: 'Recover with this copy…' }).click()
+  await page.getByRole('button', { name: 'This device is lost…' }).first().click()
+  await page.getByRole('radio', { name: 'It is lost too' }).check()
+  await page.getByRole('dialog').getByRole('button', { name: 'Continue' }).click()
   await page.getByLabel('To confirm, type').fill('Laptop')
   await page.getByRole('button', { name: 'Recover', exact: true }).click()
 

@@ -34,7 +34,7 @@ async function accepted(seed = 1) {
 test('[E37] both texts mention recovery, and the addition finishes after it', async () => {
   const { world, laptop, home, recover, detailsOn, expectFinished } = await accepted()
   for (const machine of [laptop, home])
-    expect(await detailsOn(machine)).toEqual([expect.stringContaining('Recover with this copy')])
+    expect(await detailsOn(machine)).toEqual([expect.stringContaining('This device is lost')])
   const states = []
   home.device.subscribe(({ event }) => states.push(event.state), ['pairing'])
   world.write(laptop)

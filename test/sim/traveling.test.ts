@@ -33,7 +33,7 @@ test('an addition waits, outlasts the leader’s patience, and finishes without 
   const { world, travels, laptop, home, work, detailsOn } = story
   const id = await travels.queue()
   expect(await detailsOn(laptop)).toEqual([
-    'device 2 will be added when device 1 and device 3 are online together. A device that is only switched off needs no recovery. Only if one is lost for good, choose “Recover with this copy” under Devices, Advanced.',
+    'device 2 will be added when device 1 and device 3 are online together. A device that is only switched off needs no recovery. Only if one is gone for good, choose “This device is lost” on its card.',
   ])
   expect(await detailsOn(home)).toEqual([expect.stringMatching(/^device 1 will add this device/)])
   world.write(home)

@@ -26,6 +26,7 @@ import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { ClipApi } from '../../features/import/clip/clip-api.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoinAny } from '../../features/pairing/joiner-info.ts'
+import { LostDevices } from '../../features/pairing/lost/lost-devices.ts'
 import { PairingApi, type PairingPorts } from '../../features/pairing/pairing-api.ts'
 import type { PeerListener } from '../../network/transport/listener.ts'
 import { Contents } from '../../storage/contents/contents.ts'
@@ -115,6 +116,7 @@ export class DeviceParts {
   readonly drafts: StoredDrafts
   readonly pairing: PairingApi
   readonly group: GroupApi
+  readonly lost: LostDevices
   readonly activity: Activity
   readonly assistants: Assistants
   readonly guests: GuestHost
@@ -322,6 +324,7 @@ export class DeviceParts {
     })
     const port = () => this.pairing.port
     this.group = new GroupApi({ clock, pathOf, memberships, discovery, name, port, recover })
+    this.lost = new LostDevices({ clock, log, disk, member, changed })
     this.phones = new Phones({
       ...ports,
       stored: ports.storedPhones,
@@ -368,6 +371,7 @@ export class DeviceParts {
       ...this.notices.visible(),
       isUnreachable: this.discovery.isUnreachable,
       isJoining: this.pairing.isJoining,
+      isLost: (id) => this.lost.has(id),
       isQueuedKey: (pin) => this.pairing.queue.hasKey(pin),
     })
     const renaming = this.memberships.current.links.progress()

@@ -38,6 +38,7 @@ export class Device {
   readonly windowStorage: DeviceParts['windowStorage']
   readonly pairing: DeviceParts['pairing']
   readonly group: DeviceParts['group']
+  readonly lost: DeviceParts['lost']
   readonly activity: DeviceParts['activity']
   readonly assistants: DeviceParts['assistants']
   readonly guests: DeviceParts['guests']
@@ -62,6 +63,7 @@ export class Device {
     this.windowStorage = parts.windowStorage
     this.pairing = parts.pairing
     this.group = parts.group
+    this.lost = parts.lost
     this.activity = parts.activity
     this.assistants = parts.assistants
     this.guests = parts.guests
@@ -89,6 +91,7 @@ export class Device {
     startLinks(this.#parts, memberships.current)
     settings.save({})
     await this.pairing.start()
+    await this.lost.start()
     discovery.start()
     this.phones.start()
     void this.pictures.followBattery()
@@ -150,6 +153,7 @@ export class Device {
     this.pictures.close()
     this.pairing.stop()
     await this.pairing.queue.close()
+    await this.lost.close()
     this.clips.cancelAll()
     this.guests.disconnectAll()
     await Promise.all([this.backup.backups.close(), this.mirror.close(), this.phones.close()])
@@ -215,11 +219,12 @@ export class Device {
     this.#parts.events.status()
   }
 
-  /** Closes the window's notes and cancels its uploads, its clips and its search. */
+  /** Closes the window's notes and cancels its uploads, its clips, its pairing and its search. */
   windowClosed(window: WindowId): void {
     this.transfer.windowClosed(window)
     this.files.windowClosed(window)
     this.clips.cancel(window)
+    this.pairing.attempts.cancel(window)
     this.windows.windowClosed(window)
     void this.drafts.release(window)
     void this.member().then(({ deletedSearches }) => deletedSearches.end(window))

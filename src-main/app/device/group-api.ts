@@ -3,11 +3,17 @@ import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { DestructiveAction, DoctorReport } from '../../../src-shared/ipc/devices.ts'
+import type {
+  DestructiveAction,
+  DoctorReport,
+  LossAnswers,
+  LossPlan,
+} from '../../../src-shared/ipc/devices.ts'
 import type { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
 import { diagnose } from '../../core/cluster/discovery/network-diagnosis.ts'
 import { consequences } from '../../core/cluster/removal.ts'
 import { type ApiError, failWith, type Result } from '../../core/requests/errors.ts'
+import { planLoss } from '../../features/pairing/lost/loss-plan.ts'
 import {
   describeErasure,
   describeRecovery,
@@ -67,6 +73,11 @@ export class GroupApi {
     return diagnose(member, { clock, port: port(), ...known, ...discovery.findings() })
   }
 
+  async lossPlan(answers: LossAnswers): Promise<LossPlan> {
+    const member = await this.#ports.memberships.settled()
+    return planLoss({ ...member.reports, group: this.#view(member) }, answers)
+  }
+
   async recovering(): Promise<DestructiveAction> {
     const member = await this.#ports.memberships.settled()
     const error = recoveryBlocker(member)
@@ -79,6 +90,7 @@ export class GroupApi {
     return describeRecovery(
       member.self.failure?.kind === 'disputed' ? { ...view, leaderId: null } : view,
       name,
+      member.reports.missing(),
     )
   }
 

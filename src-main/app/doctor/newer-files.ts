@@ -20,6 +20,7 @@ import {
 } from '../../core/notes/renaming/rename-log.ts'
 import { namesDir } from '../../core/notes/stored-list.ts'
 import { storedInvitationFile } from '../../features/pairing/invitation-file.ts'
+import { lostFile } from '../../features/pairing/lost/lost-devices.ts'
 import { queueFile } from '../../features/pairing/queue/queue-file.ts'
 import { upgradeNoticeFile } from '../../features/upgrade/upgrade-notice.ts'
 import { decodeEntry } from '../../logic/replicated/command-codec.ts'
@@ -42,6 +43,7 @@ const required: readonly JsonFile<unknown, never>[] = [
   queueFile,
   peerRecordsFile,
   chosenFile,
+  lostFile,
   unconfirmedFile,
   informedFile,
   lastingAddressesFile,

@@ -133,6 +133,13 @@ export class Whereabouts {
     return [...members.keys()].find((id) => aliasOf(id) === client) ?? client
   }
 
+  /** Names of the files whose bytes are not on this device. */
+  missingHere(): readonly string[] {
+    return [...this.#parts.pending.overlay.unchanged.attachmentRecords()]
+      .filter(({ hash }) => this.#parts.here?.has(hash) === false)
+      .map(({ path }) => fileNameOf(path))
+  }
+
   /** Names of the files that this member may hold and no other member is known to hold. */
   onlyOn(member: DeviceId): readonly string[] {
     const others = this.#ports.memberIds().filter((id) => id !== member)

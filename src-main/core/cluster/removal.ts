@@ -30,7 +30,7 @@ export interface RemovalView {
 }
 
 /** Most file names listed in one sentence. */
-const filesNamedMax = 5
+export const filesNamedMax = 5
 
 const onlyDevice = message(
   'removal.only-device',
@@ -188,6 +188,14 @@ export function voteMoveBefore(
   return { from, to }
 }
 
+/** Whether the leader would remove it now, if need be after moving a vote. */
+export function isRemovable(
+  view: Pick<RemovalView, 'members' | 'leaderId'>,
+  target: MemberView,
+): boolean {
+  return removalBlocker(view, target) === null || voteMoveBefore(view, target) !== null
+}
+
 /** Null when it may be removed: the remaining voters that can be reached are a majority, before the change and after it. */
 export function removalBlocker(
   { members, leaderId }: Pick<RemovalView, 'members' | 'leaderId'>,
@@ -200,7 +208,7 @@ export function removalBlocker(
     if (voters.length === 2 && members.length === 2 && !target.isSelf) {
       return message(
         'removal.needs-both',
-        '{name} is offline, and a group of two needs both devices for this. If it is lost for good, choose “Recover with this copy”.',
+        '{name} is offline, and a group of two needs both devices for this. If it is gone for good, choose “This device is lost”.',
         { name },
       )
     }
@@ -213,7 +221,7 @@ export function removalBlocker(
       offlineSentence(missing),
       message(
         'removal.no-majority',
-        'Try again when more devices are online, or choose “Recover with this copy” if they are lost for good.',
+        'Try again when more devices are online. If one is gone for good, choose “This device is lost” on its card.',
       ),
     )
   }
@@ -235,10 +243,10 @@ export function removalBlocker(
   )
 }
 
-function isVoter({ role }: MemberView): boolean {
+export function isVoter({ role }: MemberView): boolean {
   return role === 'voter'
 }
 
-function isOnline(member: MemberView): boolean {
+export function isOnline(member: MemberView): boolean {
   return member.isSelf || member.online === true
 }

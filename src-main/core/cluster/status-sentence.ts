@@ -262,7 +262,7 @@ function leaderlessSentence({ members, pending }: GroupView): Message {
 
 const recoverOffer = message(
   'status.recover-offer',
-  'If a device is lost for good, choose “Recover with this copy” under Devices, Advanced.',
+  'If a device is gone for good, choose “This device is lost” on its card under Devices.',
 )
 
 function safeLaterSentence(needed: number, awaited: number): Message {

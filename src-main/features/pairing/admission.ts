@@ -1,34 +1,24 @@
 /** Adds a joiner whose code is proven, now or through the queue, whichever of the two devices showed the code. */
 import { toHex } from '../../../src-shared/basics/bytes.ts'
-import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, englishOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { CollectionsText } from '../../../src-shared/ipc/devices.ts'
 import { majority } from '../../core/cluster/status-sentence.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import type { JoinerInfo, PairedJoiner, PendingJoin } from '../../network/identity/pairing.ts'
 import { queueTokenBytes } from '../../network/identity/schemas.ts'
+import { type AddResult, type Attempt, canceled } from './attempt.ts'
 import type { CodePorts } from './code-ports.ts'
 import { type InvitationPorts, invitationFor } from './invitation.ts'
 import type { PairingMember } from './pairing-member.ts'
 import type { AdditionQueue } from './queue/addition-queue.ts'
 import { hostObstacle, type Stalls } from './stalls.ts'
 
-interface Added extends CollectionsText {
-  readonly deviceId: DeviceId
-  /** The addition waits for a majority. */
-  readonly queued?: true
-  /** Both were members already, and nobody was added [E35]. */
-  readonly reconnected?: true
-}
-
-export type AddResult = Outcome<Added, ApiError>
-
 export interface AdmissionPorts extends InvitationPorts, Pick<CodePorts, 'random' | 'log'> {
   readonly queue: Pick<AdditionQueue, 'enqueue' | 'blocker' | 'dismissEnded'>
   readonly stalls: Pick<Stalls, 'watch'>
+  readonly attempt: Attempt
 }
 
 /** Without a leader a join cannot progress; the user is told so after this time. */
@@ -79,7 +69,8 @@ async function queueJoiner(
       ...invitationFor(ports, paired.joiner, bring),
       queueToken: token,
     })
-    return stored.ok ? stored : fail(causeOf(stored.error))
+    if (!stored.ok) return fail(causeOf(stored.error))
+    return ports.attempt.finalize(null) ? stored : fail(causeOf(canceled))
   })
   if (queued.ok) {
     await ports.queue.dismissEnded(name)
@@ -101,6 +92,11 @@ async function admitJoiner(
   if (!added.ok) {
     paired.reject(added.error.message)
     return added
+  }
+  // Without the invitation, the joiner cannot read the log.
+  if (!ports.attempt.finalize({ deviceId: id })) {
+    await member.group.remove(id, null)
+    return fail(canceled)
   }
   const response = sendInvitation(ports, paired, bring)
   const waiting = waitForJoiner(member, paired.joiner, response)

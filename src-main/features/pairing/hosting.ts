@@ -138,7 +138,7 @@ export class Hosting {
       request.reject(`This device is in the group of ${name()} already. Nothing was changed.`)
       return this.#setState('closed')
     }
-    if (!(await this.#approveAddition(joiner))) return this.#decline(request)
+    if (!(await this.#approveAddition(request))) return
     const sides = { joiner, host: this.#ports.side() }
     const adding = message('pairing.adding', 'Adding {name}…', params)
     this.#setState('joining', adding, collectionsText(sides))
@@ -166,7 +166,7 @@ export class Hosting {
         'Connect {name}? It says that it was added to your group while this device was away.',
         { name },
       )
-      if (!(await this.#requestApproval(question))) return this.#decline(request)
+      if (!(await this.#requestApproval(request, question))) return
     }
     const member = this.#ports.member()
     const admitted = await admitRelink(member, relink)
@@ -179,12 +179,8 @@ export class Hosting {
     this.#setState('joined', message('pairing.reconnected', '{name} is connected again.', { name }))
   }
 
-  #decline(request: PendingJoin): void {
-    request.reject(`${this.#ports.name()} declined to add this device.`)
-    this.#setState('closed')
-  }
-
-  #approveAddition(joiner: JoinerInfo): Promise<boolean> {
+  #approveAddition(request: PendingJoin): Promise<boolean> {
+    const { joiner } = request
     const question = message('pairing.confirm', 'Add {name} to your devices?', {
       name: joiner.name,
     })
@@ -194,20 +190,32 @@ export class Hosting {
       mismatch === null
         ? collectionsText({ joiner, host })
         : { ...textField('collections', mismatch), collectionsDiffer: true as const }
-    return this.#requestApproval(question, collections)
+    return this.#requestApproval(request, question, collections)
   }
 
-  /** Asks the user. A timeout counts as a no. */
-  #requestApproval(question: Text, more?: Partial<PairingState>): Promise<boolean> {
-    return new Promise((settle) => {
-      const stopTimer = this.#ports.clock.after(windowMs, () => this.#resolveDecision(false))
-      this.#resolveDecision = (isApproved) => {
-        this.#resolveDecision = () => undefined
-        stopTimer()
-        settle(isApproved)
-      }
-      this.#setState('asking', question, more)
-    })
+  /** Asks the user, and ends the pairing unless they agree. A timeout counts as a no. */
+  async #requestApproval(
+    request: PendingJoin,
+    question: Text,
+    more?: Partial<PairingState>,
+  ): Promise<boolean> {
+    const { promise: decision, resolve } = Promise.withResolvers<boolean>()
+    this.#resolveDecision = resolve
+    const stopTimer = this.#ports.clock.after(windowMs, () => resolve(false))
+    this.#setState('asking', question, more)
+    const answer = await Promise.race([decision, request.closed.then(() => 'left' as const)])
+    stopTimer()
+    if (answer === 'left') {
+      const { name } = request.joiner
+      const left = message('pairing.joiner-left', '{name} disconnected, so it wasn’t added.', {
+        name,
+      })
+      this.#setState('failed', left)
+    } else if (!answer) {
+      request.reject(`${this.#ports.name()} declined to add this device.`)
+      this.#setState('closed')
+    }
+    return answer === true
   }
 
   #onWindowChange(state: PairingWindowState): void {

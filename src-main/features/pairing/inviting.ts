@@ -4,20 +4,29 @@ import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { withProven } from '../../core/cluster/discovery/member-addresses.ts'
 import { type ApiError, failWith } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
-import { type Credential, newCredential } from '../../network/identity/credential.ts'
+import { newCredential } from '../../network/identity/credential.ts'
 import { pairWith } from '../../network/identity/pair-with.ts'
 import type { JoinerInfo, PairedJoiner, Side } from '../../network/identity/pairing.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
 import { dialFirstAvailable, pairingDialer } from '../../network/transport/pairing-link.ts'
-import { type AddResult, type AdmissionPorts, chooseAdmission } from './admission.ts'
+import { type AdmissionPorts, chooseAdmission } from './admission.ts'
+import { type AddResult, canceled } from './attempt.ts'
 import type { CodePorts } from './code-ports.ts'
 import { collectionsText, describeJoin, mismatchWarning } from './collection-names.ts'
 import { follows, joinerMustLeaveFirst } from './following.ts'
 import { invitedAncestors } from './invitation.ts'
 import { alreadyMemberMessage } from './join-messages.ts'
+import type { JoinByCode } from './joiner-info.ts'
 import { toApiError } from './pairing-errors.ts'
 import type { PairingMember } from './pairing-member.ts'
-import { claimOf, finishRelink, isRelink, type Relation, type Relink, relationTo } from './relinking.ts'
+import {
+  claimOf,
+  finishRelink,
+  isRelink,
+  type Relation,
+  type Relink,
+  relationTo,
+} from './relinking.ts'
 
 export interface InvitingPorts extends AdmissionPorts, Pick<CodePorts, 'clock'> {
   readonly channel: ChannelOf
@@ -26,19 +35,6 @@ export interface InvitingPorts extends AdmissionPorts, Pick<CodePorts, 'clock'> 
   joinByCode(entry: JoinByCode): Promise<AddResult>
   /** Recovers the group, and then repeats the request. */
   recoverAndInvite(request: InviteRequest): Promise<AddResult>
-}
-
-/** What this device needs to join the group of the member whose code was typed here. */
-export interface JoinByCode {
-  readonly paired: PairedJoiner
-  /** The key used for pairing. It becomes this device's key as a member. */
-  readonly credential: Credential
-  /** The user has agreed to bring this device's notes into the group. */
-  readonly bring: boolean
-  /** This device may be made to wait for a majority. */
-  readonly queue: boolean
-  readonly checkCollections: boolean
-  readonly checkLeaving: boolean
 }
 
 export interface InviteRequest {
@@ -64,7 +60,7 @@ export interface InviteRequest {
  * group can commit. Only then is the code consumed and the leader asked for the change.
  */
 export async function invite(ports: InvitingPorts, request: InviteRequest): Promise<AddResult> {
-  const { random, clock, member, side } = ports
+  const { random, clock, member, side, attempt } = ports
   // This device may turn out to be the joiner, and a new membership needs a new key.
   const credential = newCredential(random)
   const { addresses, code, bring, queue, checkCollections, checkLeaving } = request
@@ -77,21 +73,26 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     const isBlocked = request.discoveredName !== null && paired.error.kind === 'unreachable'
     return fail(isBlocked ? firewallError(request.discoveredName) : toApiError(paired.error))
   }
-  const { joiner } = paired.value
+  const { joiner, abandon } = paired.value
+  if (attempt.isCanceled) {
+    abandon()
+    return fail(canceled)
+  }
+  attempt.onCancel(abandon)
   if (joiner.isHost) {
-    const choices = { bring, queue, checkCollections, checkLeaving }
+    const choices = { bring, queue, checkCollections, checkLeaving, attempt }
     return ports.joinByCode({ paired: paired.value, credential, ...choices })
   }
   const blocker = member.self.groupBlocker()
   if (blocker !== null) {
-    paired.value.abandon()
+    abandon()
     return fail(blocker)
   }
   const relation = relationTo(member, joiner)
   if (isRelink(relation)) return relink(ports, paired.value, relation)
   const stays = membershipBlocker(ports, joiner, relation)
   if (stays !== null) {
-    paired.value.abandon()
+    abandon()
     return failWith('not-now', stays)
   }
   const mismatch = checkCollections ? mismatchWarning(joiner, side) : null
@@ -100,7 +101,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
     return failWith('to-confirm', mismatch)
   }
   if (request.recover && needsRecovery(member, joiner, bring)) {
-    paired.value.abandon()
+    abandon()
     return ports.recoverAndInvite(request)
   }
   const error = invitationBlocker(ports, paired.value, bring)
@@ -111,18 +112,19 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const admit = error === null ? await chooseAdmission(ports, candidate, queue) : fail(error)
   if (!admit.ok) {
     if (error?.kind === 'newcomer-has-notes') paired.value.postpone(side)
-    else paired.value.abandon()
+    else abandon()
     const cause = member.outdatedMembers.isDeadlocked ? deadlocked : admit.error
     return fail(error ?? withValidCode(cause))
   }
+  if (attempt.isCanceled) return fail(canceled)
   const kept = await member.memberAddresses.keep(joiner.id, paired.value.address)
   if (!kept.ok) {
-    paired.value.abandon()
+    abandon()
     return fail(withValidCode(kept.error))
   }
   const confirmed = await paired.value.confirm({ id: member.selfId, ...side, bring })
   if (!confirmed.ok) return fail(toApiError(confirmed.error))
-  const { abandon } = paired.value
+  if (attempt.isCanceled) return fail(canceled)
   const reached = { ...joiner, addresses: withProven(paired.value.address, joiner.addresses) }
   const added = await admit.value(
     ports,
@@ -139,7 +141,8 @@ async function relink(
   paired: PairedJoiner,
   relation: Relink,
 ): Promise<AddResult> {
-  const { member, side } = ports
+  const { member, side, attempt } = ports
+  attempt.finalize(null)
   const claim = claimOf(member)
   const from = claim === null ? undefined : { member: claim, addresses: ports.addresses }
   const agreed = await paired.linked({ id: member.selfId, name: side.name, bring: false }, from)
@@ -160,7 +163,9 @@ function membershipBlocker(
   relation: Relation,
 ): Message | null {
   const reason = joinerMustLeaveFirst(joiner, invitedAncestors(ports))
-  return reason !== null && relation.kind === 'duplicate' ? alreadyMemberMessage(joiner.name) : reason
+  return reason !== null && relation.kind === 'duplicate'
+    ? alreadyMemberMessage(joiner.name)
+    : reason
 }
 
 function firewallError(name: string): ApiError {

@@ -14,7 +14,7 @@ export function noResponseMessage(host: string): Message {
 export function queuedMessage(host: string): Message {
   return message(
     'joining.queued',
-    '{host} will add this device when enough of your devices are online together. Joining then finishes as soon as this device meets one of them. You can keep writing. A device that is only switched off needs no recovery. Only if one is lost for good, choose “Recover with this copy” on {host}.',
+    '{host} will add this device when enough of your devices are online together. Joining then finishes as soon as this device meets one of them. You can keep writing. A device that is only switched off needs no recovery. Only if one is gone for good, choose “This device is lost” on its card on {host}.',
     { host },
   )
 }

@@ -8,17 +8,32 @@ import { nameList } from '../../core/cluster/status-sentence.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
 import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import { commandVersion } from '../../logic/replicated/command-codec.ts'
-import type { Invitation, JoinerInfo } from '../../network/identity/pairing.ts'
+import type { Credential } from '../../network/identity/credential.ts'
+import type { Invitation, JoinerInfo, PairedJoiner } from '../../network/identity/pairing.ts'
+import type { Attempt } from './attempt.ts'
 import type { NewGroup } from './bringing/groups.ts'
 import type { CodePorts } from './code-ports.ts'
 import { collectionsText, describeJoin, mismatchWarning } from './collection-names.ts'
-import type { JoinByCode } from './inviting.ts'
 import { hasLocalNotes } from './join-messages.ts'
 import type { PairingMember } from './pairing-member.ts'
 import { claimOf } from './relinking.ts'
 
 export interface JoinerInfoPorts extends Pick<CodePorts, 'side' | 'listener' | 'member'> {
   hasNotes(): boolean
+}
+
+/** What this device needs to join the group of the member whose code was typed here. */
+export interface JoinByCode {
+  readonly paired: PairedJoiner
+  /** The key used for pairing. It becomes this device's key as a member. */
+  readonly credential: Credential
+  /** The user has agreed to bring this device's notes into the group. */
+  readonly bring: boolean
+  /** This device may be made to wait for a majority. */
+  readonly queue: boolean
+  readonly checkCollections: boolean
+  readonly checkLeaving: boolean
+  readonly attempt: Attempt
 }
 
 /** The id and the key that this device would have as a member. */

@@ -23,15 +23,15 @@ import {
   windowMs,
 } from '../../network/identity/pairing.ts'
 import { PairingWindow } from '../../network/identity/pairing-window.ts'
-import type { AddResult } from './admission.ts'
+import { type Added, type AddResult, canceled } from './attempt.ts'
 import { type CodePorts, pairingState } from './code-ports.ts'
 import { collectionsText, type Sides } from './collection-names.ts'
 import { follows, mustLeaveFirst } from './following.ts'
-import type { JoinByCode } from './inviting.ts'
 import * as messages from './join-messages.ts'
 import {
   describeJoiner,
   isMemberOf,
+  type JoinByCode,
   type JoinerInfoPorts,
   otherNames,
   questionBeforeJoining,
@@ -67,6 +67,11 @@ export interface JoinerPorts extends CodePorts, JoinerInfoPorts, JoinerStatePort
   readonly queue: Pick<AdditionQueue, 'enqueue' | 'awaitedHost'>
   /** The join that continues in the background, if any. */
   activeJoin(): ActiveJoin | null
+}
+
+/** Null for a queued addition, which is stored in a moment and can then be canceled by its id. */
+function addedBy({ id, queueToken }: JoinRequest['invitation']): Added | null {
+  return queueToken === undefined ? { deviceId: id } : null
 }
 
 /** Shows a pairing code. Any device that knows the code may add this device to its group. */
@@ -142,7 +147,7 @@ export class Joiner {
 
   /** Reverse pairing: the user typed a member's code on this device, which now asks to join. */
   async joinByCode(entry: JoinByCode): Promise<AddResult> {
-    const { paired, credential, bring, queue } = entry
+    const { paired, credential, bring, queue, attempt } = entry
     // The protocol calls the device that shows the code `joiner`. Here that is the host.
     const { id: hostId, name: host } = paired.joiner
     const member = this.#ports.member()
@@ -170,7 +175,14 @@ export class Joiner {
     this.#sides = sides
     const waiting = message('joining.waiting', 'Waiting for you to confirm on {host}.', { host })
     this.#setState(pairingState('joining', waiting))
+    attempt.onCancel(() => {
+      // A host that has agreed meanwhile reads this as the reply to its invitation, and removes this device again.
+      paired.joined(canceled.message)
+      this.#setState(pairingState('closed'))
+    })
     const response = await paired.requestJoin({ joiner: info, bring })
+    const invited = response.ok && response.value.kind === 'invitation' ? response.value : null
+    if (!attempt.finalize(invited && addedBy(invited.invitation))) return fail(canceled)
     if (!response.ok) {
       this.#setState(pairingState('failed', causeOf(response.error)))
       return fail(toApiError(response.error))

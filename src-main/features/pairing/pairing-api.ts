@@ -12,7 +12,7 @@ import { cleanName } from '../../network/identity/name.ts'
 import type { Side } from '../../network/identity/pairing.ts'
 import type { Announcement } from '../../network/mdns/discovery.ts'
 import type { ChannelOf } from '../../network/transport/channel.ts'
-import type { AddResult } from './admission.ts'
+import { type AddResult, Attempt, WindowAttempts } from './attempt.ts'
 import type { NewGroup } from './bringing/groups.ts'
 import type { CodePorts } from './code-ports.ts'
 import { Hosting } from './hosting.ts'
@@ -80,6 +80,7 @@ const beingAdded: ApiError = userError(
 /** Passes each call to the joining or the adding side, and chooses the key for the peer port. */
 export class PairingApi {
   readonly queue: AdditionQueue
+  readonly attempts = new WindowAttempts()
   readonly #ports: PairingPorts
   readonly #joiner: Joiner
   readonly #hosting: Hosting
@@ -125,7 +126,7 @@ export class PairingApi {
     })
     this.#hosting = new Hosting({
       ...shared,
-      invitingPorts: () => this.#invitingPorts(member()),
+      invitingPorts: () => this.#invitingPorts(member(), new Attempt()),
       runAddition: (work) => this.#runAddition(work),
     })
     this.#listening = new Listening({
@@ -264,18 +265,16 @@ export class PairingApi {
 
   /**
    * Pairs with the device at `ref` (from `nearby`) or at an address. Resolves when its addition is committed. If that device shows
-   * its code as a member (see `host`), this one joins it instead.
+   * its code as a member (see `host`), this one joins it instead. `signal` cancels it [E48].
    */
-  async add({
-    ref,
-    address,
-    code,
-    bring,
-    recover = false,
-    queue = false,
-    checkCollections = false,
-    checkLeaving = false,
-  }: AddDevice): Promise<AddResult> {
+  add(request: AddDevice, signal?: AbortSignal): Promise<AddResult> {
+    const attempt = new Attempt(signal)
+    return attempt.race(this.#add(request, attempt))
+  }
+
+  async #add(request: AddDevice, attempt: Attempt): Promise<AddResult> {
+    const { ref, address, code, bring, recover = false, queue = false } = request
+    const { checkCollections = false, checkLeaving = false } = request
     const { discovery } = this.#ports
     if (discovery.isDiscovering) await discovery.search()
     const member = await this.#ports.memberships.settled()
@@ -289,7 +288,7 @@ export class PairingApi {
     return this.#runAddition(async () => {
       await this.#listening.replaceTakenPort()
       const discoveredName = discovery.nameAt(addresses)
-      return invite(this.#invitingPorts(member), {
+      return invite(this.#invitingPorts(member, attempt), {
         addresses,
         code,
         bring,
@@ -335,11 +334,12 @@ export class PairingApi {
     return { name: name(), version, ...(collection !== '' && { collection }) }
   }
 
-  #invitingPorts(member: Member): InvitingPorts {
+  #invitingPorts(member: Member, attempt: Attempt): InvitingPorts {
     const { listener, memberships } = this.#ports
     return {
       ...this.#ports,
       member,
+      attempt,
       queue: this.queue,
       stalls: this.#stalls,
       side: this.#side(),
@@ -352,7 +352,10 @@ export class PairingApi {
       recoverAndInvite: async (request) => {
         const recovered = await this.#ports.recover()
         if (!recovered.ok) return failWith('not-now', recovered.error)
-        return invite(this.#invitingPorts(memberships.current), { ...request, recover: false })
+        return invite(this.#invitingPorts(memberships.current, attempt), {
+          ...request,
+          recover: false,
+        })
       },
     }
   }

@@ -22,10 +22,16 @@ function disallow(name: string, reason: Message): DestructiveAction {
   return { ...consequences(false, [reason]), confirm: name }
 }
 
-/** Whether "Recover with this copy" is allowed, and its consequences. */
+const nothingMissing = message(
+  'recover.none-known',
+  'Nothing is known to be missing on this device.',
+)
+
+/** Whether "Recover with this copy" is allowed, and its consequences. `missing`: what this device is known to lack. */
 export function describeRecovery(
   { members, leaderId, pending, removed }: GroupView,
   name: string,
+  missing: readonly Text[],
 ): DestructiveAction {
   const others = members.filter(({ isSelf }) => !isSelf)
   if (removed !== null) {
@@ -59,6 +65,7 @@ export function describeRecovery(
   )
   const lines = [
     updateAdvice(members),
+    ...(missing.length > 0 ? missing : [nothingMissing]),
     message(
       'recover.new-group',
       'This device starts a new group with all its notes, without {names}.',

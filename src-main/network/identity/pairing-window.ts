@@ -222,6 +222,7 @@ export class PairingWindow {
     await admit({
       joiner,
       bring,
+      closed: session.closed,
       complete: (invitation) => sendInvitation(session, invitation),
       linked: (host) => session.send({ kind: 'linked', host }),
       reject: (message) => this.#reject(session, 'not-allowed', message),

@@ -284,6 +284,8 @@ type JoinResult =
 
 /** A join request with the member's possible responses. */
 export interface PendingJoin extends JoinRequest {
+  /** Resolves when the connection has ended. */
+  readonly closed: Promise<void>
   complete: PairedJoiner['complete']
   linked(host: Host): void
   reject(message: string): void

@@ -1,5 +1,5 @@
 import { CircleCheck } from 'lucide-react'
-import { type SubmitEvent, useState } from 'react'
+import { type SubmitEvent, useRef, useState } from 'react'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail } from '../../../src-shared/basics/outcome.ts'
 import {
@@ -13,7 +13,7 @@ import {
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CollectionsText } from '../../../src-shared/ipc/devices.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
-import { errorMessage, useBridge } from '../../bridge/bridge.ts'
+import { errorMessage, errorMessageOf, unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
@@ -24,6 +24,7 @@ import { isDeadlocked } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
 import { PairingStall } from './pairing-code.tsx'
 import { SyncProgress } from './parts.tsx'
+import { TooLate } from './too-late.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
 export type Purpose = 'add' | 'join'
@@ -46,6 +47,7 @@ type Step =
   | { readonly kind: 'added'; readonly added: Added }
   | { readonly kind: 'queued'; readonly added: Added }
   | { readonly kind: 'reconnected' }
+  | { readonly kind: 'too-late'; readonly id: DeviceId }
 
 interface Choices {
   readonly bring: boolean
@@ -69,6 +71,19 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
   // A device that comes back always brings what only it has.
   const isJoining = purpose === 'join'
+  const isCanceled = useRef(false)
+  // The dialog stays until `add` has its answer, which says whether it was in time.
+  const cancel = (): void => {
+    if (step.kind !== 'connecting') return onClose()
+    isCanceled.current = true
+    void call('devices/cancel-add', null).catch(unlessLost)
+  }
+  const undo = async ({ id, queued }: Added & { readonly queued?: true }): Promise<void> => {
+    const isUndone =
+      queued && (await errorMessageOf(call('pairing/cancel-queued', { id }))) === null
+    if (isUndone) onClose()
+    else setStep({ kind: 'too-late', id })
+  }
   const add = async (choices: Choices): Promise<void> => {
     setStep({ kind: 'connecting' })
     const added = await call('devices/add', {
@@ -79,6 +94,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
       ...choices,
     }).catch((error: unknown) => fail<CallError>({ kind: 'failed', message: errorMessage(error) }))
     if (added.ok && added.value.reconnected) return setStep({ kind: 'reconnected' })
+    if (isCanceled.current) return added.ok ? undo(added.value) : onClose()
     if (added.ok)
       return setStep({ kind: added.value.queued ? 'queued' : 'added', added: added.value })
     if (added.error.kind === 'newcomer-has-notes')
@@ -96,6 +112,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   if (step.kind === 'added') return <CatchingUp added={step.added} onClose={onClose} />
   if (step.kind === 'queued') return <Queued added={step.added} onClose={onClose} />
   if (step.kind === 'reconnected') return <Reconnected onClose={onClose} />
+  if (step.kind === 'too-late') return <TooLate id={step.id} onClose={onClose} />
   if (step.kind === 'mismatch') {
     return (
       <Dialog key="mismatch" title={t('These are different collections')} onClose={onClose}>
@@ -158,7 +175,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
   return (
     <Dialog
       title={purpose === 'add' ? t('Add {name}', { name }) : t('Join {name}', { name })}
-      onClose={onClose}
+      onClose={cancel}
     >
       <form onSubmit={submit}>
         <div className="dialog-body">
@@ -174,7 +191,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
           {isConnecting ? <PairingStall /> : null}
         </div>
         <DialogActions>
-          <Button onClick={onClose}>{t('Cancel')}</Button>
+          <Button onClick={cancel}>{t('Cancel')}</Button>
           <Button
             type="submit"
             variant="main"

@@ -1,6 +1,6 @@
 /** What removing, recovering or erasing would do, as the device explains it. */
 
-import { translateText } from '../../../src-shared/i18n/fields.ts'
+import { type Text, translateText } from '../../../src-shared/i18n/fields.ts'
 import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Consequences } from '../../../src-shared/ipc/devices.ts'
@@ -15,15 +15,32 @@ export function consequencesOf({ data, error }: Response<Consequences>): Explain
   return data && { ...data, lines: (data.linesI18n ?? data.lines).map(translateText) }
 }
 
-export function ConsequenceList({ of }: { readonly of: Consequences | null }) {
+interface ConsequenceListProps {
+  readonly of: Consequences | null
+  readonly firstLines?: readonly Text[] | undefined
+}
+
+export function ConsequenceList({ of, firstLines = [] }: ConsequenceListProps) {
   if (of === null) return <p>{t('Checking…')}</p>
+  return <LineList lines={[...firstLines, ...(of.linesI18n ?? of.lines)]} />
+}
+
+/** Sentences of the device. A section of the manual is linked once, after the last that it explains. */
+export function LineList({ lines }: { readonly lines: readonly Text[] }) {
+  if (lines.length === 0) return null
+  const sections = lines.map((line) => remedyOf(line))
   return (
     <ul className="consequences">
-      {of.lines.map((line, at) => (
-        <li key={line}>
-          {line} <ManualLink section={remedyOf(of.linesI18n?.[at])} />
-        </li>
-      ))}
+      {lines.map((line, at) => {
+        const section = sections[at] ?? null
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two devices of one name can have the same line.
+          <li key={at}>
+            {translateText(line)}{' '}
+            <ManualLink section={sections.lastIndexOf(section) === at ? section : null} />
+          </li>
+        )
+      })}
     </ul>
   )
 }

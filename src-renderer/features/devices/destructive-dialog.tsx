@@ -1,5 +1,6 @@
-import { type SubmitEvent, useId, useState } from 'react'
+import { type ReactNode, type SubmitEvent, useId, useState } from 'react'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
+import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
@@ -14,17 +15,20 @@ interface DestructiveDialogProps extends DialogProps {
   /** Its label while the action runs. */
   readonly busy: string
   readonly preview: 'devices/recovering' | 'devices/erasing'
-  /** Either outcome is a message for the user. */
-  readonly run: (confirm: string) => Promise<Outcome<string, string>>
+  /** Listed before the lines of `preview`. */
+  readonly firstLines?: readonly Text[]
+  /** Either outcome is for the user to read. */
+  readonly run: (confirm: string) => Promise<Outcome<ReactNode, string>>
+  readonly onBack?: (() => void) | undefined
 }
 
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
 export function DestructiveDialog(props: DestructiveDialogProps) {
-  const { title, confirmLabel, busy, preview, run, onClose } = props
+  const { title, confirmLabel, busy, preview, firstLines, run, onBack, onClose } = props
   const consequences = consequencesOf(useCall(preview, null))
   const [typed, setTyped] = useState('')
   const [isBusy, setBusy] = useState(false)
-  const [result, setResult] = useState<Outcome<string, string> | null>(null)
+  const [result, setResult] = useState<Outcome<ReactNode, string> | null>(null)
   const fieldId = useId()
   const name = consequences?.confirm ?? ''
   const isTyped = typed.normalize().trim() === name.normalize().trim()
@@ -42,13 +46,9 @@ export function DestructiveDialog(props: DestructiveDialogProps) {
   const hasField = consequences?.allowed === true && !isDone
   return (
     <Dialog title={isDone ? t('Done') : title} onClose={onClose}>
-      <form onSubmit={(event) => void submit(event)}>
+      <form className="long-form" onSubmit={(event) => void submit(event)}>
         <div className="dialog-body" role="status" aria-live="polite">
-          {isDone ? (
-            <p className="destructive-result">{result.value}</p>
-          ) : (
-            <ConsequenceList of={consequences} />
-          )}
+          {isDone ? result.value : <ConsequenceList of={consequences} firstLines={firstLines} />}
           {result?.ok === false ? <p className="problem">{result.error}</p> : null}
         </div>
         {hasField ? (
@@ -69,6 +69,9 @@ export function DestructiveDialog(props: DestructiveDialogProps) {
           </div>
         ) : null}
         <DialogActions>
+          {onBack === undefined || isBusy || isDone ? null : (
+            <Button onClick={onBack}>{t('Back')}</Button>
+          )}
           <Button {...(hasField ? {} : first)} onClick={onClose}>
             {isDone ? t('Done') : t('Cancel')}
           </Button>

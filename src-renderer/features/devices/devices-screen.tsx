@@ -35,12 +35,11 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
   const blocked = changesDisabledReason(status)
   const isOut =
     status?.device.role === 'removed' || status?.copy === 'older' || status?.copy === 'forked'
-  // A stranded device offers its code under Advanced, because joining takes it out of its group.
-  const isStranded = members.length > 1 && status?.cluster.leaderId === null
   const isNew = members.length === 1 && status?.notes.total === 0
   // The order stays while the screen is open, so that the progress and the result appear where the code was.
   const [leadsWithJoin, setLeadsWithJoin] = useState<boolean | null>(null)
   if (leadsWithJoin === null && status !== null) setLeadsWithJoin(isNew)
+  // A member offers its code under Advanced, because joining takes it out of its group.
   const join = <JoinerCode reason={members.length > 1 ? null : isNew ? 'new' : 'alone'} />
   return (
     <>
@@ -59,7 +58,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
             <RemovedPart status={status} />
           ) : (
             <>
-              {leadsWithJoin && (!isStranded || isJoining(status)) ? join : null}
+              {leadsWithJoin ? join : null}
               {leadsWithJoin && members.length === 1 ? null : (
                 <p className="devices-lead">
                   {status === null ? t('Checking your devices…') : introText(members)}
@@ -91,7 +90,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                 />
               ) : null}
               <AddDevice blocked={addingDisabledReason(status)} isNew={isNew} />
-              {leadsWithJoin || isStranded ? null : join}
+              {leadsWithJoin ? null : join}
               <PhonesPart />
               <RemovedDevices status={status} />
               <Checkup />

@@ -4,6 +4,7 @@ import { fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import { formatJoinProgress } from '../../../src-shared/ipc/join-progress.ts'
+import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
@@ -14,7 +15,7 @@ import { CollectionsLine } from './other-collection.tsx'
 import { PairingCode, PairingEnded, PairingStall } from './pairing-code.tsx'
 import { Problem, SyncProgress } from './parts.tsx'
 
-/** Why this device may join another group. In all other cases it must leave its group first. */
+/** Why this device would show a code. Null on a member, for the place that shows only the progress and the result. */
 export type JoinReason = keyof typeof invitations
 
 const invitations = {
@@ -36,7 +37,7 @@ const invitations = {
       'Show a code here and enter it on one of your devices, under Devices. Your unsynced edits are kept.',
     ),
   },
-  stranded: {
+  member: {
     title: t('Connect with a code'),
     label: t(
       'If you added or replaced a device while this one was away, or recovered on another device, show a code here and enter it there. This device keeps its notes.',
@@ -68,9 +69,9 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
       </section>
     )
   }
-  const isOpen = pairing?.state === 'waiting' || pairing?.state === 'joining'
-  // A member must leave its group before it can join another.
-  if (reason === null && !isOpen) return null
+  const isJoining = pairing?.state === 'joining'
+  const isOpen = pairing?.state === 'waiting' || isJoining
+  if (reason === (isJoining ? 'member' : null)) return null
   // `QueuedAdditions` says what this device waits for.
   if (pairing?.state === 'queued') return <CollectionsLine of={pairing} />
   const { title, label } = invitations[reason ?? 'alone']
@@ -102,11 +103,14 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
 
 /** Progress of receiving the group's notes. The numbers change constantly, so they are not announced to screen readers. */
 function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
+  const { call } = useBridge()
+  const box = useScrollIntoView<HTMLDivElement>(true)
   const { progress } = pairing
+  const awaitsHost = pairing.detailI18n?.code === 'joining.waiting'
   const message =
     progress === null ? t('Looking for your other devices…') : formatJoinProgress(progress)
   return (
-    <div className="pairing-code is-joining">
+    <div className="pairing-code is-joining" ref={box}>
       <p className="pairing-code-status" role="status">
         <Explained text={readField(pairing, 'detail') ?? t('Code accepted. Syncing your notes…')} />
       </p>
@@ -118,6 +122,11 @@ function JoinProgress({ pairing }: { readonly pairing: PairingState }) {
       />
       <p className="pairing-code-meta">{message}</p>
       <PairingStall />
+      {awaitsHost ? (
+        <Button onClick={() => void call('devices/cancel-add', null).catch(unlessLost)}>
+          {t('Cancel')}
+        </Button>
+      ) : null}
     </div>
   )
 }

@@ -11,6 +11,7 @@ import { Dot } from '../../ui/dot.tsx'
 import { useNow } from '../../ui/time.ts'
 import { cardState, isOffline, isShownAsNonVoting, learnerExplanation } from './card-state.ts'
 import { changesDisabledReason } from './devices-store.ts'
+import { useReportLost } from './lost/use-report-lost.tsx'
 import { MemberAddress } from './member-address.tsx'
 import { InlineForm, Problem, SyncProgress, UpdateAdvice } from './parts.tsx'
 import { RemoveDialog } from './remove-dialog.tsx'
@@ -21,6 +22,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
   const status = useStatus()
   const notes = status?.notes.total ?? 0
   const now = useNow()
+  const reportLost = useReportLost(member)
   const [state, setState] = useState<'idle' | 'renaming' | 'removing'>('idle')
   const [problem, setProblem] = useState<string | null>(null)
   const blocked = changesDisabledReason(status)
@@ -29,6 +31,10 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
   const isAlone = status?.members.every(({ isSelf, removed }) => isSelf || removed)
   const promote = async (call: 'devices/lead' | 'devices/vote'): Promise<void> =>
     setProblem(await errorMessageOf(bridge.call(call, { id: member.id })))
+  const unmark = async (): Promise<void> => {
+    const answers = { [member.id]: 'meets' as const }
+    setProblem(await errorMessageOf(bridge.call('devices/mark-lost', { answers })))
+  }
   const rename = async (name: string): Promise<void> => {
     setState('idle')
     if (name === '' || name === member.name) return
@@ -66,6 +72,14 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
           </p>
         )}
         <p className="member-card-state">{cardState(member, status, now)}</p>
+        {member.isLost ? (
+          <p className="member-card-state">
+            {t('Marked as lost. It is removed as soon as enough devices are online.')}{' '}
+            <button type="button" className="member-card-details" onClick={() => void unmark()}>
+              {t('Don’t remove')}
+            </button>
+          </p>
+        ) : null}
         {member.needsUpdate ? <UpdateAdvice name={member.name} /> : null}
         {member.isUnmet && !member.needsUpdate ? (
           <p className="member-card-state">
@@ -78,9 +92,20 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
           <p className="member-card-state">{t('Version {version}', { version: member.version })}</p>
         )}
         {member.isSelf ? null : <MemberAddress member={member} />}
-        <button type="button" className="member-card-details" onClick={() => run('status.details')}>
-          {t('Sync details…')}
-        </button>
+        <div className="member-card-links">
+          <button
+            type="button"
+            className="member-card-details"
+            onClick={() => run('status.details')}
+          >
+            {t('Sync details…')}
+          </button>
+          {member.isSelf ? null : (
+            <button type="button" className="member-card-details" onClick={reportLost}>
+              {t('This device is lost…')}
+            </button>
+          )}
+        </div>
         {isBehind && member.holds !== null ? (
           <SyncProgress
             label={t('{name} is catching up', { name: member.name })}

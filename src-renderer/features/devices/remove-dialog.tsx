@@ -7,8 +7,8 @@ import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
-import { RecoverDialog } from './advanced.tsx'
 import { ConsequenceList, consequencesOf, notAllowedReason } from './consequences.tsx'
+import { useReportLost } from './lost/use-report-lost.tsx'
 
 interface RemoveDialogProps extends DialogProps {
   readonly member: MemberStatus
@@ -23,12 +23,16 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
   const [problem, setProblem] = useState<string | null>(null)
   const [isBusy, setBusy] = useState(false)
   const [successor, setSuccessor] = useState<DeviceId | null>(null)
-  const [isRecovering, setRecovering] = useState(false)
+  const reportLost = useReportLost(member)
   const status = useStatus()
   const learners =
     status?.members.filter(({ role, removed }) => role === 'learner' && !removed) ?? []
-  // Without a leader no removal can commit (one of two devices is lost, for example), so offer recovery.
-  const leadsToRecover = !member.isSelf && status?.cluster.leaderId === null
+  // Without a leader no removal can commit (one of two devices is lost, for example), so offer the way for that.
+  const mayBeLost = !member.isSelf && status?.cluster.leaderId === null
+  const onLost = (): void => {
+    onClose()
+    reportLost()
+  }
   const remove = async (): Promise<void> => {
     setBusy(true)
     const error = await errorMessageOf(bridge.call('devices/remove', { id, successor }))
@@ -36,7 +40,6 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
     if (error === null) onClose()
     else setProblem(error)
   }
-  if (isRecovering) return <RecoverDialog onClose={onClose} />
   const confirmLabel = member.isSelf ? t('Leave group') : t('Remove device')
   const busy = member.isSelf ? t('Leaving…') : t('Removing…')
   return (
@@ -68,9 +71,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
         <Button {...first} onClick={onClose}>
           {t('Cancel')}
         </Button>
-        {leadsToRecover ? (
-          <Button onClick={() => setRecovering(true)}>{t('Recover with this copy…')}</Button>
-        ) : null}
+        {mayBeLost ? <Button onClick={onLost}>{t('This device is lost…')}</Button> : null}
         <Button
           variant="danger"
           blocked={

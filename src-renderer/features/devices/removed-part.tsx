@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -62,9 +62,9 @@ export function RemovedPart({ status }: { readonly status: Status }) {
 function ErasePart() {
   const { call } = useBridge()
   const [isErasing, setErasing] = useState(false)
-  const erase = async (confirm: string): Promise<Outcome<string, string>> => {
+  const erase = async (confirm: string): Promise<Outcome<ReactNode, string>> => {
     const erased = await attempt(call('devices/erase', { confirm }))
-    return erased.ok ? ok(t('All notes were deleted from this device.')) : erased
+    return erased.ok ? ok(<p>{t('All notes were deleted from this device.')}</p>) : erased
   }
   return (
     <>

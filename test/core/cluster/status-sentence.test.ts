@@ -88,17 +88,17 @@ test('an offline learner is not listed as awaited', () => {
     'Attic, Desktop and NAS are offline. Your edits are saved here. Edits become safe when 2 of them are back.',
   )
   const old = copy('Old', { ...unknown, isFenced: true })
-  expect(leaderless(...three, old)).not.toContain('Recover')
+  expect(leaderless(...three, old)).not.toMatch(/Recover|is lost/)
   const restored = other('Desktop', { ...unknown, isFenced: true })
   expect(leaderless(self, restored, other('NAS', unknown))).toBe(
     `Desktop reconnected with an older copy of the notes and can no longer sync. NAS is offline. ${savedHere} when it is back.`,
   )
 })
 
-test('Recover is offered once a majority has been away for the limit, and not an hour before', () => {
+test('"This device is lost" is offered once a majority has been away for the limit, and not an hour before', () => {
   const offers = (...hours: number[]) => {
     const others = hours.map((awayHours, at) => other(`D${at}`, { ...unknown, awayHours }))
-    return sentence(group([self, ...others], { leaderId: null })).includes('Recover')
+    return sentence(group([self, ...others], { leaderId: null })).includes('This device is lost')
   }
   expect(offers(0)).toBe(false)
   expect(offers(recoverAfterHours - 1)).toBe(false)
@@ -106,7 +106,7 @@ test('Recover is offered once a majority has been away for the limit, and not an
   expect(offers(10 * recoverAfterHours, 0)).toBe(false)
   expect(offers(10 * recoverAfterHours, recoverAfterHours)).toBe(true)
   const offline = other('NAS', { ...away, awayHours: 10 * recoverAfterHours })
-  expect(sentence(group([self, other('Desktop'), offline]))).not.toContain('Recover')
+  expect(sentence(group([self, other('Desktop'), offline]))).not.toMatch(/Recover|is lost/)
 })
 
 test('Recover is offered at once when waiting cannot help', () => {
@@ -177,10 +177,10 @@ test('removing an online device is refused if the rest would have no majority', 
   ])
 })
 
-test('with two devices, removing the one out of reach points to Recover', () => {
+test('with two devices, removing the one out of reach points to "This device is lost"', () => {
   const { allowed, lines } = removal([self, other('Lost', away)], 'Lost', null)
   expect(allowed).toBe(false)
-  expect(lines.join()).toContain('Recover with this copy')
+  expect(lines.join()).toContain('This device is lost')
 })
 
 test('the last device cannot leave, an unknown one cannot be removed', () => {

@@ -50,10 +50,10 @@ test.each([
 
 test('the update comes before the advice to recover, in both dialogs that give it', () => {
   const view = group({ Laptop: {}, Desktop: old })
-  expect(describeRecovery(view, 'Laptop').lines[0]).toBe(update)
+  expect(describeRecovery(view, 'Laptop', []).lines[0]).toBe(update)
   const nothing = { heldNowhereElse: 0, filesNowhereElse: [] }
   expect(removalConsequences({ ...view, ...nothing, targetId: 'Desktop' })).toMatchObject({
     allowed: false,
-    lines: [update, expect.stringContaining('Recover with this copy')],
+    lines: [update, expect.stringContaining('This device is lost')],
   })
 })

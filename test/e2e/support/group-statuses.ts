@@ -68,6 +68,7 @@ export const threeMembers = [laptop, desktop, thinkpad]
 export const groups = {
   allHere: groupStatus(threeMembers),
   oneBehind: groupStatus([laptop, desktop, { ...thinkpad, ...offline, holds: 1_180 }]),
+  oneTooOld: groupStatus([laptop, desktop, { ...thinkpad, ...offline, needsUpdate: true }]),
   noMajority: groupStatus([laptop, { ...desktop, ...offline }, { ...thinkpad, ...offline }], {
     pending: 3,
   }),

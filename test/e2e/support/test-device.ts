@@ -144,10 +144,14 @@ export class TestDevice {
     await this.#household.close()
   }
 
+  /** The local API, as a script uses it. */
+  script(): ApiClient {
+    return new ApiClient({ api: this.#server.url, token: this.#token })
+  }
+
   /** The local API, as a new connection of an assistant uses it. */
   assistant(client: string): ApiClient {
-    const api = new ApiClient({ api: this.#server.url, token: this.#token })
-    return api.actingFor({ id: randomUUID(), client })
+    return this.script().actingFor({ id: randomUUID(), client })
   }
 
   /** Makes a call as a window would, without a socket. */

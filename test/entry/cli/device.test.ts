@@ -283,7 +283,7 @@ test('without a majority, add --queue lets the addition wait, and cancel ends it
   })
   const added = await run(laptop.dir, 'add', '--address', address, '--code', code, '--queue')
   const line =
-    'Home will be added when Laptop and Work are online together. A device that is only switched off needs no recovery. Only if one is lost for good, choose “Recover with this copy” under Devices, Advanced.'
+    'Home will be added when Laptop and Work are online together. A device that is only switched off needs no recovery. Only if one is gone for good, choose “This device is lost” on its card.'
   expect(added).toMatchObject({ code: exitCodes.done, output: [line] })
   expect((await waiting).text).toContain('Laptop will add this device')
   expect((await run(laptop.dir, 'status')).output).toContain(line)

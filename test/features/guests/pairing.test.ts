@@ -91,6 +91,15 @@ test.for([
   expect((await rig.phones.confirm(true)).phones).toEqual([])
 })
 
+test('a phone that is canceled while it is being stored gets no token, and is not listed', async () => {
+  const rig = await new Rig().start()
+  const asked = rig.ask(await rig.invite())
+  await settled()
+  await Promise.all([rig.phones.confirm(true), rig.phones.cancel()])
+  expect(errorOf(await asked).kind).toBe('declined')
+  expect(await rig.names()).toEqual([])
+})
+
 test('a phone that leaves while the user is asked is not added', async () => {
   const rig = await new Rig().start()
   const code = await rig.invite()

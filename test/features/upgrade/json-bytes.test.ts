@@ -24,6 +24,7 @@ import {
 import { settingsFile as backupsFile } from '../../../src-main/features/backup/settings.ts'
 import { settingsFile as mirrorFile } from '../../../src-main/features/mirror/settings.ts'
 import { storedInvitationFile } from '../../../src-main/features/pairing/invitation-file.ts'
+import { lostFile } from '../../../src-main/features/pairing/lost/lost-devices.ts'
 import { upgradeNoticeFile } from '../../../src-main/features/upgrade/upgrade-notice.ts'
 import {
   decodeJsonFile,
@@ -80,6 +81,7 @@ test.each(
   [
     [lastingAddressesFile, readFileSync(lasting, 'utf8').trim()],
     [chosenFile, '{"version":1,"chosen":{"2":4}}'],
+    [lostFile, '{"version":1,"lost":["2"]}'],
     [informedFile, '{"version":1,"informed":["2"]}'],
     [
       unconfirmedFile,

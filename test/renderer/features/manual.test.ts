@@ -87,7 +87,7 @@ describe('links from the window', () => {
 
   test('every message that names a remedy of the manual has its section', () => {
     const namesRemedy =
-      /Recover with this copy|[Ff]irewall (?:is|on|may)|[Uu]pdate Quire|with a new code|Devices, Advanced|[Ff]ree up|[Ee]xport (?:it )?again|to its group again/
+      /Recover with this copy|This device is lost|[Ff]irewall (?:is|on|may)|[Uu]pdate Quire|with a new code|Devices, Advanced|[Ff]ree up|[Ee]xport (?:it )?again|to its group again/
     /** These appear where no manual can open: after a failed start, and on a phone. */
     const elsewhere = /^(?:log\.advice-newer|start\.(?:newer|part-missing)|trouble\.phone-full)$/
     const naming = coded.filter(
@@ -128,7 +128,7 @@ describe('links from the window', () => {
   test('a remedy is found in any sentence of a text, and the cause’s own section comes first', () => {
     const offline = sentences(sent('status.offline'), sent('status.edits-saved'))
     expect(remedyOf(offline)).toBeNull()
-    expect(remedyOf(sentences(offline, sent('status.recover-offer')))).toBe('recover')
+    expect(remedyOf(sentences(offline, sent('status.recover-offer')))).toBe('lost')
     expect(remedyOf(sentences(sent('trouble.rejoin-advice'), sent('trouble.clone')))).toBe('copied')
     expect([remedyOf('status.firewall'), remedyOf(undefined)]).toEqual([null, null])
   })

@@ -1,6 +1,6 @@
 /** One story of a device with notes of its own that is added to a group, while its disk fills. */
 import type { Device } from '../../../src-main/app/device/open-device.ts'
-import type { AddResult } from '../../../src-main/features/pairing/admission.ts'
+import type { AddResult } from '../../../src-main/features/pairing/attempt.ts'
 import type { Machine } from '../joining/machine.ts'
 import { statusOf } from '../joining/rejoin.ts'
 import { JoiningWorld } from '../joining/world.ts'

@@ -125,14 +125,14 @@ export class Upkeep {
       this.#world.fail('a code works when used as told', `${message} ${describe([host, joiner])}`)
   }
 
-  /** Without a majority, the dialog for leaving points to Recover. */
+  /** Without a majority, the dialog for leaving points to "This device is lost". */
   async #leave(computer: Computer): Promise<void> {
     const world = this.#world
     const dialog = await this.#removalDialog(computer, computer.id)
     if (dialog?.allowed) {
       world.log(`${computer.name} leaves its group`)
       await world.call(computer, (device) => membersOn(device).remove(device.id))
-    } else if (dialog?.lines.join().includes('Recover')) await this.#recover(computer)
+    } else if (dialog?.lines.join().includes('is lost')) await this.#recover(computer)
   }
 
   /** A member here lists the computer that waits. If it does not finish today, it may after the next majority. */
@@ -192,7 +192,7 @@ export class Upkeep {
     const texts = [textsOn(computer)]
     for (const { id } of computer.members)
       texts.push(...((await this.#removalDialog(computer, id))?.lines ?? []))
-    return /recover/i.test(texts.join())
+    return /recover|is lost/i.test(texts.join())
   }
 
   async #recover(computer: Computer): Promise<void> {

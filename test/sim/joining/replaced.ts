@@ -1,5 +1,5 @@
 /** The household of `traveling.ts`, whose laptop is replaced at work. The desktop at home has never heard of the new one. */
-import type { AddResult } from '../../../src-main/features/pairing/admission.ts'
+import type { AddResult } from '../../../src-main/features/pairing/attempt.ts'
 import { membersOn } from '../../app/support/operations.ts'
 import type { Machine } from './machine.ts'
 import { statusOf } from './rejoin.ts'

@@ -135,8 +135,8 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'two devices add each other at once',
     file: 'src-main/features/pairing/joiner.ts',
-    from: 'if (!isAdding()) return this.#pairingBlocker()',
-    to: "if (name() !== '') return this.#pairingBlocker()",
+    from: 'if (!isAdding()) return this.#busyBlocker()',
+    to: "if (name() !== '') return this.#busyBlocker()",
     also: [
       {
         file: 'src-main/features/pairing/pairing-api.ts',

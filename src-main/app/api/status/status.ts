@@ -18,6 +18,7 @@ import { removalConsequences } from '../../../core/cluster/removal.ts'
 import { type GroupView, sentence } from '../../../core/cluster/status-sentence.ts'
 import { votingOf } from '../../../core/cluster/voting.ts'
 import type { Parent } from '../../../core/data-dir/parent-file.ts'
+import { type Missing, missingLines } from '../../../features/pairing/lost/missing.ts'
 import { type UpgradeNotice, upgradeMessage } from '../../../features/upgrade/upgrade-notice.ts'
 import {
   currentMembers,
@@ -45,6 +46,8 @@ export interface StatusInput {
   readonly isJoining?: boolean
   /** Whether the key is that of a queued addition, whose device dials before it is a member. */
   isQueuedKey?(pin: string): boolean
+  /** Whether the user has marked the member as lost. */
+  isLost?(id: DeviceId): boolean
   /** Whether the member is running but unreachable. */
   isUnreachable(id: DeviceId): boolean
 }
@@ -55,6 +58,8 @@ export interface Reports {
   groupView(isUnreachable: StatusInput['isUnreachable']): GroupView
   /** The consequences of removing this member. */
   removal(id: DeviceId): Consequences
+  /** What other devices are known to have, and this one lacks. */
+  missing(): readonly Text[]
 }
 
 export function createReports(member: StatusParts): Reports {
@@ -71,6 +76,20 @@ export function createReports(member: StatusParts): Reports {
         pending: id === member.selfId ? pending() - countCarried(member) : 0,
         filesNowhereElse: member.attachments.whereabouts.onlyOn(id),
       }),
+    missing: () => missingLines(missingOf(member)),
+  }
+}
+
+function missingOf(member: StatusParts): Missing {
+  const { roster, replication, memberReports, files, attachments } = member
+  const others = roster.members().filter(({ isSelf }) => !isSelf)
+  return {
+    files: attachments.whereabouts.missingHere(),
+    others: others.map(({ id, name }) => ({
+      name,
+      ahead: Math.max(0, (replication.heldIndex(id) ?? 0) - files.storage.lastIndex()),
+      waiting: memberReports.of(id)?.waiting ?? 0,
+    })),
   }
 }
 
@@ -279,6 +298,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       ...(member.unmet.has(id) ? { isUnmet: true } : {}),
       ...(removedAt === null && roster.needsUpdate(id) ? { needsUpdate: true } : {}),
       ...(isCopied ? { isCopied } : {}),
+      ...(removedAt === null && input.isLost?.(id) ? { isLost: true } : {}),
       ...(lacksRoom === null ? {} : { lacksRoom }),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: member.confirmed.lastSeen(id),

@@ -26,6 +26,7 @@ const newName = oneDevice.extend({ name: deviceNameSchema })
 const removal = oneDevice.extend({ successor: deviceId.nullable() })
 /** Must be the device's name. The handler checks that, so that its error can state the expected text. */
 const confirmation = z.strictObject({ confirm: string.max(confirmLengthMax) })
+const loss = z.strictObject({ answers: z.record(deviceId, z.enum(['lost', 'meets', 'apart'])) })
 const voters = z.strictObject({ most: voterLimit })
 
 export const deviceParams = {
@@ -101,6 +102,10 @@ export const deviceOperations = [
     present: (notes) => ({ notes }),
   }),
 
+  call('devices/loss-plan', loss, ({ answers }, { group }) => group.lossPlan(answers)),
+  write('devices/mark-lost', loss, ({ answers }, { group, lost }) =>
+    group.change(() => lost.mark(answers)),
+  ),
   call('devices/recovering', nothing, (_, { group }) => group.recovering()).route(
     'GET /v1/recover',
     'Read the consequences of recovering',

@@ -78,12 +78,16 @@ export const pairingOperations = [
       return pairing.respond(welcome)
     },
   }),
-  fallible('devices/add', addition, async (request, { pairing }) => {
-    const added = await pairing.add({ ref: null, ...request })
+  fallible('devices/add', addition, async (request, { pairing }, { window }) => {
+    const added = await pairing.add({ ref: null, ...request }, pairing.attempts.signalOf(window))
     if (!added.ok) return added
     const { deviceId, ...rest } = added.value
     return ok({ id: deviceId, ...rest })
   }),
+  // `devices/add` then responds at once: with an error, or with the device if it is too late.
+  call('devices/cancel-add', nothing, (_, { pairing }, { window }) =>
+    pairing.attempts.cancel(window),
+  ),
   route('POST /v1/devices', 'Add the device that shows a code', {
     // Not strict: a script may pass on the joiner's whole response to POST /v1/pairing.
     body: z
@@ -106,16 +110,19 @@ export const pairingOperations = [
     })),
     isCreated: true,
     isPending: ({ queued }) => queued === true,
-    run: async (request, { pairing }) => {
+    run: async (request, { pairing }, { http }) => {
       const { ref = null, address = null, notes, mergeCollections, leaveGroup, ...rest } = request
-      const added = await pairing.add({
-        ...rest,
-        ref,
-        address,
-        bring: notes === 'bring',
-        checkCollections: !mergeCollections,
-        checkLeaving: !leaveGroup,
-      })
+      const added = await pairing.add(
+        {
+          ...rest,
+          ref,
+          address,
+          bring: notes === 'bring',
+          checkCollections: !mergeCollections,
+          checkLeaving: !leaveGroup,
+        },
+        http.req.raw.signal,
+      )
       if (added.ok || added.error.kind !== 'to-confirm') return added
       const field = 'leaving' in added.error ? 'leaveGroup' : 'mergeCollections'
       throw unconfirmed(added.error.message, field)

@@ -33,6 +33,7 @@ interface Ports {
   readonly clock: Clock
   readonly random: Random
   admit(name: string): Promise<Outcome<Pairing, Text>>
+  revoke(id: Pairing['id']): Promise<unknown>
   changed(): void
 }
 
@@ -119,8 +120,13 @@ export class Invitation {
     this.#stopTimer()
     this.#stage = admitting
     const admitted = await this.#ports.admit(name)
+    // The user has canceled meanwhile.
+    if (this.#stage !== admitting) {
+      applicant.answer(fail('declined'))
+      if (admitted.ok) await this.#ports.revoke(admitted.value.id)
+      return this.#ports.changed()
+    }
     applicant.answer(admitted.ok ? ok(admitted.value) : fail('failed'))
-    if (this.#stage !== admitting) return this.#ports.changed()
     const detail = admitted.ok
       ? message('phones.paired', '{name} was added.', { name })
       : admitted.error

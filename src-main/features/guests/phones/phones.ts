@@ -61,7 +61,11 @@ export class Phones {
 
   constructor(ports: PhonesPorts) {
     this.#ports = ports
-    this.#invitation = new Invitation({ ...ports, admit: (name) => this.#admit(name) })
+    this.#invitation = new Invitation({
+      ...ports,
+      admit: (name) => this.#admit(name),
+      revoke: (id) => this.revoke(id),
+    })
     this.#news = new Coalesced(ports.clock, newsGapMs, () => {
       for (const session of this.#sessions) session.announce()
     })

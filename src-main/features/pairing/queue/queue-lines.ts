@@ -49,7 +49,7 @@ function describe(entry: QueueEntry, member: PairingMember): Message | null {
 /** In a household that is never on together, waiting is the usual way. */
 const lastResort = message(
   'queue.last-resort',
-  'A device that is only switched off needs no recovery. Only if one is lost for good, choose “Recover with this copy” under Devices, Advanced.',
+  'A device that is only switched off needs no recovery. Only if one is gone for good, choose “This device is lost” on its card.',
 )
 
 function describeMajority(name: string, voters: readonly MemberView[]): Message {

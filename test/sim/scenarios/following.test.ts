@@ -1,10 +1,10 @@
 /** The laptop has recovered without the others. Two of them come back together, so their old group has a leader. */
 import { expect, test } from 'vitest'
-import { membersOn } from '../app/support/operations.ts'
-import { seedRange } from '../support/volume.ts'
-import type { Machine } from './joining/machine.ts'
-import { statusOf } from './joining/rejoin.ts'
-import { JoiningWorld } from './joining/world.ts'
+import { membersOn } from '../../app/support/operations.ts'
+import { seedRange } from '../../support/volume.ts'
+import type { Machine } from '../joining/machine.ts'
+import { statusOf } from '../joining/rejoin.ts'
+import { JoiningWorld } from '../joining/world.ts'
 
 /** The desktop, the NAS and the laptop vote. The tablet is lost. */
 async function leftBehind(seed = 1, marker = '- ') {
@@ -95,46 +95,52 @@ test.for([
   await expectEachWordOnce()
 })
 
-test.for(seedRange(12))('[E47] they write and are killed while they follow (seed %i)', async (seed) => {
-  const { world, laptop, desktop, nas, append, hasFollowed, expectEachWordOnce } =
-    await leftBehind(seed)
-  const { dice } = world
-  for (const machine of dice.chance(50) ? [desktop, nas] : [nas, desktop]) {
-    const pairing = world.pair(laptop, machine)
-    for (let edits = dice.below(6); edits > 0; edits--) {
-      await world.run(dice.below(150))
-      await append(dice.pick([desktop, nas]))
+test.for(seedRange(12))(
+  '[E47] they write and are killed while they follow (seed %i)',
+  async (seed) => {
+    const { world, laptop, desktop, nas, append, hasFollowed, expectEachWordOnce } =
+      await leftBehind(seed)
+    const { dice } = world
+    for (const machine of dice.chance(50) ? [desktop, nas] : [nas, desktop]) {
+      const pairing = world.pair(laptop, machine)
+      for (let edits = dice.below(6); edits > 0; edits--) {
+        await world.run(dice.below(150))
+        await append(dice.pick([desktop, nas]))
+      }
+      await world.run(dice.below(300))
+      if (dice.chance(70)) world.crash(dice.pick([machine, machine, laptop, desktop, nas]), 500)
+      await world.ask(pairing, 20_000)
+      await world.run(10_000)
+      if (await hasFollowed(machine)) continue
+      // The kill came before the invitation. The group drops the silent device first.
+      await world.run(130_000)
+      if (!(await hasFollowed(machine)))
+        expect(await world.ask(world.pair(laptop, machine), 90_000)).toBe(true)
     }
-    await world.run(dice.below(300))
-    if (dice.chance(70)) world.crash(dice.pick([machine, machine, laptop, desktop, nas]), 500)
-    await world.ask(pairing, 20_000)
-    await world.run(10_000)
-    if (await hasFollowed(machine)) continue
-    // The kill came before the invitation. The group drops the silent device first.
-    await world.run(130_000)
-    if (!(await hasFollowed(machine)))
-      expect(await world.ask(world.pair(laptop, machine), 90_000)).toBe(true)
-  }
-  await expectEachWordOnce()
-})
+    await expectEachWordOnce()
+  },
+)
 
-test.for(seedRange(10))('[E47] both write paragraphs all through the switch (seed %i)', async (seed) => {
-  const { world, laptop, desktop, nas, append, expectEachWordOnce } = await leftBehind(seed, '')
-  const { dice } = world
-  for (const machine of dice.chance(50) ? [desktop, nas] : [nas, desktop]) {
-    let isOver = false
-    const pairing = world.pair(laptop, machine).finally(() => {
-      isOver = true
-    })
-    while (!isOver) {
-      await append(dice.pick([machine, machine, desktop, nas]))
-      await world.run(dice.below(10))
+test.for(seedRange(10))(
+  '[E47] both write paragraphs all through the switch (seed %i)',
+  async (seed) => {
+    const { world, laptop, desktop, nas, append, expectEachWordOnce } = await leftBehind(seed, '')
+    const { dice } = world
+    for (const machine of dice.chance(50) ? [desktop, nas] : [nas, desktop]) {
+      let isOver = false
+      const pairing = world.pair(laptop, machine).finally(() => {
+        isOver = true
+      })
+      while (!isOver) {
+        await append(dice.pick([machine, machine, desktop, nas]))
+        await world.run(dice.below(10))
+      }
+      expect(await pairing).toBe(true)
+      await world.run(6_000)
     }
-    expect(await pairing).toBe(true)
-    await world.run(6_000)
-  }
-  await expectEachWordOnce()
-})
+    await expectEachWordOnce()
+  },
+)
 
 test('[E47] the second follows with one code while the new group has no majority', async () => {
   const { world, laptop, desktop, nas, expectEachWordOnce } = await leftBehind()

@@ -1,0 +1,119 @@
+/** The devices that the user has marked as lost. Each is removed as soon as a majority allows it, also in a later run [E49]. */
+import { z } from 'zod'
+import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
+import { causeOf } from '../../../../src-shared/i18n/fields.ts'
+import type { LossAnswers } from '../../../../src-shared/ipc/devices.ts'
+import { membersMax } from '../../../core/cluster/group-changes.ts'
+import { failWith, type Result } from '../../../core/requests/errors.ts'
+import { deviceIdSchema } from '../../../network/identity/schemas.ts'
+import type { Disk } from '../../../storage/disk/disk.ts'
+import {
+  type JsonFile,
+  readJsonFileOrNull,
+  removeJsonFile,
+  writeJsonFile,
+} from '../../../storage/disk/json-file.ts'
+import type { CodePorts } from '../code-ports.ts'
+import type { PairingMember } from '../pairing-member.ts'
+import { nextLossStep } from './next-step.ts'
+
+/** Stored with the identity, so that it ends with the membership. */
+export const lostFile: JsonFile<{ readonly lost: readonly DeviceId[] }> = {
+  path: 'identity/lost.json',
+  version: 1,
+  schema: z.object({ lost: z.array(deviceIdSchema).max(membersMax) }),
+}
+
+/** A majority may last only seconds. */
+const checkMs = 1_000
+
+export interface LostDevicesPorts extends Pick<CodePorts, 'clock' | 'log'> {
+  readonly disk: Disk
+  /** Waits while the membership is being replaced. */
+  member(): Promise<PairingMember>
+  changed(): void
+}
+
+export class LostDevices {
+  readonly #ports: LostDevicesPorts
+  readonly #writing = new Lock()
+  #ids: readonly DeviceId[] = []
+  #stopChecks: (() => void) | null = null
+  #isChecking = false
+  #isClosed = false
+
+  constructor(ports: LostDevicesPorts) {
+    this.#ports = ports
+  }
+
+  async start(): Promise<void> {
+    this.#set((await readJsonFileOrNull(this.#ports.disk, lostFile))?.lost ?? [])
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#stopChecks?.()
+    await this.#writing.run(async () => undefined)
+  }
+
+  has(id: DeviceId): boolean {
+    return this.#ids.includes(id)
+  }
+
+  /** Marks those that are lost, and takes the mark from the others in `answers`. Resolves when that is durable. */
+  async mark(answers: LossAnswers): Result<null> {
+    try {
+      await this.#store(answers)
+    } catch (error) {
+      return failWith('not-now', causeOf(error))
+    }
+    this.#checkInBackground()
+    return ok(null)
+  }
+
+  /** Also drops those that are no members any more. */
+  #store(answers: LossAnswers): Promise<void> {
+    const { disk, member, changed } = this.#ports
+    return this.#writing.run(async () => {
+      const { roster, selfId } = await member()
+      if (this.#isClosed) return
+      const isLost = (id: DeviceId) => (id in answers ? answers[id] === 'lost' : this.has(id))
+      const lost = roster.memberIds().filter((id) => id !== selfId && isLost(id))
+      if (lost.length === 0) await removeJsonFile(disk, lostFile)
+      else await writeJsonFile(disk, lostFile, { lost })
+      this.#set(lost)
+      changed()
+    })
+  }
+
+  #set(ids: readonly DeviceId[]): void {
+    this.#ids = ids
+    this.#stopChecks?.()
+    const isDue = ids.length > 0 && !this.#isClosed
+    this.#stopChecks = isDue
+      ? this.#ports.clock.every(checkMs, () => this.#checkInBackground())
+      : null
+  }
+
+  #checkInBackground(): void {
+    if (this.#isChecking || this.#ids.length === 0) return
+    this.#isChecking = true
+    this.#check()
+      .catch((error: unknown) => this.#ports.log.warn(`app: ${lostFile.path}: ${String(error)}`))
+      .finally(() => {
+        this.#isChecking = false
+      })
+  }
+
+  /** A removal that fails is tried again at the next check. */
+  async #check(): Promise<void> {
+    const { roster, self, group } = await this.#ports.member()
+    if (self.groupBlocker() !== null) return
+    const answers = Object.fromEntries(this.#ids.map((id) => [id, 'lost' as const]))
+    const step = nextLossStep({ members: roster.members(), leaderId: self.leaderId }, answers)
+    if (step.kind === 'remove') await group.remove(step.next.id, null)
+    if (step.kind === 'done') await this.#store({})
+  }
+}
