@@ -1,5 +1,5 @@
 /** Imports through the API of the built program. */
-import { readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { request } from 'node:http'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -132,4 +132,19 @@ test('the command line imports a file and prints the report', async () => {
     ),
     expect.stringContaining('There is no file'),
   ])
+})
+
+test('the command line refuses a backup’s folders, and leaves the data directory for the restore', async () => {
+  const disk = join(dirname(device.dataDir), 'disk')
+  const fresh = join(dirname(device.dataDir), 'fresh')
+  mkdirSync(disk)
+  expect((await quire(['backup', disk, '--data-dir', device.dataDir])).code).toBe(0)
+  const set = join(disk, readdirSync(disk)[0])
+  const backup = join(set, readdirSync(set).sort()[0])
+  for (const folder of [disk, set, backup]) {
+    const { code, stderr } = await quire(['import', folder, '--data-dir', fresh])
+    expect(code).toBe(1)
+    expect(stderr).toMatch(/This is a Quire backup.*quire restore/)
+  }
+  expect(existsSync(fresh)).toBe(false)
 })

@@ -6,8 +6,10 @@ import { pipeline } from 'node:stream/promises'
 import { pack } from 'tar-stream'
 import { openPromise } from 'yauzl'
 import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
+import { findBackupFiles } from '../../../src-shared/notes/backup-files.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { listFolder } from '../../features/import/folder-listing.ts'
+import { restoreInstead } from '../../features/import/own-backups.ts'
 import { CommandError } from './command.ts'
 
 /** A file, or a folder as an archive. */
@@ -29,6 +31,9 @@ const tarBlockBytes = 512
 export async function packFolder(folder: string): Promise<PackedImport> {
   const { files, refused } = await listFolder(folder)
   if (files.length === 0) throw new CommandError(`There’s nothing to import in ${folder}.`)
+  // Before a device is started: it would fill the empty data directory that a restore needs.
+  if (findBackupFiles(files.map(({ path }) => path)).areAlone)
+    throw new CommandError(restoreInstead.text)
   const source = basename(folder)
   const read = (): AsyncIterable<Uint8Array> => {
     const tar = pack()

@@ -15,6 +15,7 @@ import { unrecognizedExport } from './formats/markdown.ts'
 import { isOfficeDocument, unopenedOfficeReason, wordImporter } from './formats/office.ts'
 import type { ImportInput, ImportItem, InputEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
+import { withoutBackups } from './own-backups.ts'
 import { unreadableApps } from './unreadable-apps.ts'
 import type { StoredFile, Upload } from './uploads.ts'
 import { vaultSettingsIn } from './vault-settings.ts'
@@ -75,8 +76,11 @@ async function open(
     language: options.language,
     scratch,
   })
-  const find = (entries: readonly InputEntry[], isSingleFile: boolean) =>
-    detect(inputOf(entries, isSingleFile))
+  const find = (entries: readonly InputEntry[], isSingleFile: boolean) => {
+    const { rest, lines } = withoutBackups(entries)
+    unpacking.rejected.push(...lines)
+    return detect(inputOf(rest, isSingleFile))
+  }
   const name =
     upload.kind === 'file' ? fileNameOf(upload.file.path.replaceAll('\\', '/')) : upload.source
   let detected: Detected[] = []

@@ -1,5 +1,4 @@
-import { backupManifestName } from '../../../src-shared/ipc/desktop.ts'
-import { noteEndings } from '../../../src-shared/markdown/paths.ts'
+import { findBackupFiles } from '../../../src-shared/notes/backup-files.ts'
 import { isReadByImport } from '../../../src-shared/notes/file-names.ts'
 import type { PickedEntry } from '../../bridge/picked-files.ts'
 import type { Bytes, NamedBytes } from '../../bridge/upload.ts'
@@ -13,19 +12,6 @@ export interface ChosenFile {
   readonly file: Bytes | NamedBytes
 }
 
-/** Files that are imported even when they are dropped on a note's text. */
-export const exportEndings = [
-  '.zip',
-  '.enex',
-  '.jex',
-  '.bear2bk',
-  '.bearnote',
-  '.textpack',
-] as const
-
-const otherEndings = ['.json', '.html', '.htm', '.tgz', '.gz', '.tar']
-export const importable = [...noteEndings, ...exportEndings, ...otherEndings]
-
 /**
  * The folder to restore from, if the files are Quire's backups and have nothing to import beside them. It is empty if `locate` does not
  * know where they lie. Null: they are for an import.
@@ -35,16 +21,9 @@ export function backupFolderOf(
   locate: (file: Bytes) => string | undefined,
 ): string | null {
   const pathOf = ({ source, path }: ChosenFile): string => `${source}/${path}`
-  const paths = new Set(files.map(pathOf))
-  const isInBackup = (path: string): boolean =>
-    paths.has(`${parentOf(path)}/${backupManifestName}`) &&
-    ['data', 'manifest.age'].some((name) => paths.has(`${parentOf(path)}/${name}`))
-  const manifests = files.filter(
-    (each) => pathOf(each).endsWith(`/${backupManifestName}`) && isInBackup(pathOf(each)),
-  )
-  const isImportable = (path: string): boolean =>
-    importable.some((ending) => path.toLowerCase().endsWith(ending)) && !isInBackup(path)
-  if (manifests.length === 0 || [...paths].some(isImportable)) return null
+  const backups = findBackupFiles(files.map(pathOf))
+  if (!backups.areAlone) return null
+  const manifests = files.filter((each) => backups.manifests.has(pathOf(each)))
   // From the backups up to their sets, and from those to the folder that holds them.
   let folders = new Set(manifests.map(({ file }) => parentOf(locate(file) ?? '')))
   for (let level = 0; level < 2 && folders.size > 1; level++)

@@ -2,9 +2,10 @@ import type { EditorView } from '@codemirror/view'
 import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
+import { exportEndings } from '../../../src-shared/notes/importable.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { usePane } from '../../workspace/workspace.ts'
-import { exportEndings, fromDrop, toChosenFiles } from './chosen-files.ts'
+import { fromDrop, toChosenFiles } from './chosen-files.ts'
 import { useImports } from './imports.ts'
 
 export interface ImportDropProps {

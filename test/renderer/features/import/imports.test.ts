@@ -162,6 +162,10 @@ test('a folder of backups leads to their restore, unless it has something to imp
   expect(await restoredFrom('/usb/', [...set, 'photo.jpg'])).toBe('/usb/a')
   expect(await restoredFrom('/usb/', [...set, ...backup('b/1/')])).toBe('/usb')
   expect(await restoredFrom('E:\\', [...set, ...backup('b/1/')])).toBe('E:\\')
+  expect(await restoredFrom('/usb/', [...set, 'a/recovery.json'])).toBe('/usb/a')
+  expect(await restoredFrom('/usb/', [...set, 'a/2026-05-03T04Z.partial/index.json'])).toBe(
+    '/usb/a',
+  )
   expect(await restoredFrom(null, set)).toBe('')
   expect(await restoredFrom('/usb/', [...set, 'Note.md'])).toBeUndefined()
   expect(await restoredFrom('/usb/', ['plugin/manifest.json', 'plugin/main.js'])).toBeUndefined()
