@@ -8,3 +8,6 @@ export function folderOf(path: string): string {
 export function fileNameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
+
+/** Each backup has a file of this name. */
+export const backupManifestName = 'manifest.json'

@@ -140,9 +140,6 @@ export interface PickedFile {
   readonly location?: string
 }
 
-/** Each backup has a file of this name. */
-export const backupManifestName = 'manifest.json'
-
 /** The most that one call reads of a picked file. */
 export const pickedBytesMax = 4 * 1024 * 1024
 

@@ -1,7 +1,12 @@
 /** Tells Quire's own backups from files to import, for the window, the command and the device. Goes by paths alone. */
-import { fileNameOf, folderOf } from '../basics/paths.ts'
-import { backupManifestName } from '../ipc/desktop.ts'
+import { backupManifestName, fileNameOf, folderOf } from '../basics/paths.ts'
+import { message } from '../i18n/message.ts'
 import { importable } from './importable.ts'
+
+export const restoreInstead = message(
+  'import.own-backup',
+  'This is a Quire backup, which can’t be imported. To restore it, choose File → Restore a backup…, or run “quire restore”. If it’s zipped, extract it first.',
+)
 
 export interface BackupFiles {
   /** One for each backup. */

@@ -6,10 +6,9 @@ import { pipeline } from 'node:stream/promises'
 import { pack } from 'tar-stream'
 import { openPromise } from 'yauzl'
 import type { ImportReport } from '../../../src-shared/ipc/imports.ts'
-import { findBackupFiles } from '../../../src-shared/notes/backup-files.ts'
+import { findBackupFiles, restoreInstead } from '../../../src-shared/notes/backup-files.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { listFolder } from '../../features/import/folder-listing.ts'
-import { restoreInstead } from '../../features/import/own-backups.ts'
 import { CommandError } from './command.ts'
 
 /** A file, or a folder as an archive. */

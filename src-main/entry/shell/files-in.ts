@@ -5,9 +5,9 @@ import { open, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { OpenDialogOptions, WebContents } from 'electron'
 import { z } from 'zod'
+import { backupManifestName } from '../../../src-shared/basics/paths.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import {
-  backupManifestName,
   type PickedFile,
   type PickRequest,
   pickedBytesMax,

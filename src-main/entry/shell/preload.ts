@@ -1,4 +1,5 @@
 import { contextBridge, ipcRenderer, webUtils } from 'electron'
+import { backupManifestName } from '../../../src-shared/basics/paths.ts'
 import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
 import type { CollectionsState } from '../../../src-shared/ipc/collections.ts'
 import { type CommandId, isCommandId } from '../../../src-shared/ipc/commands.ts'
@@ -11,7 +12,6 @@ import type {
   ReminderNotice,
   Unconfirmed,
 } from '../../../src-shared/ipc/desktop.ts'
-import { backupManifestName } from '../../../src-shared/ipc/desktop.ts'
 import {
   callChannel,
   channels,

@@ -1,15 +1,9 @@
 /** Quire's own backups are restored, and never imported ([I50]). */
 import { folderOf } from '../../../src-shared/basics/paths.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
-import { findBackupFiles } from '../../../src-shared/notes/backup-files.ts'
+import { findBackupFiles, restoreInstead } from '../../../src-shared/notes/backup-files.ts'
 import { type RejectedFile, rejectedFile } from '../../core/note-files/reading/report-lines.ts'
 import { ImportRejectedError } from './containers/listing.ts'
 import type { InputEntry } from './importer.ts'
-
-export const restoreInstead = message(
-  'import.own-backup',
-  'This is a Quire backup, which can’t be imported. To restore it, choose File → Restore a backup…, or run “quire restore”. If it’s zipped, extract it first.',
-)
 
 /** The other entries, and a line for each backup. Rejects an export that has nothing else to import. */
 export function withoutBackups(entries: readonly InputEntry[]): {
