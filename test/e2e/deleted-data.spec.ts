@@ -22,6 +22,7 @@ test('Erase now erases by keyboard, and a copy goes only after its confirmation'
   const result = panel.getByRole('status').first()
   await expect(result).toHaveText('Deleted text may still be on this device.')
   await expect(panel).toContainText('Backups, exports and removed devices keep what they have.')
+  await expect(panel).toContainText('an earlier title stays in the versions of other notes')
 
   await page.keyboard.press('Tab')
   await page.keyboard.press('Tab')

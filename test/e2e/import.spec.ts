@@ -69,6 +69,19 @@ test('shows what was found, imports it, reports, and undoes it', async ({ page }
   await expect(page.getByRole('option', { name: /Rome/ })).toHaveCount(0)
 })
 
+test('the report counts no base as an attachment, like the preview', async ({ page }) => {
+  const dialog = page.getByRole('dialog')
+  const vault = { 'Books.md': 'Read more', 'Reading.base': 'views: []', 'list.pdf': 'list' }
+  await choose(page, 'Vault.zip', zipOf(vault))
+  await expect(dialog.getByRole('list', { name: 'Found' })).toContainText('1 attachment')
+  await press(page, 'Import')
+  await expect(dialog.locator('summary')).toHaveText([
+    '1 note added',
+    '1 canvas or base',
+    '1 attachment',
+  ])
+})
+
 test('undoes an import of nothing but a base', async ({ page }) => {
   const row = page.getByRole('option', { name: /Shelf/ })
   await choose(page, 'Bases.zip', zipOf({ 'Shelf.base': 'views: []' }))

@@ -41,7 +41,7 @@ export function KeepRecoveryCode({ code }: { readonly code: string }) {
 function sheetOf(title: string, code: string): HTMLElement {
   const sheet = document.createElement('article')
   const advice = t(
-    'This code opens the notes that you encrypted on {date}. Type it where Quire asks for the passphrase. Keep it away from that computer.',
+    'This code opens the notes that you encrypted on {date}, and their backups. Type it where Quire asks for the passphrase. Keep it away from that computer.',
     { date: calendarDate(new Date().toISOString()) },
   )
   const parts = { h1: title, pre: code, p: advice }

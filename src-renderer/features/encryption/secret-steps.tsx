@@ -81,7 +81,7 @@ function RecoveryCode(props: KeyStepsProps & { readonly code: string }) {
         <Heading step={2}>{t('Write down your recovery code')}</Heading>
         <p id="recovery-advice">
           {t(
-            'If you forget the passphrase, only this code opens the notes on this device. Keep it somewhere else, and not in Quire. It can’t be shown again later.',
+            'This code opens your notes if you forget the passphrase, and their backups if you lose this computer. Keep it somewhere else, and not in Quire. It can’t be shown again later.',
           )}
         </p>
         <code id="recovery-code" className="recovery-code" translate="no">

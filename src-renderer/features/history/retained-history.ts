@@ -76,7 +76,7 @@ export function recordSentences(preview: ForgetPreview | null): readonly string[
     neededNames.length > 0 && remainingSentence(neededNames, true),
     linkers.length > 0 &&
       t(
-        'Older versions of these notes may have a former name in a link: {names}.',
+        'Older versions of these notes may have a former name in a link: {names}. To erase it there, delete their older versions too.',
         listed(linkers),
       ),
     importedFrom !== null &&

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportFormat, ImportReport } from '../../../src-shared/ipc/imports.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
@@ -150,6 +151,7 @@ const summaries = {
   trashed: msg(
     '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
   ),
+  dataFiles: msg('{count, plural, one {# canvas or base} other {# canvases and bases}}'),
   attached: msg('{count, plural, one {# attachment} other {# attachments}}'),
   refused: msg(
     '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
@@ -158,7 +160,11 @@ const summaries = {
 }
 
 function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
-  const lists = { ...report.files, refused: report.refused, warnings: report.warnings }
+  const { files, refused, warnings } = report
+  // The preview counts canvases and bases as notes, so they must not turn up among the attachments.
+  const dataFiles = files.attached.filter((path) => dataKindOfPath(path) !== null)
+  const attached = files.attached.filter((path) => dataKindOfPath(path) === null)
+  const lists = { ...files, dataFiles, attached, refused, warnings }
   const formats: readonly ImportFormat[] = report.isCancelled ? [] : (report.formats ?? [])
   const settings = formats.find((format) => format.settings)?.settings ?? []
   const undo = isUndoable(report) ? (

@@ -45,6 +45,10 @@ export function outOfReach(offline: Named): readonly Message[] {
       'A note remembers its earlier titles until you choose Delete older versions on its current version. One that a link uses stays.',
     ),
     message(
+      'deleted.other-notes',
+      'Links to a note follow its title, so an earlier title stays in the versions of other notes until you delete those too.',
+    ),
+    message(
       'deleted.free-blocks',
       'The disk’s free space isn’t overwritten, so recovery tools may find text there.',
     ),

@@ -309,7 +309,7 @@ const nameTakenReason: Reason = message(
 )
 const replaced: Reason = message(
   'import.attachment-replaced',
-  'It has changed, and replaced the attachment of this name. The earlier version is in Trash.',
+  'It has changed, and replaced the attachment of this name. The earlier version is under Deleted in Attachments.',
 )
 const updatedNote: Reason = message(
   'import.data-note-updated',
@@ -317,7 +317,7 @@ const updatedNote: Reason = message(
 )
 const outdated: Reason = message(
   'import.attachment-outdated',
-  'Quire keeps its newer version of this attachment. This version is in Trash.',
+  'Quire keeps its newer version of this attachment. This version is under Deleted in Attachments.',
 )
 const reimportReasons: Record<Reimported['kind'], Reason> = {
   replaced,

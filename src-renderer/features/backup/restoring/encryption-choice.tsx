@@ -67,7 +67,7 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
             true,
             t('Restore into an encrypted collection'),
             t(
-              'You choose a passphrase and get a new recovery code. No note is stored unencrypted.',
+              'You choose a passphrase and get a new recovery code. Keep your old one too, because the new one doesn’t open this backup. No note is stored unencrypted.',
             ),
           )}
           {option(

@@ -78,7 +78,12 @@ test('two vaults may use the same image name, a changed image replaces its own, 
   const changed = await bench.import({ 'image.png': 'three' }, 'A')
   expect(changed).toMatchObject({
     refused: [],
-    warnings: [{ path: 'image.png', reason: expect.stringContaining('replaced the attachment') }],
+    warnings: [
+      {
+        path: 'image.png',
+        reason: expect.stringMatching(/replaced the attachment.*under Deleted/),
+      },
+    ],
   })
   const hashes = ['A/image.png', 'B/image.png'].map((path) => bench.attachments.at(path)?.hash)
   expect(hashes).toEqual(Object.values(hashed({ a: 'three', b: 'two' })))

@@ -65,7 +65,7 @@ test('the confirmation names what goes and what stays, and counts the rest of a 
   expect(recordSentences({ ...preview, erasedNames: ['hunter2'] })).toEqual([
     'These former names are erased: “hunter2”.',
     'These former names stay, because links use them: “Bank”.',
-    'Older versions of these notes may have a former name in a link: “Home”.',
+    'Older versions of these notes may have a former name in a link: “Home”. To erase it there, delete their older versions too.',
     'The name of the imported file stays: “A/b.md”.',
   ])
   const erasing = (length: number) =>
