@@ -74,9 +74,10 @@ async function story(house, dir, isTight) {
   const fill = async (isEncrypting) => {
     const disk = new NodeDisk(dir)
     const { roomBytes } = await measureConversion({ disk, isOwn: isOwnName }, isEncrypting)
-    const lockBytes = 8_192
+    // Before its check, the command takes the lock. To encrypt, it also opens the notes, for the names of the other devices.
+    const writtenBytes = isEncrypting ? 32_768 : 8_192
     const { free } = await measureSpace(dir)
-    writeFileSync(join(dir, 'filler'), Buffer.alloc(free - roomBytes - lockBytes))
+    writeFileSync(join(dir, 'filler'), Buffer.alloc(free - roomBytes - writtenBytes))
   }
 
   /** Two fifths are near an end, where the keys are written. */
