@@ -152,7 +152,10 @@ export class DeviceParts {
     this.lock = new DeviceLock({
       ...ports,
       encryption: this.encryption,
-      changed: (event) => this.events.emit({ name: 'lock', event }),
+      changed: (event) => {
+        if (event.isLocked) this.backup.backups.forgetPassphrase()
+        this.events.emit({ name: 'lock', event })
+      },
     })
     this.windowStorage = new WindowStorage(ports)
     this.assistants = new Assistants({

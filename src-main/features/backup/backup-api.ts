@@ -33,7 +33,7 @@ export interface Opening {
   readonly partial?: boolean | undefined
 }
 
-export interface BackupApiPorts extends Omit<BackupsPorts, 'input'> {
+export interface BackupApiPorts extends Omit<BackupsPorts, 'input' | 'hasNotes'> {
   restored?(notes: readonly NoteId[]): void
 }
 
@@ -47,7 +47,8 @@ export class BackupApi {
     this.#parts = parts
     this.#ports = ports
     const input = async () => inputOf(await parts())
-    this.backups = new Backups({ ...ports, input })
+    const hasNotes = async () => (await parts()).machine.state.notes.size > 0
+    this.backups = new Backups({ ...ports, input, hasNotes })
   }
 
   contents(path: string, opening: Opening = {}): Promise<Outcome<BackupContents, Refusal>> {

@@ -74,6 +74,7 @@ export interface BackupsPorts {
   groups(): Promise<readonly string[]>
   name(): string
   input(): Promise<BackupInput>
+  hasNotes(): Promise<boolean>
   /** The status has changed. */
   changed(): void
   /** A backup was made (null), or has failed. */
@@ -101,6 +102,8 @@ export class Backups {
   /** Set if a later release wrote the settings or the keys. Every change and every backup is then refused. */
   #newer: Text | null = null
   readonly #cleaning: Cleaning
+  /** [K15] The passphrase that has opened a collection without notes. A restore into that brings identities, which need it too. */
+  #heldPassphrase: GivenPassphrase | undefined
   #stopTimer: () => void = () => undefined
 
   constructor(ports: BackupsPorts) {
@@ -187,9 +190,14 @@ export class Backups {
 
   /** Puts the backups under the collection's present secrets. If that fails, the next backup or passphrase tries again. */
   followCollection(passphrase?: GivenPassphrase): void {
-    this.#inTurn(() => this.#follow(passphrase)).catch((error: unknown) =>
-      this.#ports.log.warn(`backup: cannot update the keys: ${String(error)}`),
-    )
+    const warn = (error: unknown): void =>
+      this.#ports.log.warn(`backup: cannot update the keys: ${String(error)}`)
+    this.#inTurn(() => this.#follow(passphrase)).catch(warn)
+    if (passphrase !== undefined) this.#holdIfEmpty(passphrase).catch(warn)
+  }
+
+  forgetPassphrase(): void {
+    this.#heldPassphrase = undefined
   }
 
   /** Turns encryption on again, with the secrets of the encrypted collection. */
@@ -266,7 +274,8 @@ export class Backups {
       const restored = await restore(this.#closing.signal)
       this.#summary = await this.keys.summary()
       if (this.#summary.isInUse) await this.#save({ isEncrypted: true })
-      this.followCollection()
+      this.followCollection(this.#heldPassphrase)
+      this.forgetPassphrase()
       return restored
     })
   }
@@ -319,6 +328,11 @@ export class Backups {
     const plainBackups = await countPlain(this.#settings.folders, this.#ports.install)
     await this.#save({ isEncrypted: true, plainBackups })
     return keys
+  }
+
+  async #holdIfEmpty(passphrase: GivenPassphrase): Promise<void> {
+    this.#heldPassphrase = passphrase
+    if (await this.#ports.hasNotes()) this.forgetPassphrase()
   }
 
   async #follow(passphrase?: GivenPassphrase): Promise<void> {

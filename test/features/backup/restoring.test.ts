@@ -7,6 +7,7 @@ import { keyPorts } from '../../../src-main/app/encryption/folder-key.ts'
 import { findCopies } from '../../../src-main/core/data-dir/copies.ts'
 import { createFilled } from '../../../src-main/entry/collections/filling.ts'
 import { readCollections } from '../../../src-main/entry/collections/list.ts'
+import { unlock } from '../../../src-main/features/backup/identity-file.ts'
 import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
 import { storeKeys } from '../../../src-main/storage/sealed/key-files.ts'
 import { createKeys } from '../../../src-main/storage/sealed/keys.ts'
@@ -19,8 +20,8 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
-import { backupsOn, versionsOf } from '../../app/support/operations.ts'
-import { keyOf, testPassphrase } from '../../support/encrypted-folder.ts'
+import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
+import { encryptFolder, keyOf, testPassphrase } from '../../support/encrypted-folder.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { filesWithWord } from '../../support/marker-words.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
@@ -81,6 +82,11 @@ async function restore(device: Device, more = {}) {
   return (await device.restorer()).restore(request)
 }
 
+async function purge(device: Device, note: string): Promise<void> {
+  applied(await notesOn(device).trash(note, wait))
+  applied(await notesOn(device).purge(note, wait))
+}
+
 const targetOf = async (device: Device) => (await (await device.restorer()).plan()).target
 
 async function expectWhole(device: Device): Promise<void> {
@@ -114,6 +120,12 @@ async function emptyDevice(isSealed = false) {
   const device = await start(disk)
   await house.settled([device])
   return { device, disk, start, recoveryCode: open?.recoveryCode }
+}
+
+async function expectNextBackupOpensBy(device: Device, ...secrets: string[]): Promise<void> {
+  const { path } = await device.backup.backups.create(await house.newDir())
+  for (const secret of secrets)
+    await expect(unlock(path, { passphrase: secret }), secret).resolves.not.toBeNull()
 }
 
 /** How many calls of the disk a restore takes. */
@@ -170,6 +182,38 @@ describe('in place', () => {
       const next = (await emptyDevice()).device
       value(await restore(next, { path, passphrase: secret }))
       await expectWhole(next)
+    }
+  })
+
+  test('the passphrase that started or unlocked an empty collection opens the first backup after the restore', async () => {
+    const dir = await house.newDir()
+    const { recoveryCode } = await encryptFolder(dir)
+    const started = await house.start('New', dir, { key: await keyOf(dir), ...cheap })
+    await house.settled([started])
+    expect(errorOf(await restore(started, { passphrase: 'a guess' })).kind).toBe('wrong-passphrase')
+    value(await restore(started))
+    await expectNextBackupOpensBy(started, testPassphrase, recoveryCode, passphrase)
+
+    const { device, disk } = await emptyDevice(true)
+    value(await device.lock.unlock(testPassphrase))
+    value(await restore(device))
+    await expectNextBackupOpensBy(device, testPassphrase, passphrase)
+    const stored = await device.copies.disk.read('backup-keys/keys.json', 0, 1e5)
+    expect(filesWithWord([...disk.files(), ['keys', stored]], testPassphrase)).toEqual([])
+  })
+
+  test('the passphrase is not held past a lock, or in a collection with notes', async () => {
+    const locked = (await emptyDevice(true)).device
+    value(await locked.lock.unlock(testPassphrase))
+    value(await locked.lock.lock())
+    const used = (await emptyDevice(true)).device
+    const mine = applied(await used.notes.create({ body: 'Mine' }, wait)).id
+    value(await used.lock.unlock(testPassphrase))
+    await purge(used, mine)
+    for (const device of [locked, used]) {
+      value(await restore(device))
+      await expectNextBackupOpensBy(device, passphrase)
+      expect(device.backup.backups.status.opensWith).not.toContain('collection-passphrase')
     }
   })
 
@@ -389,6 +433,18 @@ describe('as a new collection', () => {
     await expectWhole(await house.start('Desk', dataDir, { key: await keyOf(dataDir) }))
     const again = { collection: { name: 'Second', isEncrypted: true } }
     expect(errorOf(await restore(device, again)).message).toContain('Choose a passphrase')
+  })
+
+  test('its passphrase opens its first backup, also if that has never unlocked it', async () => {
+    const { device } = await deviceInUse()
+    const { newKeys } = await device.restorer()
+    const { recoveryCode } = value(await newKeys.prepare(testPassphrase))
+    value(await newKeys.confirm(recoveryCode))
+    const collection = { name: 'Sealed', isEncrypted: true }
+    const { dataDir } = value(await restore(device, { collection }))
+    const key = await keyOf(dataDir, recoveryCode)
+    const restored = await house.start('Desk', dataDir, { key, ...cheap })
+    await expectNextBackupOpensBy(restored, testPassphrase, recoveryCode, passphrase)
   })
 
   test('a cancel or a wrong passphrase leaves no folder and no entry', async () => {
