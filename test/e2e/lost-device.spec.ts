@@ -23,13 +23,14 @@ const answer = (page: Page, name: string, label: string) =>
   page.getByRole('group', { name }).getByRole('radio', { name: label }).check()
 const press = (page: Page, name: string) =>
   page.getByRole('dialog').getByRole('button', { name, exact: true }).click()
+const recovered = (page: Page) => page.getByRole('dialog', { name: 'Your notes are recovered' })
 const namesOn = async ({ api }: TestDevice) =>
   (await api.status()).members.filter(({ removed }) => !removed).map(({ name }) => name)
 
-test('"Learn more" stays on one line in the dialog that removes one of two', async ({
+test('the removal of one of two leads to a recovery, which says only what applies', async ({
   page,
   device,
-}) => {
+}, info) => {
   await device.addDevice('Desktop')
   await switchOff(device, 'Desktop')
   await openDevices(page, device)
@@ -38,9 +39,24 @@ test('"Learn more" stays on one line in the dialog that removes one of two', asy
   expect((await link.boundingBox()).height).toBeLessThan(30)
 
   await press(page, 'This device is lost…')
+  await expect(
+    page.getByRole('dialog', { name: 'Desktop is lost' }).getByRole('listitem'),
+  ).toHaveText([
+    /^This device starts a new group with all its notes, without Desktop/,
+    /^Nothing is known to be missing/,
+    /^Edits that were only on Desktop/,
+    /^Desktop was last seen/,
+  ])
   await page.getByLabel('To confirm, type').fill('Laptop')
+  await page.screenshot({ path: info.outputPath('lost-before.png') })
   await press(page, 'Recover')
-  await expect(page.getByRole('dialog', { name: 'Done' })).toContainText('now in a new group')
+  await expect(recovered(page).getByRole('listitem')).toHaveText([
+    /^Desktop can no longer sync with this device/,
+    /add a device/,
+    /^If a phone/,
+  ])
+  await expect(recovered(page)).not.toContainText('before-recovery')
+  await page.screenshot({ path: info.outputPath('lost-after.png') })
   expect(await namesOn(device)).toEqual(['Laptop'])
 })
 
@@ -115,7 +131,7 @@ test('it recovers if the others never meet this one, and they follow with a code
   await page.setViewportSize(size)
   await page.getByLabel('To confirm, type').fill('Laptop')
   await press(page, 'Recover')
-  await expect(page.getByRole('dialog', { name: 'Done' })).toContainText('On Desktop and NAS')
+  await expect(recovered(page)).toContainText('On Desktop and NAS')
   await expectAccessibleInBothThemes(page)
 
   const others = ['Desktop', 'NAS'].map((name) => device.member(name))

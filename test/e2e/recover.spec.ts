@@ -26,6 +26,8 @@ test('Recover after losing two of three devices says that it is done, and keeps 
   await page.getByLabel('To confirm, type').fill('Laptop')
   await page.getByRole('button', { name: 'Recover', exact: true }).click()
 
-  await expect(page.getByRole('dialog', { name: 'Done' })).toContainText('now in a new group')
+  await expect(page.getByRole('dialog', { name: 'Your notes are recovered' })).toContainText(
+    'now in a new group',
+  )
   await expect.poll(texts).toEqual(before)
 })

@@ -27,6 +27,19 @@ const nothingMissing = message(
   'Nothing is known to be missing on this device.',
 )
 
+/** What a recovery would miss, as far as that is known. */
+export function missingOrNothing(missing: readonly Text[]): readonly Text[] {
+  return missing.length > 0 ? missing : [nothingMissing]
+}
+
+export function startsNewGroup(without: GroupView['members']): Message {
+  return message(
+    'recover.new-group',
+    'This device starts a new group with all its notes, without {names}.',
+    { names: nameList(without) },
+  )
+}
+
 /** Whether "Recover with this copy" is allowed, and its consequences. `missing`: what this device is known to lack. */
 export function describeRecovery(
   { members, leaderId, pending, removed }: GroupView,
@@ -65,12 +78,8 @@ export function describeRecovery(
   )
   const lines = [
     updateAdvice(members),
-    ...(missing.length > 0 ? missing : [nothingMissing]),
-    message(
-      'recover.new-group',
-      'This device starts a new group with all its notes, without {names}.',
-      { names: nameList(others) },
-    ),
+    ...missingOrNothing(missing),
+    startsNewGroup(others),
     pending === 0 ? null : unsynced,
     message(
       'recover.missing',

@@ -17,12 +17,11 @@ export function consequencesOf({ data, error }: Response<Consequences>): Explain
 
 interface ConsequenceListProps {
   readonly of: Consequences | null
-  readonly firstLines?: readonly Text[] | undefined
 }
 
-export function ConsequenceList({ of, firstLines = [] }: ConsequenceListProps) {
+export function ConsequenceList({ of }: ConsequenceListProps) {
   if (of === null) return <p>{t('Checking…')}</p>
-  return <LineList lines={[...firstLines, ...(of.linesI18n ?? of.lines)]} />
+  return <LineList lines={of.linesI18n ?? of.lines} />
 }
 
 /** Sentences of the device. A section of the manual is linked once, after the last that it explains. */

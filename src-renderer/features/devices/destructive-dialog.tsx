@@ -6,17 +6,19 @@ import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { richText } from '../../ui/rich-text.tsx'
-import { ConsequenceList, consequencesOf, notAllowedReason } from './consequences.tsx'
+import { ConsequenceList, consequencesOf, LineList, notAllowedReason } from './consequences.tsx'
 
 interface DestructiveDialogProps extends DialogProps {
   readonly title: string
+  /** The title once the action has succeeded. */
+  readonly doneTitle?: string
   /** Label of the confirm button. */
   readonly confirmLabel: string
   /** Its label while the action runs. */
   readonly busy: string
   readonly preview: 'devices/recovering' | 'devices/erasing'
-  /** Listed before the lines of `preview`. */
-  readonly firstLines?: readonly Text[]
+  /** What to list, given the lines of `preview`. A refusal is listed as it is. */
+  readonly lines?: (given: readonly Text[]) => readonly Text[]
   /** Either outcome is for the user to read. */
   readonly run: (confirm: string) => Promise<Outcome<ReactNode, string>>
   readonly onBack?: (() => void) | undefined
@@ -24,7 +26,17 @@ interface DestructiveDialogProps extends DialogProps {
 
 /** Confirms an irreversible action: lists the consequences and requires the user to type the device's name. */
 export function DestructiveDialog(props: DestructiveDialogProps) {
-  const { title, confirmLabel, busy, preview, firstLines, run, onBack, onClose } = props
+  const {
+    title,
+    doneTitle = t('Done'),
+    confirmLabel,
+    busy,
+    preview,
+    lines,
+    run,
+    onBack,
+    onClose,
+  } = props
   const consequences = consequencesOf(useCall(preview, null))
   const [typed, setTyped] = useState('')
   const [isBusy, setBusy] = useState(false)
@@ -44,11 +56,17 @@ export function DestructiveDialog(props: DestructiveDialogProps) {
   }
   const isDone = result?.ok === true
   const hasField = consequences?.allowed === true && !isDone
+  const explanation =
+    consequences?.allowed && lines ? (
+      <LineList lines={lines(consequences.linesI18n ?? consequences.lines)} />
+    ) : (
+      <ConsequenceList of={consequences} />
+    )
   return (
-    <Dialog title={isDone ? t('Done') : title} onClose={onClose}>
+    <Dialog title={isDone ? doneTitle : title} onClose={onClose}>
       <form className="long-form" onSubmit={(event) => void submit(event)}>
         <div className="dialog-body" role="status" aria-live="polite">
-          {isDone ? result.value : <ConsequenceList of={consequences} firstLines={firstLines} />}
+          {isDone ? result.value : explanation}
           {result?.ok === false ? <p className="problem">{result.error}</p> : null}
         </div>
         {hasField ? (

@@ -12,6 +12,7 @@ import { LineList } from './consequences.tsx'
 import { DestructiveDialog } from './destructive-dialog.tsx'
 
 interface RecoverDialogProps extends DialogProps {
+  readonly title?: string
   /** Set if devices are lost. */
   readonly plan?: LossPlan
   /** Called with true as the recovery begins, and with false if it has failed. */
@@ -19,7 +20,7 @@ interface RecoverDialogProps extends DialogProps {
   readonly onBack?: (() => void) | undefined
 }
 
-export function RecoverDialog({ plan, onRunning, onBack, onClose }: RecoverDialogProps) {
+export function RecoverDialog({ title, plan, onRunning, onBack, onClose }: RecoverDialogProps) {
   const { call } = useBridge()
   const now = useNow()
   const away = useStatus()?.members.filter((member) => !member.removed && isOffline(member)) ?? []
@@ -30,26 +31,26 @@ export function RecoverDialog({ plan, onRunning, onBack, onClose }: RecoverDialo
       onRunning?.(false)
       return recovered
     }
-    const { backup } = recovered.value
     return ok(
       <>
-        <p>
-          {t(
-            'This device is now in a new group with all its notes. The previous data is saved in {backup}.',
-            { backup },
-          )}
-        </p>
-        <LineList lines={plan?.after ?? []} />
+        <p>{t('This device is now in a new group with all its notes.')}</p>
+        {plan === undefined ? (
+          <p>{t('The previous data is saved in {backup}.', recovered.value)}</p>
+        ) : (
+          <LineList lines={plan.after} />
+        )}
       </>,
     )
   }
+  const seen = away.map((member) => lastSeen(member, now)).sort()
   return (
     <DestructiveDialog
-      title={t('Recover with this copy?')}
+      title={title ?? t('Recover with this copy?')}
+      doneTitle={t('Your notes are recovered')}
       confirmLabel={t('Recover')}
       busy={t('Recovering…')}
       preview="devices/recovering"
-      firstLines={[...(plan?.lines ?? []), ...away.map((member) => lastSeen(member, now)).sort()]}
+      lines={(given) => [...(plan?.lines ?? given), ...seen]}
       run={recover}
       onBack={onBack}
       onClose={onClose}

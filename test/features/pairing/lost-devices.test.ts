@@ -101,18 +101,41 @@ test('a wait begins with the update, and names what is missing and the phones', 
 test('after a recovery, each remaining device is told what to do', () => {
   const { after } = planOf('A; B off apart; L off lost; C learner; D learner off meets')
   expect(after).toEqual(
-    starting('On C and D,.* here', 'On B,.* any device', 'Do that soon', 'If a phone'),
+    starting(
+      'L can no longer sync',
+      'On C and D,.* here',
+      'On B,.* any device',
+      'Do that soon',
+      'If a phone',
+    ),
   )
   expect(planOf('A; L off lost; M off lost').after).toEqual(
-    starting('If a phone synced through L or M,'),
+    starting(
+      'L and M can no longer sync',
+      'Your notes are now only on this',
+      'If a phone synced through L or M,',
+    ),
   )
 })
 
 test('a majority elsewhere is named before a recovery', () => {
   expect(planOf('A; B off apart; C off apart; L learner off lost').lines).toEqual(
-    starting('B and C are a majority without this device'),
+    starting(
+      'B and C are a majority without this device',
+      'This device',
+      'Missing',
+      'Edits',
+      'Edits',
+    ),
   )
-  expect(planOf('A; B off apart; L off lost').lines).toEqual([])
+})
+
+test('before a recovery, only the devices that remain are said to bring edits later', () => {
+  const common = ['This device starts a new group', 'Missing', 'Edits that were only on L ']
+  expect(planOf('A; L off lost').lines).toEqual(starting(...common))
+  expect(planOf('A; B off apart; L off lost').lines).toEqual(
+    starting(...common, 'Edits that are only on B '),
+  )
 })
 
 test('a removal names the further lost devices, and then those that have not heard of it', () => {

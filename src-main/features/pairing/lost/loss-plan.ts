@@ -13,6 +13,7 @@ import {
   subjectParameters,
   updateAdvice,
 } from '../../../core/cluster/status-sentence.ts'
+import { missingOrNothing, startsNewGroup } from '../recovery.ts'
 import { type LossStep, lostOf, nextLossStep } from './next-step.ts'
 
 export interface LossFacts {
@@ -50,8 +51,14 @@ export function planLoss(facts: LossFacts, answers: LossAnswers): LossPlan {
       return plan([...waitLines(step, lost), ...facts.missing(), phonesLine(lost)])
     case 'recover':
       return plan(
-        [majorityElsewhere(group.members, others)],
-        [...followLines(others, answers), phonesLine(lost)],
+        [
+          updateAdvice(others),
+          majorityElsewhere(group.members, others),
+          startsNewGroup([...lost, ...others]),
+          ...missingOrNothing(facts.missing()),
+          ...editsElsewhere(lost, others),
+        ],
+        [shutOut(lost), ...followLines(others, answers), phonesLine(lost)],
       )
   }
 }
@@ -125,9 +132,37 @@ function majorityElsewhere(members: Members, others: Members): Message | null {
   )
 }
 
-/** What each remaining device must do after a recovery. */
+function editsElsewhere(lost: Members, others: Members): Lines {
+  return [
+    message('lost.edits-gone', 'Edits that were only on {names} can’t be recovered.', {
+      names: someOf(lost, 1),
+    }),
+    others.length === 0
+      ? null
+      : message(
+          'lost.edits-later',
+          'Edits that are only on {names} arrive when you add {count, plural, one {it} other {them}} again.',
+          subjectParameters(others),
+        ),
+  ]
+}
+
+function shutOut(lost: Members): Message {
+  return message(
+    'lost.shut-out',
+    '{names} can no longer sync with this device. The notes there are not erased, so change any passwords that they hold.',
+    { names: nameList(lost) },
+  )
+}
+
+const onlyCopy = message(
+  'lost.only-copy',
+  'Your notes are now only on this device. To have a second copy, add a device or turn on daily backups.',
+)
+
+/** What the user should do after a recovery, with each device that remains. */
 function followLines(others: Members, answers: LossAnswers): Lines {
-  if (others.length === 0) return []
+  if (others.length === 0) return [onlyCopy]
   const apart = others.filter((member) => answers[member.id] === 'apart' && !isOnline(member))
   const near = others.filter((member) => !apart.includes(member))
   return [

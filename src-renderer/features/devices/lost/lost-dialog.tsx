@@ -62,6 +62,7 @@ export function LostDialog({ id, name, onClose }: LostProps) {
     case 'recover':
       return (
         <RecoverDialog
+          title={title}
           plan={plan}
           onRunning={(isRunning) => setRecovering(isRunning ? plan : null)}
           onBack={onBack}
