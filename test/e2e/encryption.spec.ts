@@ -233,3 +233,21 @@ test('no client may store an attachment of an encrypted device', async ({ page, 
   await encrypt(device)
   expect(await caching()).toEqual(['Lease', 'no-store'])
 })
+
+for (const isEncrypted of [false, true]) {
+  test(`adding a device says that the notes are readable there only if they are encrypted here (${isEncrypted})`, async ({
+    page,
+    device,
+  }, info) => {
+    if (isEncrypted) await encrypt(device)
+    const { address } = value(await (await device.startStranger('Desktop')).pairing.open())
+    await page.goto(device.open)
+    await button(page, 'Manage devices').click()
+    await page.getByLabel('Not in the list? Enter its address:').fill(address)
+    await page.keyboard.press('Enter')
+    await expect(page.getByLabel('Pairing code')).toBeVisible()
+    const hint = page.getByRole('dialog').getByText('Your notes are readable on that device')
+    await expect(hint).toBeVisible({ visible: isEncrypted })
+    await page.screenshot({ path: info.outputPath('add.png') })
+  })
+}

@@ -23,7 +23,7 @@ import { CodeField, isWhole } from './code-field.tsx'
 import { isDeadlocked } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
 import { PairingStall } from './pairing-code.tsx'
-import { SyncProgress } from './parts.tsx'
+import { ReadableThere, SyncProgress } from './parts.tsx'
 import { TooLate } from './too-late.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
@@ -179,6 +179,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
     >
       <form onSubmit={submit}>
         <div className="dialog-body">
+          {purpose === 'add' ? <ReadableThere /> : null}
           <p>{t('Enter the code shown on that device.')}</p>
           <CodeField value={code} isBusy={isConnecting} onChange={setCode} />
           <p

@@ -6,7 +6,7 @@ import { useStore } from '../../ui/store.ts'
 import { usePairing } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
 import { PairingCode, PairingEnded, PairingStall } from './pairing-code.tsx'
-import { Problem } from './parts.tsx'
+import { Problem, ReadableThere } from './parts.tsx'
 
 interface HostCodeProps {
   readonly blocked: string | null
@@ -38,6 +38,7 @@ export function HostCode({ blocked, isOffered }: HostCodeProps) {
         ) : (
           <p>{t('It will get a copy of all your notes.')}</p>
         )}
+        <ReadableThere />
         <p className="pairing-code-actions">
           {pairing.collectionsDiffer ? (
             <MismatchButtons onCancel={decline} onConfirm={accept} />

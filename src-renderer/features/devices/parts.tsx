@@ -3,6 +3,7 @@
 import { type InputHTMLAttributes, type SubmitEvent, useState } from 'react'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { Explained } from '../../workspace/manual-link.tsx'
 import '../../ui/progress.css'
@@ -74,5 +75,13 @@ export function UpdateAdvice({ name }: { readonly name: string }) {
     <p className="member-card-state">
       {t('Update Quire on {name}. Its edits stay saved there, and it needs no new code.', { name })}
     </p>
+  )
+}
+
+/** Encryption covers one device only, which the user must know before the notes go to another. */
+export function ReadableThere() {
+  if (useBridge().lock?.get()?.isEncrypted !== true) return null
+  return (
+    <p>{t('Your notes are readable on that device unless you turn on encryption there too.')}</p>
   )
 }
