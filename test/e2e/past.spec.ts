@@ -227,3 +227,37 @@ test('the preview names the attachments, which come back and go again with Undo'
   await page.getByRole('button', { name: 'Undo', exact: true }).click()
   await expect.poll(state).toEqual(['trashed', 'puppy'.length])
 })
+
+test('a note can be restored if only its attachment was deleted or replaced', async ({
+  page,
+  device,
+}, info) => {
+  const { files } = device.api
+  device.wallTime = '2024-03-01T09:00:00.000Z'
+  for (const path of ['cat.png', 'dog.png']) await device.attach(path, path)
+  for (const body of ['Cat\n[a](cat.png)', 'Dog\n[b](dog.png)', 'Plain']) await device.add({ body })
+  device.wallTime = null
+  await device.add({ body: 'Later' })
+  await files.put('dog.png', [Buffer.from('puppy')], wait, true)
+  await files.mark('cat.png', 'trashed')
+  await page.goto(device.open)
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await command(page, 'Go back in time')
+  await page.getByLabel('Date', { exact: true }).fill('2024-06-01')
+  await page.getByRole('button', { name: 'Show notes' }).click()
+  const choose = (name: RegExp) => page.locator('.past-list').getByRole('option', { name }).click()
+  const restore = page.getByRole('button', { name: 'Restore this note…' })
+  await choose(/Plain/)
+  await expect(restore).toBeDisabled()
+  await choose(/Dog/)
+  await expect(restore).toBeEnabled()
+  await choose(/Cat/)
+  await restore.click()
+  const preview = page.getByRole('dialog', { name: 'Restore this note' })
+  await expect(preview.getByRole('listitem')).toHaveText([/cat.png.*Comes back/])
+  await page.screenshot({ path: info.outputPath('only-attachment.png') })
+  await preview.getByRole('button', { name: 'Restore', exact: true }).click()
+  await expect(page.getByText('Took 1 attachment back in time.').first()).toBeVisible()
+  expect((await device.api.member()).attachments.at('cat.png').state).toBe('active')
+  expect((await files.infoAt('dog.png')).size).toBe('puppy'.length)
+})

@@ -16,7 +16,7 @@ import { displayTitle } from '../../../workspace/open-button.tsx'
 import { RenderedVersion, type VersionContext } from '../rendered-version.tsx'
 import { VersionText } from '../version-text.tsx'
 import type { PastRow } from './past-rows.tsx'
-import { usePastNote, useTodaysText } from './use-past.ts'
+import { useFileChanges, usePastNote, useTodaysText } from './use-past.ts'
 
 interface PastNoteProps {
   readonly index: number
@@ -34,7 +34,9 @@ export function PastNote({ index, row, note, change, blocked, onRestore }: PastN
   const views = { rendered: t('Preview'), source: t('Source'), today: t('Compare with today') }
   const [view, setView] = useState<keyof typeof views>('rendered')
   const unchanged = note?.trashed ? t('This note is in Trash.') : t('This note is the same today.')
-  const unrestorable = isUnknown(note?.history) ? row.label : change === null ? unchanged : null
+  const files = useFileChanges(index, { kind: 'note', id: row.id }, change === null).value ?? []
+  const isSame = change === null && files.length === 0
+  const unrestorable = isUnknown(note?.history) ? row.label : isSame ? unchanged : null
   return (
     <>
       <div className="history-tools past-tools">

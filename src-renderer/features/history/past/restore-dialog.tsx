@@ -206,6 +206,11 @@ function summaryOf(
 }
 
 function resultSentence({ restored, files, failed, error }: Restored): string {
+  if (error === null && files > 0 && restored === 0) {
+    return t('Took {files, plural, one {# attachment} other {# attachments}} back in time.', {
+      files,
+    })
+  }
   if (error === null && files > 0) {
     return t(
       'Took {count, plural, one {# note} other {# notes}} and {files, plural, one {# attachment} other {# attachments}} back in time.',

@@ -75,8 +75,8 @@ export function useChanges(index: number, scope: RestoreScope, version?: unknown
   return toPastResponse(useCall('past/changes', { index, scope }, { follows, version, enabled }))
 }
 
-export function useFileChanges(index: number, scope: RestoreScope) {
-  return toPastResponse(useCall('past/file-changes', { index, scope }, { follows }))
+export function useFileChanges(index: number, scope: RestoreScope, enabled = true) {
+  return toPastResponse(useCall('past/file-changes', { index, scope }, { follows, enabled }))
 }
 
 export function usePastSearch(index: number, query: string) {
