@@ -8,6 +8,7 @@ import { promisify } from 'node:util'
 import { expect, type Page } from '@playwright/test'
 import { readCollections } from '../../../src-main/entry/collections/list.ts'
 import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
+import { unlock as unlockBackup } from '../../../src-main/features/backup/identity-file.ts'
 import { fixtureReleases, readFixture } from '../../features/upgrade/fixture.ts'
 import { unpackFolders } from '../../features/upgrade/folders.ts'
 import { observe, observeAttachments } from '../../features/upgrade/observe.ts'
@@ -43,6 +44,18 @@ function picturesOf(page: Page) {
 
 function readable({ home, env }: Machine, word: string): string[] {
   return filesWithWord(filesBelow(join(home, '.config'), env.TMPDIR), word)
+}
+
+/** The offer to encrypt leads no further without the backup's secret. */
+async function expectWrongSecretRefused(page: Page): Promise<void> {
+  const { dialog, button, secret } = restoreDialog(page)
+  await expect(secret).toBeVisible()
+  await expect(button('Continue')).toBeDisabled()
+  await secret.fill('not this one')
+  await page.keyboard.press('Enter')
+  await expect(dialog.getByRole('alert')).toContainText(/Wrong|isn’t/)
+  await expect(dialog.getByLabel('New passphrase', { exact: true })).toBeHidden()
+  await picturesOf(page)('wrong-secret-first')
 }
 
 /** A vault that was worked in, on an encrypted device. Of its secrets, only the recovery code is returned. */
@@ -101,7 +114,8 @@ test('with only the recovery code, a vault with its history comes back on a new 
   await picturesOf(page)('first-screen')
   await page.getByRole('button', { name: 'Restore a backup…' }).click()
   await restoreDialog(page).choose(usb)
-  await restoreDialog(page).acceptEncryption(newPassphrase, picturesOf(page))
+  await expectWrongSecretRefused(page)
+  await restoreDialog(page).acceptEncryption(recoveryCode, newPassphrase, picturesOf(page))
   expect(await first.app.ended).toBe(0)
   // Quire has started itself again, where the test cannot see its pages.
   await machine.display.window('Quire')
@@ -128,6 +142,8 @@ test('with only the recovery code, a vault with its history comes back on a new 
   await button('Done').click()
   await listed(unlocked, 'Meet on')
   expect(await everything(await second.app.api())).toEqual(shown)
+  const next = await (await second.app.api()).call('POST /v1/backups', {}, { folder: usb })
+  expect(await unlockBackup(next.path, { passphrase: newPassphrase })).not.toBeNull()
   expect(await second.quit()).toBe(0)
   expect(filesWithWord(filesBelow(usb), markerWord)).toEqual([])
   for (const word of [markerWord, 'Kyoto', recoveryCode.toLowerCase()])
@@ -146,9 +162,10 @@ test('importing a backup into a collection in use makes an encrypted new one, an
   const { dialog, secret, choose, acceptEncryption, restored } = restoreDialog(page)
   await expect(dialog.getByLabel('Backup folder')).toHaveValue(encrypted)
   await choose()
-  await acceptEncryption(newPassphrase)
+  await expectWrongSecretRefused(page)
+  await acceptEncryption(backupPassphrase, newPassphrase)
   await expect(dialog.getByLabel('Name of the new collection')).toHaveValue('Restored notes')
-  await secret.fill(backupPassphrase)
+  await expect(secret).toHaveValue(backupPassphrase)
   await picturesOf(page)('new-collection')
   await page.keyboard.press('Enter')
   await restored()

@@ -12,8 +12,9 @@ import type {
 } from '../../../../src-shared/ipc/restoring.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import { type Refusal, refusalOf } from '../../../features/backup/advice.ts'
-import { BackupError } from '../../../features/backup/errors.ts'
+import { apiErrorOf, BackupError } from '../../../features/backup/errors.ts'
 import { findBackups } from '../../../features/backup/find-backups.ts'
+import { unlock } from '../../../features/backup/identity-file.ts'
 import { type RestorePorts, type Staging, stageRestore } from '../../../features/backup/restore.ts'
 import type { Watcher } from '../../../features/backup/watched.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
@@ -59,6 +60,16 @@ export class Restorer {
       target: this.#mayReplace(await memberships.settled()) ? 'here' : elsewhere,
       isEncrypted: encryption.isEncrypted,
       canEncrypt: encryption.status().canConvert,
+    }
+  }
+
+  /** For a window that is about to encrypt a collection for this backup. */
+  async checkSecret(path: string, passphrase: string): Result<null> {
+    try {
+      await unlock(path, { passphrase })
+      return ok(null)
+    } catch (error) {
+      return fail(apiErrorOf(error, path))
     }
   }
 

@@ -19,6 +19,11 @@ export const restoringOperations = [
   ),
   call('restoring/plan', nothing, async (_, device) => (await device.restorer()).plan()),
   fallible(
+    'restoring/check-secret',
+    z.strictObject({ path, passphrase: string.max(passphraseLengthMax) }),
+    async ({ path, passphrase }, device) => (await device.restorer()).checkSecret(path, passphrase),
+  ),
+  fallible(
     'restoring/prepare-keys',
     z.strictObject({ passphrase: newPassphrase }),
     async ({ passphrase }, device) => (await device.restorer()).newKeys.prepare(passphrase),

@@ -3,24 +3,35 @@ import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
 import type { RestorePlan } from '../../../../src-shared/ipc/restoring.ts'
-import { useBridge } from '../../../bridge/bridge.ts'
+import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { Button } from '../../../ui/button.tsx'
 import { DialogActions, first } from '../../../ui/dialog.tsx'
 import { tryToStore } from '../../../ui/storage.ts'
 import { Slot } from '../../../workspace/feature.tsx'
 import { resumeKey } from './restore-start.ts'
+import { SecretField } from './secret-field.tsx'
+
+export interface EncryptionAnswer {
+  /** True: the device has the keys of the new collection. This one is encrypted by a restart instead. */
+  readonly isEncrypted: boolean
+  /** The backup's, or empty. */
+  readonly secret: string
+}
 
 interface EncryptionChoiceProps {
   readonly plan: RestorePlan
   readonly backup: BackupInfo
-  /** True: the device has the keys of the new collection. This one is encrypted by a restart instead. */
-  readonly onAnswer: (isEncrypted: boolean) => void
+  readonly onAnswer: (answer: EncryptionAnswer) => void
   readonly onBack: () => void
 }
 
 export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionChoiceProps) {
+  const bridge = useBridge()
   const [isWanted, setWanted] = useState(true)
   const [isMakingKeys, setMakingKeys] = useState(false)
+  const [secret, setSecret] = useState('')
+  const [isChecking, setChecking] = useState(false)
+  const [problem, setProblem] = useState<string | null>(null)
   const isHere = plan.target === 'here'
   const onCancel = () => setMakingKeys(false)
   if (isMakingKeys) {
@@ -29,12 +40,33 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
         {isHere ? (
           <EncryptHere backup={backup} onCancel={onCancel} />
         ) : (
-          <NewCollectionKeys onDone={() => onAnswer(true)} onCancel={onCancel} />
+          <NewCollectionKeys
+            onDone={() => onAnswer({ isEncrypted: true, secret })}
+            onCancel={onCancel}
+          />
         )}
       </div>
     )
   }
   const needsCommand = isWanted && isHere && !plan.canEncrypt
+  // Somebody who cannot open the backup must not end up with new keys for nothing.
+  const needsSecret = isWanted && !needsCommand && backup.isLocked
+  const whyBlocked = (): string | null => {
+    if (needsCommand) return t('Turn on encryption with the command first.')
+    if (needsSecret && secret === '') return t('Enter the passphrase or recovery code.')
+    return isChecking ? t('Checking…') : null
+  }
+  const submit = async (): Promise<void> => {
+    if (!isWanted) return onAnswer({ isEncrypted: false, secret })
+    if (!needsSecret) return setMakingKeys(true)
+    setProblem(null)
+    setChecking(true)
+    const request = { path: backup.path, passphrase: secret }
+    const refusal = await errorMessageOf(bridge.call('restoring/check-secret', request))
+    setChecking(false)
+    setProblem(refusal)
+    setMakingKeys(refusal === null)
+  }
   const option = (isOn: boolean, label: string, detail: string) => (
     <label>
       <input
@@ -52,11 +84,10 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
     <form
       onSubmit={(event) => {
         event.preventDefault()
-        if (!isWanted) onAnswer(false)
-        else if (!needsCommand) setMakingKeys(true)
+        if (whyBlocked() === null) void submit()
       }}
     >
-      <div className="dialog-body">
+      <div className="dialog-body backups">
         <p>
           {backup.isEncrypted
             ? t('This backup is encrypted. Should the restored notes be encrypted too?')
@@ -76,6 +107,14 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
             t('Anyone who can read this device’s disk can read your notes.'),
           )}
         </div>
+        {needsSecret ? (
+          <>
+            <SecretField value={secret} onChange={setSecret} />
+            <p className="backup-message attention" role="alert">
+              {problem}
+            </p>
+          </>
+        ) : null}
         {needsCommand ? (
           <>
             <p>
@@ -89,11 +128,7 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
       </div>
       <DialogActions>
         <Button onClick={onBack}>{t('Back')}</Button>
-        <Button
-          variant="main"
-          type="submit"
-          blocked={needsCommand ? t('Turn on encryption with the command first.') : null}
-        >
+        <Button variant="main" type="submit" blocked={whyBlocked()}>
           {t('Continue')}
         </Button>
       </DialogActions>

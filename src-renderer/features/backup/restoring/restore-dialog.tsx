@@ -8,13 +8,17 @@ import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
 import { ManualLink } from '../../../workspace/manual-link.tsx'
 import { ChooseBackup } from './choose-backup.tsx'
-import { EncryptionChoice } from './encryption-choice.tsx'
+import { type EncryptionAnswer, EncryptionChoice } from './encryption-choice.tsx'
 import { RestoreForm } from './restore-form.tsx'
 import { RestoreProgressView, RestoreReport } from './restore-progress.tsx'
 import type { RestoreStart } from './restore-start.ts'
 import { useRestore } from './use-restore.ts'
 import '../backup.css'
 import './restore.css'
+
+interface Answer extends EncryptionAnswer {
+  readonly target: RestorePlan['target']
+}
 
 export function RestoreDialog({ onClose, ...given }: DialogProps & RestoreStart) {
   const { refresh } = useQueries()
@@ -24,7 +28,7 @@ export function RestoreDialog({ onClose, ...given }: DialogProps & RestoreStart)
   const [start, setStart] = useState<RestoreStart>(given)
   const [backup, setBackup] = useState<BackupInfo | null>(null)
   /** The answer holds for the target that it was given for. */
-  const [answer, setAnswer] = useState<{ target: string; isEncrypted: boolean } | null>(null)
+  const [answer, setAnswer] = useState<Answer | null>(null)
   const { state } = restore
   const choose = (chosen: BackupInfo | null): void => {
     restore.reset()
@@ -46,13 +50,14 @@ export function RestoreDialog({ onClose, ...given }: DialogProps & RestoreStart)
     const isEncrypted = answer?.target === plan.target ? answer.isEncrypted : null
     const onBack = () => choose(null)
     if (isEncrypted === null && offersEncryption(plan, backup)) {
-      const onAnswer = (isEncrypted: boolean) => setAnswer({ target: plan.target, isEncrypted })
+      const onAnswer = (chosen: EncryptionAnswer) => setAnswer({ ...chosen, target: plan.target })
       return <EncryptionChoice plan={plan} backup={backup} onAnswer={onAnswer} onBack={onBack} />
     }
     return (
       <RestoreForm
         backup={backup}
         newCollection={plan.target === 'here' ? null : { isEncrypted: isEncrypted === true }}
+        givenSecret={answer?.secret ?? ''}
         restore={restore}
         onOpen={choose}
         onBack={onBack}

@@ -8,25 +8,28 @@ import { Button } from '../../../ui/button.tsx'
 import { DialogActions } from '../../../ui/dialog.tsx'
 import { Field } from '../../../ui/field.tsx'
 import { useNow } from '../../../ui/time.ts'
-import { PassphraseField } from '../../../workspace/passphrase-form.tsx'
 import { backupTime, detailOf } from '../backup-time.ts'
 import { DamageReport } from '../damage-report.tsx'
+import { SecretField } from './secret-field.tsx'
 import type { Restore } from './use-restore.ts'
 
 interface RestoreFormProps {
   readonly backup: BackupInfo
   /** Null: the backup takes the place of this collection. */
   readonly newCollection: { readonly isEncrypted: boolean } | null
+  /** What the user has typed in an earlier step, if anything. */
+  readonly givenSecret: string
   readonly restore: Restore
   /** Shows an older backup. */
   readonly onOpen: (backup: BackupInfo) => void
   readonly onBack: () => void
 }
 
-export function RestoreForm({ backup, newCollection, restore, onOpen, onBack }: RestoreFormProps) {
+export function RestoreForm(props: RestoreFormProps) {
+  const { backup, newCollection, givenSecret, restore, onOpen, onBack } = props
   const now = useNow()
   const form = useRef<HTMLFormElement>(null)
-  const [secret, setSecret] = useState('')
+  const [secret, setSecret] = useState(givenSecret)
   const [name, setName] = useState(freeName)
   const { state } = restore
   // The form was hidden while the restore ran.
@@ -77,16 +80,7 @@ export function RestoreForm({ backup, newCollection, restore, onOpen, onBack }: 
             spellCheck={false}
           />
         )}
-        {needsSecret ? (
-          <>
-            <PassphraseField
-              label={t('The backup’s passphrase or recovery code')}
-              value={secret}
-              onChange={setSecret}
-            />
-            <small>{t('Use the one from the device that made this backup.')}</small>
-          </>
-        ) : null}
+        {needsSecret ? <SecretField value={secret} onChange={setSecret} /> : null}
         <p className="backup-message attention" role="alert">
           {error !== null && missing === null ? errorText(error) : null}
         </p>

@@ -84,10 +84,11 @@ export async function lostLaptop(folder: string, { notes = 3, megabytes = 0 } = 
 export function restoreDialog(page: Page) {
   const dialog = page.getByRole('dialog', { name: 'Restore a backup' })
   const button = (name: string) => dialog.getByRole('button', { name, exact: true })
+  const secret = dialog.getByLabel('The backup’s passphrase or recovery code')
   return {
     dialog,
     button,
-    secret: dialog.getByLabel('The backup’s passphrase or recovery code'),
+    secret,
     /** Takes the newest backup in the folder. Without one, the dialog has its folder already. */
     async choose(folder?: string): Promise<void> {
       if (folder !== undefined) await dialog.getByLabel('Backup folder').fill(folder)
@@ -99,9 +100,14 @@ export function restoreDialog(page: Page) {
       await button('Continue').click()
     },
     /** Takes the offer, and goes through the steps that make the keys. */
-    async acceptEncryption(passphrase: string, onStep = async (_name: string) => {}) {
+    async acceptEncryption(
+      backupSecret: string,
+      passphrase: string,
+      onStep = async (_name: string) => {},
+    ) {
       await expect(dialog.getByRole('radio').first()).toBeChecked()
       await expect(dialog.getByRole('radio').first()).toHaveAccessibleName(/encrypted collection/)
+      await secret.fill(backupSecret)
       await onStep('offer')
       await button('Continue').click()
       await dialog.getByLabel('New passphrase', { exact: true }).fill(passphrase)
