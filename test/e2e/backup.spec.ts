@@ -59,6 +59,8 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
   await expect(text).toHaveText('Lentil soup')
 
   await button('Back').click()
+  await button('Verify').click()
+  await expect(dialog).toContainText(/The backup from today at \d\d:\d\d.* is intact/)
   renameSync(join(root, 'daily'), join(root, 'unplugged'))
   await button('Verify').click()
   await expect(dialog).toContainText('isn’t a complete Quire backup')

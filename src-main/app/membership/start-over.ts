@@ -5,6 +5,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, TextError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { samplesFile } from '../../core/cluster/forks/log-samples.ts'
+import { deleteCopy, findCopies, isArchive } from '../../core/data-dir/copies.ts'
 import { foundFrom } from '../../core/data-dir/founding.ts'
 import { copyFiles, forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { ancestorsOf } from '../../core/data-dir/parent-file.ts'
@@ -79,14 +80,32 @@ export function switchToRestored(
   memberships: CurrentMembership,
   check: (before: Membership) => void,
 ): Promise<Outcome<null, Text>> {
+  const { disk, log } = memberships.ports
   return switchOver(memberships, async ({ selfId }) => {
+    let isUnused = false
     const bring = async (before: Membership): Promise<void> => {
       await before.documents.flush()
+      isUnused = await wasNeverUsed(before, disk)
       check(before)
     }
-    await memberships.takeOver(null, { bring, archiveName: `before-restore-${selfId}` })
+    const archiveName = `before-restore-${selfId}`
+    const path = await memberships.takeOver(null, { bring, archiveName })
+    // [DD1] If this fails, the archive is listed like any other.
+    if (isUnused)
+      await deleteArchive(disk, path).catch((error: unknown) => log.warn(`app: ${String(error)}`))
     return null
   })
+}
+
+/** It has deleted no note or attachment, and has put no damaged file aside, which might hold one. */
+async function wasNeverUsed({ machine }: Membership, disk: Disk): Promise<boolean> {
+  const { purged, files } = machine.state
+  return purged.size === 0 && files.size === 0 && (await findCopies(disk)).every(isArchive)
+}
+
+async function deleteArchive(disk: Disk, path: string): Promise<void> {
+  const archive = (await findCopies(disk)).find((copy) => copy.path === path)
+  if (archive !== undefined) await deleteCopy(disk, archive, () => false)
 }
 
 async function startOver<T>(

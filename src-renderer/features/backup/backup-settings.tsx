@@ -151,7 +151,9 @@ function BackupSettings({ status }: { readonly status: BackupStatus }) {
                   run(
                     bridge.call('backups/verify', { path: backup.path }),
                     t('Verifying…'),
-                    t('This backup is intact.'),
+                    t('The backup from {time} is intact.', {
+                      time: backupTime(backup.createdAt, now),
+                    }),
                   )
                 }
               >

@@ -8,6 +8,7 @@ import { findCopies } from '../../../src-main/core/data-dir/copies.ts'
 import { createFilled } from '../../../src-main/entry/collections/filling.ts'
 import { readCollections } from '../../../src-main/entry/collections/list.ts'
 import { unlock } from '../../../src-main/features/backup/identity-file.ts'
+import { replaceFile } from '../../../src-main/storage/disk/durable.ts'
 import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
 import { storeKeys } from '../../../src-main/storage/sealed/key-files.ts'
 import { createKeys } from '../../../src-main/storage/sealed/keys.ts'
@@ -20,7 +21,7 @@ import {
   value,
   wait,
 } from '../../app/support/devices.ts'
-import { backupsOn, notesOn, versionsOf } from '../../app/support/operations.ts'
+import { backupsOn, notesOn, run, versionsOf } from '../../app/support/operations.ts'
 import { encryptFolder, keyOf, testPassphrase } from '../../support/encrypted-folder.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { filesWithWord } from '../../support/marker-words.ts'
@@ -157,10 +158,38 @@ describe('in place', () => {
     expect(restorer.progress).toBeNull()
     await expectWhole(device)
     expect(value(await backupsOn(device).create(await house.newDir())).isEncrypted).toBe(true)
-    expect((await findCopies(disk)).map(({ kind }) => kind)).toEqual(['before-restore'])
+    expect(await findCopies(disk)).toEqual([])
     applied(await device.notes.create({ body: 'After the restore' }, wait))
     await house.stop(device)
     await expectWhole(await start(disk))
+  })
+
+  test.for<[string, (device: Device) => Promise<unknown>]>([
+    [
+      'a deleted note',
+      async (device) =>
+        purge(device, applied(await device.notes.create({ body: 'Mine' }, wait)).id),
+    ],
+    [
+      'a deleted attachment',
+      async (device) => {
+        await putFile(device, 'mine.txt', Buffer.from('mine'))
+        await device.files.mark('mine.txt', 'purged')
+      },
+    ],
+    [
+      'damaged edits',
+      async ({ copies: { disk } }) => {
+        await disk.makeDir('outbox')
+        await replaceFile(disk, 'outbox/1.log.damaged', Buffer.from('Mine'))
+      },
+    ],
+  ])('a replaced collection with %s is listed as a copy', async ([, use]) => {
+    const { device, disk } = await emptyDevice()
+    await use(device)
+    await settled(device)
+    value(await restore(device))
+    expect((await findCopies(disk)).map(({ kind }) => kind)).toEqual(['before-restore'])
   })
 
   test('a backup passphrase that was set here goes on opening the new backups', async () => {
@@ -483,4 +512,14 @@ test('backups are found by their own folder, also renamed, by their set and by t
   expect(await found(join(empty, 'usb'))).toContain('Is its disk connected?')
   expect(await found(join(plain, 'data'))).toContain('is a file')
   expect(await found('usb')).toContain('full path')
+})
+
+test('a backup’s secret can be checked beforehand, which changes nothing', async () => {
+  const { device, disk } = await emptyDevice()
+  const before = device.id
+  const check = (secret: string) =>
+    run(device, 'restoring/check-secret', { path: encrypted, passphrase: secret })
+  expect(errorOf(await check('not this one')).kind).toBe('wrong-passphrase')
+  expect(value(await check(passphrase))).toBeNull()
+  await expectUntouched(device, disk, before)
 })
