@@ -62,7 +62,10 @@ test('with two of three lost, the third founds a new group with all notes and it
 
   const would = await a.group.recovering()
   expect(would).toMatchObject({ allowed: true, confirm: 'A' })
-  expect(would.lines[0]).toBe('This device starts a new group with all its notes, without B and C.')
+  expect(would.lines.slice(0, 2)).toEqual([
+    'Nothing is known to be missing on this device.',
+    'This device starts a new group with all its notes, without B and C.',
+  ])
   expect(errorOf(await a.group.recover('a'))).toMatchObject({ kind: 'malformed' })
   expect((await a.status()).cluster.id).toBe(before.cluster.id)
 
