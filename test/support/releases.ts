@@ -79,7 +79,9 @@ async function build(commit: string, folder: string): Promise<void> {
     await mkdir(source)
     await run('git', ['archive', '--output', archive, commit], { cwd: root })
     await run('tar', ['-xf', archive, '-C', source])
-    await run('npm', ['ci', '--ignore-scripts', '--no-audit', '--prefer-offline'], { cwd: source })
+    // After a build, this process has NODE_ENV=production, with which npm would leave out every package.
+    const options = ['--include=dev', '--ignore-scripts', '--no-audit', '--prefer-offline']
+    await run('npm', ['ci', ...options], { cwd: source })
     const { scripts } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'))
     const script = scripts.build.replace(/^tsx /, '')
     await run(process.execPath, ['--import', 'tsx', script], { cwd: source })
