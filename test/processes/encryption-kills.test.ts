@@ -72,12 +72,13 @@ async function story(house, dir, isTight) {
 
   /** Leaves just the room that the check asks for. */
   const fill = async (isEncrypting) => {
+    // To encrypt, the command first opens the notes, for the names of the other devices. Only a first opening writes much.
+    if (isEncrypting) await command(['list', '--data-dir', dir], 0)
     const disk = new NodeDisk(dir)
     const { roomBytes } = await measureConversion({ disk, isOwn: isOwnName }, isEncrypting)
-    // Before its check, the command takes the lock. To encrypt, it also opens the notes, for the names of the other devices.
-    const writtenBytes = isEncrypting ? 32_768 : 8_192
+    const writtenBeforeBytes = isEncrypting ? 32_768 : 8_192
     const { free } = await measureSpace(dir)
-    writeFileSync(join(dir, 'filler'), Buffer.alloc(free - roomBytes - writtenBytes))
+    writeFileSync(join(dir, 'filler'), Buffer.alloc(free - roomBytes - writtenBeforeBytes))
   }
 
   /** Two fifths are near an end, where the keys are written. */
