@@ -57,11 +57,19 @@ test('what a device has changed offline is merged after the update of its group'
   await soon(() => cardsOn(two)).toBe('cde')
 })
 
+/** A replaced content's number and place in a list depend on whether the stored one was replaced on the same day. */
+function onAnyDay(line: string): string {
+  const [, start, body] = /^(GET files: 200 )(.*)$/s.exec(line) ?? []
+  if (body === undefined) return line
+  const { files } = JSON.parse(body.replace(/(?<=\(replaced \))-\d+/g, ''))
+  return `${start}${files.map((file) => JSON.stringify(file)).sort()}`
+}
+
 test('a script gets the answers of 0.5.0 after the conversion of its folder', async () => {
   const story = readStory('scripted-canvases-0.5.0')
   const [device] = await resume(story, 'Laptop')
   await soon(() => dataNotesOn(device)).toEqual(['Books.base', 'Plan.canvas'])
-  expect(await runScript(device)).toEqual(story.answers)
+  expect((await runScript(device)).map(onAnyDay)).toEqual(story.answers.map(onAnyDay))
 })
 
 test('a mirror keeps its files, and what changed there during the update is merged', async () => {
