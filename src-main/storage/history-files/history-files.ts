@@ -234,16 +234,13 @@ export class HistoryFiles {
     await writeAll(this.#disk, file.path, 0, encodeJsonFile(file, { index }))
   }
 
-  /** Truncates a torn file if all behind its valid prefix is the beginning of `next`, which is about to be written again. */
-  async dropUnfinished(id: NoteId, next: Uint8Array): Promise<boolean> {
+  /** Truncates a torn file to its valid prefix, without a copy. */
+  async dropUnfinished(id: NoteId): Promise<void> {
     const state = await this.state(id)
     const { name, size } = state
-    if (name === null) return false
-    const rest = await this.#disk.read(name, size, size + next.length + 1)
-    if (Buffer.compare(rest, next.subarray(0, rest.length)) !== 0) return false
+    if (name === null) return
     await this.#disk.truncate(name, size)
     this.#files.set(id, { ...state, isTorn: false })
-    return true
   }
 
   /** [H21] Durable when it resolves. The copy is named by its bytes, so another attempt makes no second one. */

@@ -1,7 +1,7 @@
 /** [H21] Repairs a note's file before anything is appended to it. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { encodeFrames } from './frames.ts'
-import { encodeFile, type FileState } from './history-file.ts'
+import type { FileState } from './history-file.ts'
 import type { HistoryFiles } from './history-files.ts'
 import { type LoggedSteps, type Repair, repairedFrames, withLoggedSteps } from './salvage.ts'
 import { following } from './waiting-steps.ts'
@@ -14,7 +14,11 @@ export async function repairFile(
   loggedSteps?: LoggedSteps,
 ): Promise<boolean> {
   const state = await files.state(id)
-  if (!state.isTorn || (await files.dropUnfinished(id, nextBytes(state, repair)))) return false
+  if (!state.isTorn) return false
+  if (isInterrupted(state, repair)) {
+    await files.dropUnfinished(id)
+    return false
+  }
   const salvaged = await files.salvage(id)
   // A start is still replaying the log, which will bring the commands.
   if (repair.steps.length === 0 && salvaged.walk.index > repair.goal.index) return false
@@ -42,8 +46,10 @@ export async function completeFile(
   await files.append(id, state, { bytes: encodeFrames(frames), walk })
 }
 
-/** What a write that was interrupted behind the valid prefix was about to store. */
-function nextBytes({ size, walk }: FileState, { steps }: Repair): Uint8Array {
-  const next = following(walk, steps, null).frames.slice(0, 1)
-  return size === 0 ? encodeFile(next) : encodeFrames(next)
+/**
+ * Whether the commands at hand continue the valid prefix. Whatever follows it then holds no other command. A power cut leaves such an
+ * end, and a copy of that file would keep versions that the user deletes later.
+ */
+function isInterrupted({ walk }: FileState, { steps }: Repair): boolean {
+  return steps.some(({ before }) => before.chain === walk.chain)
 }

@@ -230,7 +230,7 @@ test.each([
   },
 )
 
-test('a torn or corrupt tail is truncated, after the whole file was copied', async () => {
+test('a torn or corrupt tail that holds no command is truncated, and leaves no copy of the versions', async () => {
   const disk = new LyingDisk()
   const first = openHistory(disk)
   const author = new Author().begin('one', first.history).edit(3, 3, ' two', first.history)
@@ -242,7 +242,7 @@ test('a torn or corrupt tail is truncated, after the whole file was copied', asy
   author.edit(0, 0, 'zero ', again.history)
   expect(await textsOf(again.history, author)).toEqual(author.texts)
   expect((await again.history.read(author.note)).isComplete).toBe(true)
-  expect(await disk.list('history/aside')).toMatchObject([{ size: entry.size + 6 }])
+  expect(await disk.list('history/aside')).toEqual([])
 })
 
 test('missing versions are reported as missing, and later ones are available', async () => {
