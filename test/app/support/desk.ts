@@ -37,6 +37,8 @@ let incarnations = 0
 export class Desk {
   readonly clock = new ManualClock()
   readonly contact = new GroupContact(this.clock)
+  /** Called for each applied command, also for those within a bundle. */
+  onApplied: (applied) => void = () => undefined
   readonly machine: StateMachine
   readonly proposer: Proposer
   readonly documents: Documents
@@ -77,6 +79,7 @@ export class Desk {
         applied: (applied, at) => {
           this.outbox.recordApplied({ index: at.index, term: at.term })
           this.documents.log.onApplied(applied)
+          this.onApplied(applied)
         },
         settled: () => this.documents.log.finishBatch(),
         members: () => undefined,

@@ -196,8 +196,6 @@ export class MirroredDesk {
         const before = new Map(desk.machine.state.notes)
         await desk.machine.apply([entry])
         const { notes } = desk.machine.state
-        for (const [id, { rev, body }] of notes)
-          this.histories.set(id, Object.assign(this.histories.get(id) ?? [''], { [rev]: body }))
         const ids = new Set([...before.keys(), ...notes.keys()])
         this.#subscriber?.onChanged([...ids].filter((id) => before.get(id) !== notes.get(id)))
         calls = -1
@@ -208,6 +206,11 @@ export class MirroredDesk {
   async #boot(disk: LyingDisk, now: number): Promise<void> {
     const desk = await Desk.open(this.#client, disk, this.#log, this.desk?.machine.index)
     desk.clock.jump(Math.max(0, now - desk.clock.now()))
+    desk.onApplied = ({ kind, note }) => {
+      if (kind !== 'note' || !note) return
+      const { id, rev, body } = note
+      this.histories.set(id, Object.assign(this.histories.get(id) ?? [''], { [rev]: body }))
+    }
     this.desk = desk
     if (!this.#isConnected) this.setConnected(false)
     this.#crashed = null
