@@ -10,7 +10,7 @@ test.each([
 })
 
 test.each([
-  [811902543, 'is shown in passing', { isBusy: false }],
+  [811903033, 'is shown in passing', { isUnnoticed: true, isBusy: false }],
   [5014, 'is the base of a second merge', { isUnnoticed: true, isBusy: true }],
 ])('seed %i: a version that was proposed in the moment of a cut %s', async (seed, _, given) => {
   const counts = await play(seed, given)
