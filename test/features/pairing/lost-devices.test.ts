@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { missingLines } from '../../../src-main/core/cluster/missing-here.ts'
 import { planLoss } from '../../../src-main/features/pairing/lost/loss-plan.ts'
-import { missingLines } from '../../../src-main/features/pairing/lost/missing.ts'
 import { nextLossStep } from '../../../src-main/features/pairing/lost/next-step.ts'
 import { englishOf } from '../../../src-shared/i18n/fields.ts'
 

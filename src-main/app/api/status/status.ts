@@ -14,11 +14,11 @@ import type {
 import { copyRemover } from '../../../../src-shared/members/member.ts'
 import { waitsForGroup } from '../../../core/attachments/errors.ts'
 import { failureText } from '../../../core/cluster/failure.ts'
+import { type Missing, missingLines } from '../../../core/cluster/missing-here.ts'
 import { removalConsequences } from '../../../core/cluster/removal.ts'
 import { type GroupView, sentence } from '../../../core/cluster/status-sentence.ts'
 import { votingOf } from '../../../core/cluster/voting.ts'
 import type { Parent } from '../../../core/data-dir/parent-file.ts'
-import { type Missing, missingLines } from '../../../features/pairing/lost/missing.ts'
 import { type UpgradeNotice, upgradeMessage } from '../../../features/upgrade/upgrade-notice.ts'
 import {
   currentMembers,

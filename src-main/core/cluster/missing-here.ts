@@ -1,6 +1,6 @@
-import { listOf, quoteName } from '../../../../src-shared/i18n/fields.ts'
-import { type Message, message } from '../../../../src-shared/i18n/message.ts'
-import { filesNamedMax } from '../../../core/cluster/removal.ts'
+import { listOf, quoteName } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { filesNamedMax } from './removal.ts'
 
 export interface Missing {
   /** The names of the attachments whose bytes are not on this device. */
