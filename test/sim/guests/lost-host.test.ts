@@ -80,20 +80,22 @@ async function expectMerged(home: Home) {
 }
 
 test.each([
-  ['shorter', 0],
-  ['as long', 1],
-  ['longer', 4],
+  ['shorter', -1],
+  ['as long', 0],
+  ['longer', 3],
   ['compacted', snapshotEntries],
 ])(
   'the host’s folder is put back, and its log is %s: both say so, and what only the phone has is merged in [V20] [V21]',
-  async (_, entries) => {
+  async (_, moreEntries) => {
     const { home, backup } = await withLaterEdits()
     await growLog(home, 1)
     await home.sync()
     await fork(home, backup)
-    await growLog(home, entries)
+    await home.run(1_000)
     const { index, term } = home.guest.current.replica.logEnd
-    expect((await home.computer()).replica.logEnd).toEqual({ index: index + entries - 1, term })
+    const { replica } = await home.computer()
+    await growLog(home, index + moreEntries - replica.logEnd.index)
+    expect(replica.logEnd).toEqual({ index: index + moreEntries, term })
     home.phone.connect()
     await home.waitFor(() => home.guest.standing.problem === 'forked')
     expect([id, otherId].map((each) => home.phone.badge(each))).toEqual(['only-here', 'only-here'])
