@@ -47,7 +47,9 @@ async function isQuiet(world: JoiningWorld): Promise<boolean> {
     // A sole voter and its copy both lead, until a member has met both.
     if (ids.has(status.device.id)) return false
     ids.add(status.device.id)
-    if ((await world.ask(device?.pairing.state(), 1_000))?.state === 'joining') return false
+    // Two members that both show a code connect again when one has expired [N12].
+    const pairing = await world.ask(device?.pairing.state(), 1_000)
+    if (pairing?.state === 'joining' || pairing?.state === 'waiting') return false
   }
   return true
 }
