@@ -13,11 +13,10 @@ const years: readonly (readonly [story: string, seed: number, happened: readonly
   ['the desktop at work adds a server through a tunnel', 45, ['codes through the tunnel']],
   ['a fourth device is bought, and a computer dies', 23, ['fourth devices', 'deaths']],
   ['notes are deleted, and a group is recovered', 1001, ['purges', 'restores', 'recoveries']],
-  ['notes are deleted, and a backup forks the group', 1005, ['purges', 'restores', 'forks']],
+  ['notes are deleted, and a backup forks the group', 1008, ['purges', 'restores', 'forks']],
   ['a desktop never learns of a commit that the carrier forgets', 18, ['last moments', 'forks']],
   ['the same desktop then loses its vote, and meets no majority', 12, ['last moments', 'forks']],
   ['a desktop with offline edits catches up to a change of members', 942751610, ['meetings']],
-  ['a restored desktop advises a code again after a canceled pairing', 1893597556, ['relinks']],
   ['two groups commit a carried note, one after a rename', 593755126, ['recoveries', 'renames']],
 ]
 

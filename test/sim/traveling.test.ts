@@ -109,6 +109,17 @@ test.each(['laptop', 'home'])(
   },
 )
 
+test('the key of a canceled addition no longer hides the advice to use a code', async () => {
+  const { world, travels, laptop, home, cancel } = await atHome()
+  const id = await travels.queue()
+  const [, pin] = /"pin":"(\w+)"/.exec(String(laptop.disk.files().get('queued-additions.json')))
+  const { queue } = laptop.device.pairing
+  expect(queue.hasKey(pin)).toBe(true)
+  await cancel(home, id)
+  await world.run(1_000)
+  expect(queue.hasKey(pin)).toBe(false)
+})
+
 test('a device that cancels while its addition is committed elsewhere is removed again', async () => {
   const { world, travels, laptop, home, work, cancel } = await atHome()
   const id = await travels.queue()
