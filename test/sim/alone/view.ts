@@ -2,6 +2,10 @@
 import type { Desk } from './desk.ts'
 import type { Player } from './player.ts'
 import { searches } from './story.ts'
+// A search loads these on demand. That takes real time, in which any simulated deadline could pass.
+import '../../../src-main/core/search/form-lookup.ts'
+import '../../../src-main/core/search/ranking.ts'
+import '../../../src-main/core/search/word-forms.ts'
 
 const linkPattern = /(?<=\[file\]\()[^)]*/g
 
