@@ -35,6 +35,9 @@ async function purge(device, id: string): Promise<void> {
   value(await notesOn(device).purge(id, wait))
 }
 
+/** The notes that have had the alias while a link used it. They keep it as a former name. */
+const onceAliased = new Set<string>()
+
 async function expectFullScan(
   device,
   notes: ReadonlyMap<string, { id: string; text: string }>,
@@ -76,7 +79,8 @@ async function expectFullScan(
     // A link to the alias opens Alpha if no other note has it, and may if one does.
     const aliased = all.filter(({ text }) => text.includes('aliases: [Gamma]'))
     const hasAlias = title === 'Alpha' && aliased.some((note) => note.id === id)
-    const allowed = hasAlias ? [using([title, 'Gamma'])] : []
+    if (hasAlias && all.some((note) => uses(note, 'Gamma'))) onceAliased.add(id)
+    const allowed = hasAlias || onceAliased.has(id) ? [using([title, 'Gamma'])] : []
     if (!hasAlias || aliased.length > 1) allowed.push(using([title]))
     expect(allowed, query).toContainEqual(idsOf(found.notes))
   }

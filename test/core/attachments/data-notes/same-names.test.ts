@@ -312,6 +312,9 @@ test.each([numberedTwiceSeed, ...seedRange(5)])(
     }
     if (!isGroupHeld) releaseConversion()
     await world.unite(home, away)
+    // Until its conversion, a deleted attachment is hidden by a note that has come under its name.
+    releaseConversion()
+    await world.run(10_000)
     const things = sides.flat()
     const everywhere = [await world.files(), await world.files('trashed')].flatMap(Object.values)
     for (const thing of things) {
