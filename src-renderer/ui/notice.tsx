@@ -10,6 +10,8 @@ import { useStore } from './store.ts'
 import './notice.css'
 
 const noticeMs = 7_000
+/** A long notice stays until it can have been read. */
+const characterMs = 60
 /** How often to check whether the pointer or focus has left the notice, in ms. */
 const leftMs = 1_000
 
@@ -26,7 +28,10 @@ export function NoticeBar({ Subject, Remedy, children }: NoticeBarProps) {
   const notices = useNotices()
   const notice = useStore(notices)
   useEffect(() => listenForUndo(notices), [notices])
-  useEffect(() => (notice === null ? undefined : clearLater(notices)), [notices, notice])
+  useEffect(
+    () => (notice === null ? undefined : clearLater(notices, notice.text)),
+    [notices, notice],
+  )
   return (
     <div className="notice-area" role="status" aria-live="polite">
       {children}
@@ -58,9 +63,9 @@ export function NoticeBar({ Subject, Remedy, children }: NoticeBarProps) {
   )
 }
 
-/** Clears the notice after `noticeMs`, but not while it is hovered or focused. */
-function clearLater(notices: Notices): () => void {
-  let timer = setTimeout(check, noticeMs)
+/** Clears the notice after a while, but not while it is hovered or focused. */
+function clearLater(notices: Notices, text: string): () => void {
+  let timer = setTimeout(check, Math.max(noticeMs, text.length * characterMs))
   function check(): void {
     const isHeld = document.querySelector('.notice:is(:hover, :focus-within)') !== null
     if (isHeld) timer = setTimeout(check, leftMs)

@@ -1,11 +1,19 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { runStepsInSlices, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
-import { filesLinkedFromInSteps } from '../../core/note-files/export-files.ts'
-import { exportedNotes, type NoteAccess, outlinesOf } from '../../core/note-files/note-outlines.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
+import { chosenNote, type ExportedNote, exportedNote } from '../../core/note-files/export-paths.ts'
+import {
+  capture,
+  exportedNotes,
+  type NoteAccess,
+  outlinesOf,
+} from '../../core/note-files/note-outlines.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
-import type { DailyPorts } from '../../features/daily/note-finder.ts'
 import { exportedSettings } from '../../features/daily/vaults.ts'
+import { unusedNamesRemover } from '../../features/export/former-names.ts'
+import { findLeftOut, type LeftOut } from '../../features/export/left-out.ts'
+import { noteIdsIn, type Selection, selectionOf } from '../../features/export/selection.ts'
 import { zipOfNotes } from '../../features/export/write-zip.ts'
 import type { ImportParts } from '../../features/import/apply/existing-notes.ts'
 import type { Importing, ImportOptions } from '../../features/import/apply/import.ts'
@@ -14,7 +22,7 @@ import type { Disk } from '../../storage/disk/disk.ts'
 /** What import and export need of the current membership. */
 export interface TransferParts extends ImportParts {
   readonly noteAccess: NoteAccess
-  readonly links: DailyPorts['links']
+  readonly links: IndexedNotes
   readonly texts: Pick<TextEviction, 'note' | 'load' | 'evictIdle'>
 }
 
@@ -50,33 +58,41 @@ export class TransferApi {
   /** Streams a zip of the named notes, or of all outside the trash. */
   async *exportZip(named: readonly NoteId[] | null = null): AsyncGenerator<Uint8Array> {
     const parts = await this.#parts()
-    const { noteAccess, attachments, clock } = parts
+    const { noteAccess, attachments, clock, offload, links } = parts
     const { forExport } = attachments
-    const slice = timeSlices(clock, sliceMs, () => sleep(clock))
+    const slice = slicesOf(parts)
     if (named === null) {
-      const { outlines, whole } = await outlinesOf(
-        noteAccess,
-        forExport.records,
-        clock,
-        parts.offload,
-      )
-      return yield* zipOfNotes(outlines, forExport, whole, slice, exportedSettings(parts))
+      const { outlines, whole } = await outlinesOf(noteAccess, forExport.records, clock, offload)
+      const ids = noteIdsIn({ notes: outlines, records: [...forExport.records] })
+      const trim = await unusedNamesRemover(links.index, outlines, ids, slice)
+      const trimmedWhole = async (outline: ExportedNote) => trim(await whole(outline))
+      const options = { settings: exportedSettings(parts) }
+      return yield* zipOfNotes(outlines.map(trim), forExport, trimmedWhole, slice, options)
     }
-    const { notes, records } = await selectionOf(parts, named)
-    yield* zipOfNotes(notes, { ...forExport, records }, undefined, slice)
+    const selection = await select(parts, named)
+    const { notes, records } = selection
+    const trim = await unusedNamesRemover(links.index, notes, noteIdsIn(selection), slice)
+    const options = { isSelection: true }
+    yield* zipOfNotes(notes.map(trim), { ...forExport, records }, undefined, slice, options)
   }
 
-  /** The names of the files that `exportZip` would leave out now, because their bytes are not on this device. */
-  async missingFiles(named: readonly NoteId[] | null): Promise<readonly string[]> {
+  /** What the notes show and `exportZip` would leave out now. */
+  async leftOut(named: readonly NoteId[] | null): Promise<LeftOut> {
     const parts = await this.#parts()
-    const { forExport } = parts.attachments
-    const files =
-      named === null ? [...forExport.records] : (await selectionOf(parts, named)).records
+    const { attachments, links, offload } = parts
+    const { forExport } = attachments
+    const records = [...forExport.records]
+    const selection = named === null ? null : await select(parts, named)
     const missing: string[] = []
-    for (const file of files) {
+    for (const file of selection?.records ?? records) {
       if (file.state === 'active' && !(await forExport.isHere(file))) missing.push(file.path)
     }
-    return missing.sort()
+    const ids = selection && noteIdsIn(selection)
+    const isExported = (id: NoteId): boolean =>
+      ids?.has(id) ?? links.index.get(id)?.trashed === false
+    const collection = { index: links.index, records, offload }
+    const shown = await findLeftOut(collection, eachNote(parts, ids), isExported)
+    return { ...shown, missing: missing.sort() }
   }
 
   windowClosed(window: WindowId): void {
@@ -87,12 +103,27 @@ export class TransferApi {
 /** Other work gets a turn this often during an export, in ms. */
 const sliceMs = 8
 
-/** The named notes, and the attachments that they link to. */
-async function selectionOf(parts: TransferParts, named: readonly NoteId[]) {
-  const { texts, noteAccess, attachments, clock } = parts
+function slicesOf({ clock }: TransferParts): Slice {
+  return timeSlices(clock, sliceMs, () => sleep(clock))
+}
+
+async function select(parts: TransferParts, named: readonly NoteId[]): Promise<Selection> {
+  const { texts, noteAccess, attachments } = parts
   for (const id of named) await texts.load(id)
   const notes = [...exportedNotes(noteAccess, named)]
-  const slice = timeSlices(clock, sliceMs, () => sleep(clock))
-  const steps = filesLinkedFromInSteps(notes, attachments.forExport.records)
-  return { notes, records: await runStepsInSlices(steps, slice) }
+  return selectionOf(notes, attachments.forExport.records, slicesOf(parts))
+}
+
+/** The named notes, or all outside the trash, one text at a time. */
+async function* eachNote(
+  parts: TransferParts,
+  named: Iterable<NoteId> | null,
+): AsyncGenerator<ExportedNote> {
+  const { noteAccess } = parts
+  const slice = slicesOf(parts)
+  for (const id of named ?? noteAccess.ids()) {
+    const note = await capture(noteAccess, id, named === null ? exportedNote : chosenNote)()
+    if (note !== null) yield note
+    await slice()
+  }
 }

@@ -77,36 +77,30 @@ export function* exportFilesInSteps(
   return locations.all
 }
 
-/** The files that these notes link to, for a partial export. */
+/** The files that these notes link to. */
 export function filesLinkedFrom(
   notes: readonly Linking[],
   records: Iterable<FileRecord>,
 ): readonly FileRecord[] {
-  return runSteps(filesLinkedFromInSteps(notes, records))
-}
-
-export function* filesLinkedFromInSteps(
-  notes: readonly Linking[],
-  records: Iterable<FileRecord>,
-): Steps<readonly FileRecord[]> {
   const names = new FileNames([...records].filter(({ state }) => state === 'active'))
-  const linked = new Set<FileRecord>()
-  for (const note of notes) {
-    for (const { file } of filesIn(note, names)) linked.add(file)
-    yield
-  }
-  return [...linked]
+  return [...new Set(notes.flatMap((note) => filesIn(note, names).map(({ file }) => file)))]
 }
 
-/** The files that a link in these notes finds only by a former path. */
+/** For each file that a link in these notes finds only by a former path: the former paths that such links mean. */
 export function* formerlyLinkedInSteps(
   notes: readonly Linking[],
   records: Iterable<FileRecord>,
-): Steps<ReadonlySet<FileRecord>> {
+): Steps<ReadonlyMap<FileRecord, ReadonlySet<string>>> {
   const names = new FileNames(records)
-  const linked = new Set<FileRecord>()
+  const linked = new Map<FileRecord, Set<string>>()
   for (const note of notes) {
-    for (const { file, isFormer } of filesIn(note, names)) if (isFormer) linked.add(file)
+    for (const { file, link, isFormer } of filesIn(note, names)) {
+      if (!isFormer) continue
+      const { beforeChanges: _before, formerPaths = [], ...record } = file
+      const formerly = new FileNames(formerPaths.map((path) => ({ ...record, path })))
+      const path = formerly.find(link, homeOfNote(note.origin))?.path
+      if (path !== undefined) linked.set(file, (linked.get(file) ?? new Set<string>()).add(path))
+    }
     yield
   }
   return linked

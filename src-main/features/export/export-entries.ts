@@ -1,5 +1,6 @@
 import { runStepsInSlices, type Slice } from '../../../src-shared/basics/time-slices.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
+import { FileNames } from '../../../src-shared/files/links.ts'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
@@ -15,6 +16,7 @@ import {
 } from '../../core/note-files/manifest.ts'
 import { encodeMarkdown } from '../../core/note-files/markdown-file.ts'
 import { canvasesAmong, withDataNotes } from './data-notes.ts'
+import { presentOriginPath } from './former-names.ts'
 
 /** The earliest time that the zip format can store. */
 const earliestTime = '1980-01-01T00:00:00.000Z'
@@ -27,6 +29,8 @@ export interface ExportInput {
   readonly slice: Slice
   /** The texts of further files, by their paths. */
   readonly settings?: ReadonlyMap<string, string>
+  /** It is not the whole collection, so nothing has to find the files that the notes were imported from. */
+  readonly isSelection?: boolean
   /** Given for a phone's zip. */
   readonly lineageOf?: (file: FileRecord) => FileLineage
 }
@@ -49,13 +53,25 @@ export async function* exportEntries(input: ExportInput): AsyncGenerator<ExportE
   const paths = await runStepsInSlices(exportPathsInSteps(notes), slice)
   const placed = await runStepsInSlices(exportFilesInSteps(paths, files.records), slice)
   const linking = new ExportLinks(paths, placed)
+  const selected = input.isSelection ? new FileNames(files.records) : null
+  const listedNote = (path: string, note: ExportedNote): ExportedNote => {
+    const { origin } = note
+    if (selected === null || origin === null) return note
+    return {
+      ...note,
+      origin: { ...origin, path: presentOriginPath({ path, note }, origin, selected) },
+    }
+  }
   for (const { path, note: outline } of paths) {
     await slice()
     const content = async (): Promise<Uint8Array[]> => {
       const note = await whole(outline)
       await runStepsInSlices(linking.prepareFor(note), slice)
       const { text, links } = linking.textOf({ path, note })
-      entries.push({ ...entryOf(path, note), ...(links.length === 0 ? {} : { links }) })
+      entries.push({
+        ...entryOf(path, listedNote(path, note)),
+        ...(links.length === 0 ? {} : { links }),
+      })
       return [encodeMarkdown(text, note.origin?.bom ?? false)]
     }
     yield { path, mtime: timeOf(outline.updatedAt), compress: true, content }
@@ -102,9 +118,9 @@ async function findLinkedFormerPaths(
   const linking = [...notes, ...(await canvasesAmong(files))]
   const linked = await runStepsInSlices(formerlyLinkedInSteps(linking, records), slice)
   const taken = new Set(records.map(fileKey))
-  const pathsOf = ({ source, formerPaths = [] }: FileRecord): string[] =>
-    formerPaths.filter((path) => !taken.has(fileKey({ source, path })))
-  return new Map(Array.from(linked, (file) => [file, pathsOf(file)]))
+  const pathsOf = ({ source, formerPaths = [] }: FileRecord, used: ReadonlySet<string>): string[] =>
+    formerPaths.filter((path) => used.has(path) && !taken.has(fileKey({ source, path })))
+  return new Map(Array.from(linked, ([file, used]) => [file, pathsOf(file, used)]))
 }
 
 function entryOf(path: string, note: ExportedNote): ManifestEntry {

@@ -17,13 +17,13 @@ export async function* zipOfNotes(
   files: ExportedFiles = noFiles,
   whole: ExportInput['whole'] = async (note) => note,
   slice: Slice = () => null,
-  settings: ExportInput['settings'] = new Map(),
+  options: Pick<ExportInput, 'settings' | 'isSelection'> = {},
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
   const output = Readable.from(zip.outputStream)
   zip.on('error', (cause: Error) => output.destroy(cause))
   const isOver = () => output.destroyed
-  fill(zip, { notes, files, whole, slice, settings }, isOver).catch((cause: Error) =>
+  fill(zip, { notes, files, whole, slice, ...options }, isOver).catch((cause: Error) =>
     output.destroy(cause),
   )
   // The zip's directory comes at once, as a chunk for each file.

@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
+import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import { formatList } from '../../ui/number-format.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -11,12 +11,15 @@ export async function exportNotes(
   title?: string,
 ): Promise<void> {
   notices.notify(t('Exporting…'), null, ids ?? [])
-  const missing = await bridge.call('files/missing', { ids }).catch(errorMessage)
-  if (typeof missing === 'string') return notices.notify(missing)
+  const leftOut = await bridge.call('files/missing', { ids }).catch(errorMessage)
+  if (typeof leftOut === 'string') return notices.notify(leftOut)
   const exported = await bridge.exportNotes(ids, title)
   if ('name' in exported) {
     const result = exportedText(exported.kind, exported.name, ids?.length ?? null)
-    notices.notify([result, ...missingText(missing)].join(' '))
+    const advice = t(
+      'It holds your notes as you wrote them, with comments and properties. To give them to someone else, use Share.',
+    )
+    notices.notify([result, ...leftOutText(leftOut), ...(ids === null ? [] : [advice])].join(' '))
   } else if (exported.kind === 'failed') notices.notify(exported.message)
   else notices.clear()
 }
@@ -34,14 +37,28 @@ function exportedText(kind: 'begun' | 'saved', name: string, count: number | nul
 
 const namedMax = 5
 
-function missingText(paths: readonly string[]): readonly string[] {
-  const count = paths.length
-  if (count === 0) return []
-  const names = formatList(paths, namedMax)
-  return [
-    t(
-      '{count, plural, one {# attachment isn’t on this device and was} other {# attachments aren’t on this device and were}} left out: {names}.',
-      { count, names },
-    ),
-  ]
+/** Each has the parameters `count` and `names`. */
+const leftOutSentences = {
+  notes: msg(
+    '{count, plural, one {# embedded note was} other {# embedded notes were}} left out: {names}.',
+  ),
+  deleted: msg(
+    '{count, plural, one {# deleted attachment was} other {# deleted attachments were}} left out: {names}.',
+  ),
+  missing: msg(
+    '{count, plural, one {# attachment isn’t on this device and was} other {# attachments aren’t on this device and were}} left out: {names}.',
+  ),
+}
+
+type Kind = keyof typeof leftOutSentences
+
+function leftOutText(leftOut: Readonly<Record<Kind, readonly string[]>>): readonly string[] {
+  return (Object.keys(leftOutSentences) as Kind[]).flatMap((kind) => {
+    const count = leftOut[kind].length
+    const names = formatList(
+      leftOut[kind].map((name) => name || t('Untitled')),
+      namedMax,
+    )
+    return count === 0 ? [] : t(leftOutSentences[kind], { count, names })
+  })
 }

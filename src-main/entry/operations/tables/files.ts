@@ -191,8 +191,8 @@ export const fileOperations = [
   guest.call('files/relink', noteText, ({ note, text }, { files }) =>
     files.relinkForCopy(note, text),
   ),
-  // The files that an export of these notes (null: all) would lack, because they are not on this device.
-  call('files/missing', exportedNotes, ({ ids }, { transfer }) => transfer.missingFiles(ids)),
+  // The embedded notes and the attachments that an export of these notes (null: all) would lack.
+  call('files/missing', exportedNotes, ({ ids }, { transfer }) => transfer.leftOut(ids)),
   // For each file that no note links to any more: how many older versions do, by path. Reads every note's history.
   call('files/past', nothing, (_, { files }) => files.inOlderVersions()),
   // A file for a note, in chunks. Null: send the next chunk. The last response waits until bytes and name are durable here.
