@@ -1,10 +1,20 @@
 /** Finds formulas. KaTeX, MathJax and Wikipedia write each twice, as MathML and as visual markup; only one copy is kept. */
-import { type HtmlElement, hasClass, remove, replace, replaceByMarkdown, selectAll } from './dom.ts'
+import {
+  closest,
+  type HtmlElement,
+  hasClass,
+  remove,
+  replace,
+  replaceByMarkdown,
+  selectAll,
+} from './dom.ts'
+import { textBeside } from './lines.ts'
 import { formulasInScripts, restoreMathml } from './mathjax.ts'
 import { texOf } from './mathml.ts'
 import { type Formula, formulasInText, texOfPicture } from './tex-sources.ts'
 
 const wrappers = /\b(?:katex|mwe-math|MathJax|MJX_Assistive)|^MJX-/
+const oneLineHolders = /^(?:T[DH]|DEL|MARK)$/
 
 /** Replaces the formula together with its other forms. */
 function write(formula: HtmlElement, source: string): void {
@@ -25,12 +35,16 @@ function write(formula: HtmlElement, source: string): void {
 function place({ element: whole, tex: source, isBlock }: Formula): void {
   const tex = source.trim()
   if (tex === '') remove(whole)
-  else if (isBlock && !isInCell(whole)) replaceByMarkdown(whole, `$$\n${tex}\n$$`, 'block')
-  else replaceByMarkdown(whole, `$${tex.replace(/(?<!\\)%.*\n/g, '\n').replace(/\s*\n\s*/g, ' ')}$`)
-}
-
-function isInCell({ parentNode }: HtmlElement): boolean {
-  return parentNode !== null && (/^T[DH]$/.test(parentNode.nodeName) || isInCell(parentNode))
+  else if (isBlock && !closest(whole, oneLineHolders))
+    replaceByMarkdown(whole, `$$\n${tex}\n$$`, 'block')
+  else {
+    const line = tex.replace(/(?<!\\)%.*\n/g, '\n').replace(/\s*\n\s*/g, ' ')
+    // Before a digit or another formula, the dollar sign would not end this one.
+    const isJoined =
+      whole.nextSibling?.nodeName.toUpperCase() === 'MATH' ||
+      /^[\d$]/.test(textBeside(whole, 'nextSibling'))
+    replaceByMarkdown(whole, `$${line}$${isJoined ? ' ' : ''}`)
+  }
 }
 
 /** Without its MathML, KaTeX stacks scripts and fractions by position alone, the lowest first. */

@@ -46,7 +46,9 @@ const variants: Readonly<Record<string, string>> = {
 
 const nameOf = (element: HtmlElement): string => element.nodeName.toLowerCase().replace(/.*:/, '')
 
-function symbols(text: string): string {
+export const isFunctionName = (text: string): boolean => functions.test(text)
+
+export function symbols(text: string): string {
   return text
     .replace(/[\u2061-\u2064]/g, '')
     .replace(/[\u{1d434}-\u{1d467}]/gu, (italic) => italic.normalize('NFKC'))
@@ -66,7 +68,7 @@ function token(element: HtmlElement): string {
   return /^[a-z]{2,}$/i.test(text) ? `\\mathrm{${text}}` : text
 }
 
-function words(text: string): string {
+export function words(text: string): string {
   const escaped = text
     .replace(/\s+/g, ' ')
     .replace(/[\\^~]/g, (sign) => (sign === '\\' ? '∖' : `\\${sign}`))

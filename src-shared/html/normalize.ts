@@ -22,11 +22,10 @@ import {
 import { fenceCode } from './escape.ts'
 import { convertFootnotes, noteAttribute, referenceAttribute } from './footnotes.ts'
 import { convertFormulas } from './formulas.ts'
+import { checkedAttribute, normalizeLists } from './lists.ts'
 import { inlineClassRules, keepApart, showsLineBreaks } from './spacing.ts'
-
-export const markerAttribute = 'data-quire-marker'
-/** On a list item: `true` or `false`. Makes it a task. */
-export const checkedAttribute = 'data-checked'
+import { convertWordLists } from './word-lists.ts'
+import { convertWordEquations, markTrackedChanges } from './word-markup.ts'
 
 /** On a table: it is wanted as cells for another table, so it has no head and is never layout. */
 export const cellsAttribute = 'data-quire-cells'
@@ -91,28 +90,6 @@ function unwrapLayoutTables(root: HtmlElement): void {
       rename(row, 'div')
     }
     rename(table, 'section')
-  }
-}
-
-/** Word writes a list as paragraphs that carry their level in a style and their bullet as text. */
-function convertWordLists(root: HtmlElement): void {
-  let open: HtmlElement[] = []
-  for (const paragraph of selectAll(root, 'p')) {
-    const level = Number(/level(\d)/.exec(styleOf(paragraph, 'mso-list'))?.[1] ?? 0)
-    if (level === 0) continue
-    const bullet = selectAll(paragraph, 'span').find((s) => styleOf(s, 'mso-list') === 'ignore')
-    const name = /^\s*\(?\w+[.)]/.test(bullet?.textContent ?? '') ? 'OL' : 'UL'
-    if (bullet) remove(bullet)
-    const continues = paragraph.previousElementSibling === open[0]
-    open = continues && (level > 1 || open[0]?.nodeName === name) ? open.slice(0, level) : []
-    if (open.length < level) {
-      const list = paragraph.ownerDocument.createElement(name.toLowerCase())
-      const outer = open.at(-1)
-      if (outer) outer.appendChild(list)
-      else paragraph.parentNode?.insertBefore(list, paragraph)
-      open.push(list)
-    }
-    open.at(-1)?.appendChild(rename(paragraph, 'li'))
   }
 }
 
@@ -218,36 +195,9 @@ function startsLine(element: HtmlElement): boolean {
   return /^(SPAN|FONT|LABEL)$/.test(parent.nodeName) ? startsLine(parent) : true
 }
 
-function numberIn(element: HtmlElement, attribute: string): number | null {
-  const number = Number.parseInt(element.getAttribute(attribute) ?? '', 10)
-  return Number.isNaN(number) ? null : number
-}
-
-function normalizeLists(root: HtmlElement): void {
-  for (const list of selectAll(root, 'ul,ol')) {
-    // Many editors write a nested list beside its item instead of inside it.
-    const item = list.previousElementSibling
-    if (item?.nodeName === 'LI') item.appendChild(list)
-  }
-  for (const list of selectAll(root, 'ul,ol')) {
-    const items = Array.from(list.children).filter((item) => item.nodeName === 'LI')
-    const step = list.hasAttribute('reversed') ? -1 : 1
-    let number = numberIn(list, 'start') ?? (step < 0 ? items.length : 1)
-    for (const item of items) {
-      number = Math.max(0, numberIn(item, 'value') ?? number)
-      if (list.nodeName === 'OL') item.setAttribute(markerAttribute, `${number}.`)
-      number += step
-      const checked = item.getAttribute('aria-checked')
-      if (checked === null) continue
-      item.setAttribute(checkedAttribute, checked)
-      // Google Docs adds a picture of the box.
-      const picture = item.querySelector('img')
-      if (picture?.getAttribute('aria-roledescription') === 'checkbox') remove(picture)
-    }
-  }
-}
-
 export function normalize(root: HtmlElement, takenLabels: Iterable<string>): void {
+  convertWordEquations(root)
+  markTrackedChanges(root)
   // A comment would stand between two elements that are neighbors on the page.
   for (const node of descendantsOf(root)) if (node.nodeType === 8) remove(node)
   convertFormulas(root)
@@ -255,10 +205,10 @@ export function normalize(root: HtmlElement, takenLabels: Iterable<string>): voi
   const invisible = 'head,title,script,style,template,noscript,svg,select,colgroup,xml'
   for (const element of selectAll(root, invisible)) remove(element)
   cleanListings(root)
+  convertWordLists(root)
   convertFootnotes(root, takenLabels)
   unwrapLayoutTables(root)
   convertCode(root)
-  convertWordLists(root)
   keepApart(root)
   convertStyles(root)
   flattenInlineCode(root)

@@ -16,7 +16,7 @@ import {
 
 /** Longer style sheets are not read. UTF-16 units. */
 const sheetLengthMax = 200_000
-const layoutProperty = /^\s*(?:white-space|display|(?:-webkit-)?user-select)/i
+const layoutProperty = /^\s*(?:white-space|display|mso-list|(?:-webkit-)?user-select)/i
 const cellProperty = /^\s*(?:font-weight|font-style|text-decoration)/i
 
 /** Copies rules for a plain class into the elements: those for layout, and those by which Excel formats a cell. */

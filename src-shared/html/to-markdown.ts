@@ -9,6 +9,7 @@ import {
   selectAll,
   styleOf,
 } from './dom.ts'
+import { emphasis } from './emphasis.ts'
 import {
   type Alignment,
   escapeMarkdown,
@@ -17,7 +18,9 @@ import {
   markdownTable,
 } from './escape.ts'
 import { noteAttribute, referenceAttribute } from './footnotes.ts'
-import { cellsAttribute, checkedAttribute, markerAttribute, normalize } from './normalize.ts'
+import { checkedAttribute, list, listItem, separateLists } from './lists.ts'
+import { cellsAttribute, normalize } from './normalize.ts'
+import { takeNumbersFromText } from './writer-lists.ts'
 
 /** The most columns or rows that one cell may span. */
 export const spanMax = 100
@@ -33,32 +36,11 @@ const referenceEdge = '\ufdd3'
 
 type Replacement = (content: string, element: HtmlElement) => string
 
-/** Emphasis cannot span lines, and goes inside the marker of a heading, quote or list item. */
-function emphasis(open: string, close = open): Replacement {
-  const line = /^((?:\s|#{1,6} |> |- (?:\[[ x]\] )?|\d+\. )*)(.*[^\s\ufdd0])/
-  return (content) => {
-    if (/^(```|\| )/m.test(content)) return content
-    const wrap = (_: string, marker: string, text: string): string => marker + open + text + close
-    return content.replace(/.+/g, (text) => text.replace(line, wrap))
-  }
-}
-
-function listItem(content: string, item: HtmlElement): string {
-  const marker = `${item.getAttribute(markerAttribute) ?? '-'} `
-  const checked = item.getAttribute(checkedAttribute)
-  const box = checked === null ? '' : checked === 'true' ? '[x] ' : '[ ] '
-  const text = withoutBreaks(content)
-    .trim()
-    .replace(/\n\n(?=(?:-|1\.) )/, (gap) => (content.includes('```') ? gap : '\n'))
-    .replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)
-  return `\n${marker}${box}${text}\n`
-}
-
 function footnote(content: string, note: HtmlElement): string {
   const text = withoutBreaks(content)
     .trim()
     .replace(/\n(?=.)/g, '\n    ')
-  const gap = /^(?:```|\$\$|\| |- |\d+\. )/.test(text) ? '\n    ' : ' '
+  const gap = /^(?:```|\$\$|\| |- |\d+[.)] )/.test(text) ? '\n    ' : ' '
   return `\n\n[^${note.getAttribute(noteAttribute)}]:${gap}${text}\n\n`
 }
 
@@ -127,17 +109,16 @@ const rules: Readonly<Record<string, Replacement>> = {
   div: (content) => `\n${content}\n`,
   'h1 h2 h3 h4 h5 h6': (content, { nodeName }) =>
     oneLine(content) && `\n\n${'#'.repeat(Number(nodeName[1]))} ${oneLine(content)}\n\n`,
-  'b strong': emphasis('**'),
-  'i em': emphasis('*'),
-  's del strike': emphasis('~~'),
-  mark: emphasis('=='),
-  'u ins': emphasis('<u>', '</u>'),
-  sub: emphasis('<sub>', '</sub>'),
-  sup: emphasis('<sup>', '</sup>'),
+  'b strong': emphasis('b', '**'),
+  'i em': emphasis('i', '*'),
+  's del strike': emphasis('del', '~~'),
+  mark: emphasis('mark', '=='),
+  'u ins': emphasis('u'),
+  sub: emphasis('sub'),
+  sup: emphasis('sup'),
   'summary dt': (content) => `\n\n${content}\n\n`,
-  'ul ol': (content, list) =>
-    closest(list, /^LI$/) && !list.nextSibling ? `\n${content.trim()}\n` : `\n\n${content}\n\n`,
-  li: listItem,
+  'ul ol': list,
+  li: (content, item) => listItem(withoutBreaks(content), item),
   blockquote: (content) => `\n\n${withoutBreaks(content).trim().replace(/^/gm, '> ')}\n\n`,
   a: link,
   img: image,
@@ -234,7 +215,7 @@ export function elementToMarkdown(root: HtmlElement, note = ''): string {
   normalize(root, note.toLowerCase().match(/(?<=\[\^)[\w-]+(?=\])/g) ?? [])
   joinPlainLines(root)
   service ??= createService()
-  return withoutBreaks(service.turndown(root as never))
+  return separateLists(withoutBreaks(service.turndown(root as never)))
     .replace(/^\u00a0+$/gm, '')
     .replace(/\n{3,}/g, '\n\n')
     .replace(/(- \[[ x]\] ) +/g, '$1')
@@ -271,9 +252,12 @@ export function htmlToCells(html: string): readonly (readonly string[])[] | null
   }
 }
 
-export function htmlToMarkdown(html: string, note = ''): string {
+/** `plainText` is what the clipboard has beside the HTML. */
+export function htmlToMarkdown(html: string, note = '', plainText = ''): string {
   try {
-    return elementToMarkdown(parseHtml(html), note)
+    const root = parseHtml(html)
+    takeNumbersFromText(root, plainText)
+    return elementToMarkdown(root, note)
   } catch (error) {
     if (error instanceof RangeError) return escapeMarkdown(htmlToText(html))
     throw error

@@ -103,7 +103,7 @@ class Pasting {
       const values = converter?.htmlToCells(inert) ?? plainCellsIn(text, html)
       if (this.#fill(position.range, values)) return
     }
-    const markdown = converter?.htmlToMarkdown(inert, this.#view.state.doc.toString()) ?? ''
+    const markdown = converter?.htmlToMarkdown(inert, this.#view.state.doc.toString(), text) ?? ''
     if (this.#fill(position.range, markdownCellsIn(markdown))) return
     const isInline = !markdown.includes('\n') && !text.includes('\n')
     const [lead, tail] = [/^ /, / $/].map((edge) => (isInline && edge.test(text) ? ' ' : ''))

@@ -4,7 +4,7 @@
 export const htmlLengthMax = 4_000_000
 
 const structure =
-  /<(?:p|h[1-6]|a|b|strong|i|em|u|s|del|mark|sub|sup|ul|ol|li|table|tr|img|pre|code|blockquote|hr|math)[\s/>]|font-weight:\s*(?:bold|[6-9]00)|font-style:\s*italic|line-through/i
+  /<(?:p|h[1-6]|a|b|strong|i|em|u|s|del|ins|mark|sub|sup|ul|ol|li|table|tr|img|pre|code|blockquote|hr|math|m:oMath)[\s/>]|font-weight:\s*(?:bold|[6-9]00)|font-style:\s*italic|line-through/i
 
 /**
  * Terminals and text editors wrap their text in HTML without meaningful formatting. Converting it would only escape the text's own

@@ -9,7 +9,7 @@ import {
   textWithLines,
 } from '../../../../src-shared/html/dom.ts'
 import { escapeMarkdown, fenceCode } from '../../../../src-shared/html/escape.ts'
-import { checkedAttribute } from '../../../../src-shared/html/normalize.ts'
+import { checkedAttribute } from '../../../../src-shared/html/lists.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { exportName } from '../../../../src-shared/notes/file-path.ts'

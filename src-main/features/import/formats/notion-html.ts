@@ -10,7 +10,7 @@ import {
   styleOf,
   unwrap,
 } from '../../../../src-shared/html/dom.ts'
-import { checkedAttribute } from '../../../../src-shared/html/normalize.ts'
+import { checkedAttribute } from '../../../../src-shared/html/lists.ts'
 
 export type PageProperties = Map<string, string | readonly string[]>
 

@@ -12,6 +12,8 @@ import { convertHtml } from '../text/html-note.ts'
 import { lossReport, lostWords, textOfMarkup } from '../text/lost-words.ts'
 import { attachmentLink, attachmentPath, NotePaths } from '../text/note-paths.ts'
 import { convertIsolated, headOf, tooLongToParse } from '../text/reading.ts'
+import { wordReport } from '../text/word-report.ts'
+import { textPart, wordToHtml } from './word/convert.ts'
 
 const notConvertible = message(
   'import.office',
@@ -56,15 +58,6 @@ export async function isOfficeDocument(members: readonly InputEntry[]): Promise<
   )
 }
 
-const textPart = /^word\/(document|footnotes|endnotes|comments|header|footer)\d*\.xml$/
-const styleMap = [
-  'u => u',
-  'highlight => mark',
-  'comment-reference => sup',
-  "p[style-name='Title'] => h1:fresh",
-  "p[style-name='Quote'] => blockquote > p:fresh",
-]
-
 /** The importer of one Word document. Throws `ImportRejectedError` for another kind of document, or a damaged one. */
 export async function wordImporter(
   file: InputEntry,
@@ -83,7 +76,7 @@ export async function wordImporter(
     detect: async () => [file],
     async *read() {
       if (document instanceof StepRefused) return yield rejectedEntry(file, causeOf(document))
-      const { html, written, hash } = document
+      const { html, written, findings, hash } = document
       const title = stemOf(file.path)
       const path = new NotePaths().add('', title)
       const original = attachmentPath(hash, file.path)
@@ -92,6 +85,7 @@ export async function wordImporter(
         const body = yield* convertHtml(html, path)
         const text = `${`${body}\n\n${attachmentLink(path, original)}`.trimStart()}\n`
         yield { kind: 'note', note: { path, title, text, updatedAt: file.modifiedAt } }
+        yield* wordReport(file.path, findings)
         yield* lossReport(file.path, lostWords(written, textOfMarkup(html)))
       })
     },
@@ -100,32 +94,22 @@ export async function wordImporter(
 
 async function readDocument(file: InputEntry, members: readonly InputEntry[]) {
   await beginStep(file.path)
-  const texts: string[] = []
+  const contents = new Map<string, Buffer>()
   let paragraphs = 0
   for (const member of members) {
-    // Reading each member checks its declared size, which the converter would not.
-    const bytes = await member.bytes()
+    const bytes = Buffer.from(await member.bytes())
+    contents.set(member.path, bytes)
     if (!textPart.test(member.path)) continue
-    const xml = Buffer.from(bytes).toString()
-    for (const _ of xml.matchAll(/<w:p[\s/>]/g))
+    for (const _ of bytes.toString().matchAll(/<w:p[\s/>]/g))
       if (++paragraphs > wordParagraphsMax) throw new StepRefused(tooManyParagraphs)
-    texts.push(textOfPart(xml))
   }
-  const buffer = Buffer.from(await file.bytes())
-  const { default: mammoth } = await import('mammoth')
-  const { value: html } = await mammoth
-    .convertToHtml({ buffer }, { styleMap, externalFileAccess: false })
-    .catch(() => {
-      throw new Unreadable(damagedWord)
-    })
-  const hash = createHash('sha256').update(buffer).digest('hex')
-  return { html, written: texts.join('\n'), hash }
-}
-
-/** Without deleted text and field codes. A word may be spread over several runs. */
-function textOfPart(xml: string): string {
-  const pieces = xml.matchAll(/<[wm]:t(?:\s[^<>]*)?>([^<]*)|<\/w:p>|<w:(?:tab|br|cr)\b/g)
-  return textOfMarkup(Array.from(pieces, ([, text]) => text ?? ' ').join(''))
+  const converted = await wordToHtml(contents).catch(() => {
+    throw new Unreadable(damagedWord)
+  })
+  const hash = createHash('sha256')
+    .update(await file.bytes())
+    .digest('hex')
+  return { ...converted, hash }
 }
 
 function asRejection(cause: unknown): StepRefused {

@@ -3,6 +3,10 @@ import { cleanListings } from '../../../../src-shared/html/code-listings.ts'
 import { type HtmlElement, parseHtml, selectAll } from '../../../../src-shared/html/dom.ts'
 import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
 import { elementToMarkdown, htmlToText } from '../../../../src-shared/html/to-markdown.ts'
+import {
+  convertWordEquations,
+  markTrackedChanges,
+} from '../../../../src-shared/html/word-markup.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from '../importer.ts'
@@ -10,6 +14,7 @@ import { dataIn } from './data-address.ts'
 import { parseWellFormed } from './light-dom.ts'
 import { expectedText, lossReport, lostWords, parsedText, textOfMarkup } from './lost-words.ts'
 import { attachmentPath, relativeLink, withExtension } from './note-paths.ts'
+import { noFindings, wordReport } from './word-report.ts'
 
 export interface HtmlRules {
   /** Rewrites what is particular to the app. */
@@ -30,6 +35,11 @@ export function* convertHtml(
     const root = wellFormed ?? parseHtml(repaired)
     const unparsed = wellFormed === null ? lostWords(textOfMarkup(repaired), parsedText(root)) : []
     rules.prepare?.(root)
+    const findings = {
+      ...noFindings(),
+      unconvertedEquations: convertWordEquations(root),
+      hasTrackedChanges: markTrackedChanges(root),
+    }
     // Line numbers and buttons are not the page's words.
     cleanListings(root)
     const expected = expectedText(root)
@@ -43,6 +53,7 @@ export function* convertHtml(
       if (typeof changed === 'string') element.setAttribute(attribute, changed)
     }
     const markdown = elementToMarkdown(root)
+    yield* wordReport(path, findings)
     yield* lossReport(path, [...unparsed, ...lostWords(expected, markdown)])
     return markdown
   } catch (cause) {
