@@ -42,6 +42,8 @@ export function prepareNotionPage(root: HtmlElement, properties: PageProperties)
   }
   // Each item has a list of its own.
   for (const list of selectAll(root, 'ul,ol')) {
+    // Its letters only show the depth, and Notion's Markdown has numbers there.
+    list.removeAttribute('type')
     const before = list.previousElementSibling
     if (
       before?.nodeName !== list.nodeName ||
