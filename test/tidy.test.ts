@@ -449,7 +449,6 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/core/note-files/reading',
     ],
     packages: [
-      'chardet',
       'entities',
       'mammoth',
       'csv-parse',
@@ -477,12 +476,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/core/notes': deviceModule('notes'),
   'src-main/core/data-dir': deviceModule('data-dir'),
   'src-main/core/note-files': deviceModule('note-files'),
-  'src-main/core/note-files/reading': deviceModule(
-    'note-files',
-    'chardet',
-    'iconv-lite',
-    'smol-toml',
-  ),
+  'src-main/core/note-files/reading': deviceModule('note-files', 'iconv-lite', 'smol-toml'),
   'src-main/core/attachments': deviceModule('attachments'),
   'src-main/core/link-index': deviceModule('link-index'),
   'src-main/core/undoing': deviceModule('undoing'),

@@ -42,6 +42,7 @@ export const manualSections = {
   lostHost: 'phone.md#if-the-host-is-lost',
   importApps: 'import.md#apps',
   importAgain: 'import.md#importing-again',
+  importEncodings: 'import.md#older-encodings',
   importPhone: 'import.md#from-a-phone',
   importLimits: 'import.md#limits',
 } as const
@@ -146,6 +147,7 @@ export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[]
   ['conflict', 'activity.conflict'],
   ['nameClash', 'activity.link-changed', 'activity.gone-link-changed', 'activity.file-name-taken'],
   ['droppedChange', 'activity.file-not-'],
+  ['importEncodings', 'import.unknown-encoding', 'import.encoding-'],
   ['importPhone', 'import.copy-'],
   [
     'importAgain',

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import type { CallError } from '../i18n/fields.ts'
-import { reportLines } from './imports.ts'
+import { encodingOffer, reportLines } from './imports.ts'
 import {
   boolean,
   int,
@@ -94,6 +94,8 @@ export const mirrorStatus = namedObject('MirrorStatus', () => ({
   skipped: reportLines,
   /** The number of notes that the folder's changes would create or rewrite, while the mirror waits for that to be confirmed. */
   unconfirmed: int.optional(),
+  /** Present while a file needs an encoding, and once one is chosen. */
+  encoding: encodingOffer.optional(),
 }))
 
 export type BackedUpNote = Public<typeof backedUpNote>

@@ -25,12 +25,14 @@ export const reportLines = z.array(
   namedObject('ReportLine', () => ({ path: string, reason: string, reasonI18n: translation })),
 )
 
-/** How the names in a zip were read that are not Unicode. */
-export type CodePageGuess = Public<typeof codePageGuess>
-const codePageGuess = object(() => ({
+/** The encodings to choose from, for texts or for a zip's names that are not UTF-8. */
+export type EncodingOffer = Public<typeof encodingOffer>
+export const encodingOffer = object(() => ({
+  /** The chosen one; "" while there is none. */
   used: string,
+  /** Whether one is chosen. */
   isSure: boolean,
-  /** The most likely first. `sample` is one of the names in that code page. */
+  /** Those of the user's language first. `sample` has a line from each of the first files, in that encoding. */
   choices: z.array(z.object({ name: string, label: string, sample: string })),
 }))
 
@@ -48,7 +50,9 @@ export interface ImportPreview {
   readonly dataNotes: number
   readonly refused: readonly ReportLine[]
   readonly warnings: readonly ReportLine[]
-  readonly codePage: CodePageGuess | null
+  /** Null unless a text needs a choice. */
+  readonly encoding: EncodingOffer | null
+  readonly codePage: EncodingOffer | null
 }
 
 /** Notes and attachments that the running step has handled, and how many the preview has found. */
@@ -79,13 +83,16 @@ export const importReport = object(() => ({
     /** Notes from the other app's trash. They are not counted in `imported`. */
     trashed: strings.optional(),
   }),
-  /** These four are absent from the reports on single batches of files. `id` is for undo. */
+  /** These five are absent from the reports on single batches of files. `id` is for undo. */
   formats: z.array(format).optional(),
-  codePage: codePageGuess.nullish(),
+  encoding: encodingOffer.nullish(),
+  codePage: encodingOffer.nullish(),
   id: string.optional(),
   isCancelled: boolean.optional(),
   /** How many of `files.attached` are new canvases and view specs that become notes. Absent: none. */
   newDataNotes: int.optional(),
   /** How many of them have updated such a note. Absent: none. */
   changedDataNotes: int.optional(),
+  /** The parameter with which a request would import more. Absent: none would. */
+  remedy: string.optional(),
 }))

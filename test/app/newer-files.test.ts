@@ -33,6 +33,7 @@ import { openJournal } from '../../src-main/storage/wal/open.ts'
 import { editStorageIn } from '../../src-renderer/session/stored-edits.ts'
 import { loadTabs, saveTabs } from '../../src-renderer/workspace/stored-tabs.ts'
 import { activePage, singleTab } from '../../src-renderer/workspace/tabs.ts'
+import { upload } from '../features/import/exports.ts'
 import { importLoose } from '../features/import/loose-files.ts'
 import { DraftScene } from '../renderer/session/draft-scene.ts'
 import { encryptFolder, testPassphrase } from '../support/encrypted-folder.ts'
@@ -532,6 +533,7 @@ const caches: Record<string, Planter> = {
     const file = name.replace('*', createHash('sha256').update(lease).digest('hex'))
     return plant(dir, file, version, () => `quire-pdf-text ${version} later\n`)
   },
+  'encodings/chosen.json': plant,
   'api.json': plant,
   'channel.json': plant,
 }
@@ -583,6 +585,8 @@ describe('a device whose caches are all newer', () => {
         .filter((file) => patternOf(name).test(file))
         .map(versionOf)
     if (name === memberScrubbedFile.path) await eraseNote()
+    if (name === 'encodings/chosen.json')
+      value(await upload(device, 'Old.txt', Buffer.from('Café', 'latin1'), { encoding: 'latin1' }))
     if (writtenAtStop.includes(name)) await shared.stop(device)
     await until(
       name,

@@ -104,11 +104,24 @@ test('lets the user choose the code page of a zip’s names', async ({ page }) =
   await page
     .getByRole('dialog')
     .getByRole('combobox', { name: /file names/ })
-    .selectOption({ label: 'Korean: 회의록.md' })
-  await expect(page.getByRole('dialog')).toContainText('File name encoding')
+    .selectOption({ label: 'Korean (cp949): 회의록.md' })
+  await expect(page.getByRole('dialog')).toContainText('1 note')
   await press(page, 'Import')
   await press(page, 'Done')
   await expect(page.getByRole('option', { name: /회의록/ })).toBeVisible()
+})
+
+test('asks for the encoding of a text that is not UTF-8', async ({ page, device }) => {
+  await choose(page, 'Zakupy.txt', iconv.encode('Kupić mąkę', 'windows-1250'))
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText('It is not text in UTF-8')
+  await expect(dialog.getByRole('button', { name: 'Import', exact: true })).toHaveCount(0)
+  await dialog
+    .getByRole('combobox', { name: /aren’t UTF-8/ })
+    .selectOption({ label: 'Central European (windows-1250): Kupić mąkę' })
+  await press(page, 'Import')
+  await press(page, 'Done')
+  expect(await device.text()).toBe('Kupić mąkę')
 })
 
 test('imports into a notebook', async ({ page }) => {

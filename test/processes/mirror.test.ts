@@ -69,6 +69,10 @@ test('files that are added, renamed, moved and deleted in the folder', async () 
     tags: ['roof'],
     files: [{ here: true }],
   })
+  await soon(async () => (await status()).skipped).toContainEqual(
+    expect.objectContaining({ path: 'Latin.md' }),
+  )
+  await send('PUT', '/v1/mirror', { folder, encoding: 'windows-1252' })
   await soon(async () => (await titled('Latin')).length).toBe(1)
   expect((await noteOf((await titled('Latin'))[0].id)).body).toContain('Café')
   const [{ id }] = await titled('Plan')

@@ -20,6 +20,7 @@ import { withRoom } from '../../storage/wal/reserve.ts'
 import { staleFilesIn } from './stale-files.ts'
 
 export const mirrorDir = 'mirror'
+export const encodingsDir = 'encodings'
 export const backupSettingsFile = 'backups.json'
 /** The desktop app's local storage, while the folder is encrypted. */
 export const windowStorageName = 'window-storage.json'
@@ -86,6 +87,7 @@ const wipedDirs = [
   quarantineDir,
   inboxDir,
   mirrorDir,
+  encodingsDir,
   backupKeysDir,
   activityDir,
   phonesDir,

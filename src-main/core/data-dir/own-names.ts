@@ -7,6 +7,7 @@ import {
   backupKeysDir,
   backupSettingsFile,
   draftsDir,
+  encodingsDir,
   intentFile,
   joiningDir,
   logsDir,
@@ -29,6 +30,7 @@ const dirs: readonly string[] = [
   activityDir,
   phonesDir,
   draftsDir,
+  encodingsDir,
   assistantsDir,
 ]
 

@@ -1,10 +1,9 @@
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
+import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { noteEndings } from '../../../src-shared/markdown/paths.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
-import { normalizePath, tooLong } from '../../../src-shared/notes/file-path.ts'
-import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { normalizePath } from '../../../src-shared/notes/file-path.ts'
 
 /*
  * Converts between a Markdown file and a note's text without any normalization, so that an export returns the same bytes. Line
@@ -40,26 +39,7 @@ const noText = message('import.not-markdown', 'It is not Markdown or plain text 
   endings: noteEndings.join(', '),
 })
 
-export function decodeMarkdown(bytes: Uint8Array): Outcome<MarkdownText, Message> {
-  const bom = isPrefix([0xef, 0xbb, 0xbf], bytes)
-  const body = bom ? bytes.subarray(3) : bytes
-  if (body.length > mergedBodyBytesMax) return fail(tooLong)
-  if (isPrefix([0xff, 0xfe], bytes) || isPrefix([0xfe, 0xff], bytes)) {
-    return fail(message('import.damaged-utf16', 'It is damaged UTF-16 text.'))
-  }
-  // Only the first byte order mark was removed; a second one is text.
-  const text = fromUtf8(body)
-  if (text !== null) return ok({ text, bom })
-  return fail(
-    message('import.unknown-encoding', 'It is not text in UTF-8 or another supported encoding.'),
-  )
-}
-
-/** The inverse of `decodeMarkdown`. */
+/** The inverse of `decodeText`, for a file in UTF-8. */
 export function encodeMarkdown(text: string, bom: boolean): Uint8Array {
   return toUtf8(bom ? `\ufeff${text}` : text)
-}
-
-function isPrefix(mark: readonly number[], bytes: Uint8Array): boolean {
-  return mark.every((byte, at) => bytes[at] === byte)
 }

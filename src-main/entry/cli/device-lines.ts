@@ -41,7 +41,7 @@ export function statusLines(status: Status): readonly string[] {
 /** A device without a window has no sidebar to say this. */
 function mirrorLines(mirror: Status['mirror']): readonly string[] {
   if (!mirror) return []
-  const { folder, error, warning, isUpToDate, skipped, unconfirmed } = mirror
+  const { folder, error, warning, isUpToDate, skipped, unconfirmed, encoding } = mirror
   const running =
     skipped.length > 0 ? 'skipped some files' : isUpToDate ? 'is up to date' : 'is updating'
   return [
@@ -49,6 +49,9 @@ function mirrorLines(mirror: Status['mirror']): readonly string[] {
     ...(unconfirmed === undefined ? [] : ['To import them, open Settings → Mirror.']),
     ...(warning === undefined ? [] : [`Warning: ${warning}`]),
     ...skipped.map(({ path, reason }) => `Skipped ${path}: ${reason}`),
+    ...(encoding?.choices.some(({ sample }) => sample !== '')
+      ? ['Choose the encoding in Settings → Mirror, or send "encoding" to PUT /v1/mirror.']
+      : []),
   ].map((line) => printableField(line))
 }
 

@@ -9,6 +9,7 @@ import {
 } from '../../core/note-files/reading/report-lines.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import type { Scratch } from './containers/scratch.ts'
+import type { SourceDecoder } from './text/source-decoder.ts'
 
 /** A file of an export: a member of an archive, a file of a folder, or the upload itself. */
 export interface InputEntry {
@@ -34,8 +35,7 @@ export interface ImportInput {
   readonly isSingleFile: boolean
   /** It has the settings folder of Obsidian. */
   readonly isVault: boolean
-  /** The user's language as a BCP 47 tag, to guess encodings. */
-  readonly language: string
+  readonly decoder: SourceDecoder
   readonly scratch: Scratch
 }
 

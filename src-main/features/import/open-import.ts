@@ -1,13 +1,13 @@
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
-import { causeOf, sentences, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
-import type { CodePageGuess, ImportFormat } from '../../../src-shared/ipc/imports.ts'
+import type { ImportFormat } from '../../../src-shared/ipc/imports.ts'
+import { isCodePage, offerEncodings } from '../../core/note-files/reading/encoding-choices.ts'
 import { warning } from '../../core/note-files/reading/report-lines.ts'
 import { accountedItems } from './accounting.ts'
 import type { Listing } from './apply/vaults.ts'
 import { isArchiveName, officeName } from './archive-names.ts'
-import { isCodePage } from './containers/code-pages.ts'
 import { containerKind, ImportRejectedError, storedEntry } from './containers/listing.ts'
 import type { Scratch } from './containers/scratch.ts'
 import { Unpacking, type UnpackOptions } from './containers/unpacking.ts'
@@ -16,6 +16,7 @@ import { isOfficeDocument, unopenedOfficeReason, wordImporter } from './formats/
 import type { ImportInput, ImportItem, InputEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { withoutBackups } from './own-backups.ts'
+import { SourceDecoder } from './text/source-decoder.ts'
 import { unreadableApps } from './unreadable-apps.ts'
 import type { StoredFile, Upload } from './uploads.ts'
 import { vaultSettingsIn } from './vault-settings.ts'
@@ -23,12 +24,14 @@ import { vaultSettingsIn } from './vault-settings.ts'
 export interface ExportFacts {
   readonly source: string
   readonly formats: readonly ImportFormat[]
-  readonly codePage: CodePageGuess | null
+  /** The first names in a zip that need a code page. */
+  readonly nameExcerpts: readonly Uint8Array[]
   /** Null for files that were chosen one by one: they do not tell which files are gone. */
   readonly listing: Listing | null
 }
 
 export interface OpenedImport extends ExportFacts {
+  readonly decoder: SourceDecoder
   /** The file that an item with this path was read from. */
   entryAt(path: string): InputEntry | undefined
   /** May be called again, but not concurrently. */
@@ -68,12 +71,13 @@ async function open(
   const files = upload.kind === 'file' ? [upload.file] : upload.files
   const size = files.reduce((sum, { start, end }) => sum + end - start, 0)
   const unpacking = new Unpacking(scratch, options, size)
+  const decoder = new SourceDecoder(options.encoding)
   const inputOf = (entries: readonly InputEntry[], isSingleFile: boolean): ImportInput => ({
     entries,
     all: entries,
     isSingleFile,
     isVault: unpacking.isVault,
-    language: options.language,
+    decoder,
     scratch,
   })
   const find = (entries: readonly InputEntry[], isSingleFile: boolean) => {
@@ -119,8 +123,8 @@ async function open(
       }
     }
   }
-  const { codePage, rejected } = unpacking
-  const notices = codePage === null ? [] : [warning(name || 'The zip', aboutCodePage(codePage))]
+  const { nameExcerpts, rejected } = unpacking
+  const notices = codePageNotices(name || 'The zip', nameExcerpts, options)
   const { settings, warnings } = await vaultSettingsIn(unpacking.settings, options.language)
   let byPath: ReadonlyMap<string, InputEntry> | undefined
   return {
@@ -134,7 +138,8 @@ async function open(
       label,
       ...(settings.length > 0 && { settings }),
     })),
-    codePage,
+    nameExcerpts,
+    decoder,
     listing: isWhole ? { top: unpacking.top, isVault: unpacking.isVault } : null,
     items: () => itemsOf([...notices, ...warnings, ...rejected], detected),
   }
@@ -159,19 +164,21 @@ const unknownFormat = message(
   'Quire can’t import this kind of file. Choose a zip, Markdown or HTML file, or an export from Evernote, Joplin, Notion, Google Keep, Bear, Simplenote, Standard Notes, Logseq or Roam.',
 )
 
-function aboutCodePage({ used, isSure, choices }: CodePageGuess): Message {
-  const { label, sample } = choices.find(({ name }) => name === used) ?? { label: used, sample: '' }
+function codePageNotices(
+  path: string,
+  names: readonly Uint8Array[],
+  { codePage, language }: UnpackOptions,
+): readonly ImportItem[] {
+  if (names.length === 0) return []
+  const { choices } = offerEncodings('names', names.slice(0, 1), language, codePage)
+  const choice = choices.find(({ name }) => name === codePage)
+  if (choice === undefined) return []
   const read = message(
     'import.code-page',
     'The file names in this zip are not Unicode. They were read as {used} ({label}), for example “{sample}”.',
-    { used, label, sample },
+    { used: choice.name, label: choice.label, sample: choice.sample },
   )
-  return isSure
-    ? read
-    : sentences(
-        read,
-        message('import.code-page-guess', 'If they look wrong, choose another encoding.'),
-      )
+  return [warning(path, read)]
 }
 
 async function* itemsOf(

@@ -13,6 +13,7 @@ import { readVaultSettings } from '../../logic/periodic/vault-settings.ts'
 import type { InputEntry } from './importer.ts'
 import { settingsBytesMax } from './limits.ts'
 import { quietly, readText } from './text/reading.ts'
+import { SourceDecoder } from './text/source-decoder.ts'
 
 interface VaultSettings {
   readonly settings: readonly VaultSetting[]
@@ -26,10 +27,11 @@ export async function vaultSettingsIn(
 ): Promise<VaultSettings> {
   const rootOf = ({ path }: InputEntry): string => path.slice(0, path.lastIndexOf('.obsidian/'))
   const [root = ''] = files.map(rootOf).sort((a, b) => a.length - b.length)
+  const decoder = new SourceDecoder()
   const json = new Map<string, unknown>()
   const warnings: ImportWarning[] = []
   for (const file of files.filter((each) => rootOf(each) === root)) {
-    const text = file.size > settingsBytesMax ? null : await quietly(readText(file, { language }))
+    const text = file.size > settingsBytesMax ? null : await quietly(readText(file, { decoder }))
     const content = jsonIn(text ?? '')
     if (file.path.endsWith(vaultSettingsFiles.tasks)) warnings.push(...taskWarnings(content))
     else if (content === undefined) warnings.push(warning(file.path, unreadable))

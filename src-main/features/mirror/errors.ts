@@ -12,14 +12,33 @@ export class MirrorError extends TextError {
   override readonly name = 'MirrorError'
 }
 
-/** [I15] A file or folder is there, but reading it fails. Cloud providers report that with any code. */
-export class Unreadable extends MirrorError {
+/** [I15] A file or folder is there, but Quire does not know what it holds. */
+export class Unread extends MirrorError {
   readonly path: string
+
+  constructor(path: string, reason: Text) {
+    super(reason)
+    this.path = path
+  }
+}
+
+/** [I19] A file's bytes are not text. */
+export class Undecodable extends Unread {
+  /** For the choice of an encoding; null if no choice would read it. */
+  readonly excerpt: Uint8Array | null
+
+  constructor(path: string, reason: Text, excerpt: Uint8Array | null) {
+    super(path, reason)
+    this.excerpt = excerpt
+  }
+}
+
+/** Reading fails. Cloud providers report that with any code. */
+export class Unreadable extends Unread {
   readonly code: string
 
   constructor(path: string, { code = 'UNKNOWN' }: NodeJS.ErrnoException) {
-    super(refusals.has(code) ? noAccess(code) : notAvailable(code))
-    this.path = path
+    super(path, refusals.has(code) ? noAccess(code) : notAvailable(code))
     this.code = code
   }
 }

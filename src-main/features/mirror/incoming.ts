@@ -6,7 +6,7 @@ import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { mayBeMovedAttachment, takeAttachment } from './attachment-files.ts'
-import { MirrorError, Unreadable } from './errors.ts'
+import { MirrorError, Unread } from './errors.ts'
 import type { FoundFile } from './folder.ts'
 import { identify } from './identify.ts'
 import { LateWrites } from './late-writes.ts'
@@ -181,7 +181,7 @@ export class Incoming {
     try {
       return await identify(this.#session, files, known)
     } catch (error) {
-      const failed = files.find(({ path }) => error instanceof Unreadable && path === error.path)
+      const failed = files.find(({ path }) => error instanceof Unread && path === error.path)
       if (failed === undefined) throw error
       this.#session.skipped.fail(failed.path, failed.stamp, error)
       const others = files.filter((file) => file !== failed)

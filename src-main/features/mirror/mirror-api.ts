@@ -3,7 +3,7 @@ import { isAbsolute, resolve } from 'node:path'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
-import { ok } from '../../../src-shared/basics/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, sentences, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
@@ -96,11 +96,18 @@ export class MirrorApi {
     return chosen.ok ? null : causeOf(chosen.error)
   }
 
-  /** Null turns the mirror off. The old folder keeps its files. `confirm`: take in the changes that the mirror has stopped at. */
-  choose(folder: string | null, confirm = false): Result<MirrorStatus | null> {
+  /** Null turns the mirror off. The old folder keeps its files. `confirm`: take in the changes that the mirror has stopped at. `encoding`: of the files that are not UTF-8. */
+  async choose(
+    folder: string | null,
+    confirm = false,
+    encoding?: string,
+  ): Result<MirrorStatus | null> {
+    const checked = encoding === undefined ? null : await checkedEncoding(encoding)
+    if (checked?.ok === false) return failWith('malformed', checked.error)
     const choosing = this.#lock.run(async () => {
       await this.#choose(folder)
       await this.#mirror?.checkGroups()
+      if (checked !== null) await this.#mirror?.chooseEncoding(checked.value)
       if (confirm) this.#mirror?.confirm()
       this.#ports.changed()
     })
@@ -268,6 +275,11 @@ export class MirrorApi {
     }
     return mirroredNotes(parts, this.#ports.clock, this.#ports.install)
   }
+}
+
+/** The decoders are large, and this file is loaded at every start. */
+async function checkedEncoding(label: string): Promise<Outcome<string, string>> {
+  return (await import('../../core/note-files/reading/encoding-choices.ts')).checkEncoding(label)
 }
 
 const notStarted = message(

@@ -6,6 +6,8 @@ import { Lock } from '../../../src-shared/basics/lock.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
+import { readChosenEncoding, saveChosenEncoding } from '../../core/data-dir/chosen-encodings.ts'
+import { offerEncodings, systemLanguage } from '../../core/note-files/reading/encoding-choices.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import {
   blankDeletedTexts,
@@ -80,6 +82,7 @@ export class Mirror {
   /** Whoever holds it may change the records. */
   readonly #lock = new Lock()
   #open: Open | null = null
+  #encoding: string | null = null
   #resets = 0
   #isAdopting: boolean
   /** The user has accepted the runaway that the mirror stopped at. */
@@ -109,12 +112,15 @@ export class Mirror {
     const failed = [...(this.#open?.session.skipped.all ?? []), ...this.#pending]
     const isComplete = failed.length === 0 && !leftOut.some(([, { isError }]) => isError)
     const held = this.#isConfirmed ? null : (this.#open?.incoming.held ?? null)
+    const excerpts = this.#open?.session.skipped.excerpts() ?? []
+    const offer = offerEncodings('texts', excerpts, systemLanguage(), this.#encoding)
     return {
       folder: this.#ports.folder.root,
       isUpToDate: isComplete && !this.#isBehind && !this.#hasNews && this.#error === null,
       ...textField('error', this.#error ?? (held && runaway(held.notes))),
       ...(this.#warning === null ? {} : textField('warning', this.#warning)),
       ...(held === null ? {} : { unconfirmed: held.notes }),
+      ...(offer.choices.length === 0 ? {} : { encoding: offer }),
       skipped: [...new Map([...failed, ...leftOut])]
         .slice(0, skippedListedMax)
         .map(([path, { reason }]) => ({ path, ...textField('reason', reason) })),
@@ -138,6 +144,18 @@ export class Mirror {
     this.#isConfirmed = Boolean(this.#open?.incoming.held)
     this.#scanAt = 0
     this.onChanged([])
+  }
+
+  /** For the files that are not UTF-8, now and later. */
+  chooseEncoding(encoding: string): Promise<void> {
+    const { disk, settings } = this.#ports
+    return this.#lock.run(async () => {
+      await saveChosenEncoding(disk, ['mirror', settings.token], encoding)
+      this.#encoding = encoding
+      this.#open?.session.skipped.encodingChanged()
+      this.#scanAt = 0
+      this.onChanged([])
+    })
   }
 
   /** Says in the folder which group mirrors it, and looks for other groups. */
@@ -318,12 +336,23 @@ export class Mirror {
     const { folder, disk, clock } = this.#ports
     const { signal } = this.#stopping
     const resets = this.#resets
+    this.#encoding = await readChosenEncoding(disk, ['mirror', this.#ports.settings.token])
     const notes = await this.#ports.notes()
     const records = await loadRecords(new Records(disk, clock), folder, signal)
     if (resets !== this.#resets) return this.#begin() // These are the notes of the former group.
     for (const id of records.noteIds()) this.#unchecked.add(id)
     const kept = new KeptFiles(folder, clock)
-    const session = new Session({ folder, records, notes, kept, found: this.found, clock, signal })
+    const encoding = () => this.#encoding
+    const session = new Session({
+      folder,
+      records,
+      notes,
+      kept,
+      found: this.found,
+      clock,
+      signal,
+      encoding,
+    })
     this.#open = { session, incoming: new Incoming(session, clock), since: clock.now() }
     this.#scanAt = 0
     return this.#open

@@ -33,13 +33,8 @@ import type { NameRequest } from '../../core/link-index/name-changes.ts'
 import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import type { DeclaredLink } from '../../core/link-keeping/own-links.ts'
 import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
-import { decodeMarkdown, type MarkdownText } from '../../core/note-files/markdown-file.ts'
+import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import { capture, type NoteAccess } from '../../core/note-files/note-outlines.ts'
-import {
-  decodeText,
-  systemLanguage,
-  wideEncodingOf,
-} from '../../core/note-files/reading/encoding.ts'
 import {
   datesOf,
   frontMatterMetadataOf,
@@ -61,7 +56,7 @@ import { continues, writingOf } from '../../logic/matching/writing.ts'
 import { PeriodicNotes, periodicNoteId } from '../../logic/periodic/periodic-notes.ts'
 import { recordsIn } from '../../logic/periodic/setting-records.ts'
 import { type NoteHistory, textsBefore } from '../../storage/history-files/note-history.ts'
-import { MirrorError, unwrap } from './errors.ts'
+import { unwrap } from './errors.ts'
 import { Folding } from './folding.ts'
 
 const saved = { ms: 0 }
@@ -241,15 +236,6 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     isInDestination: (note: ExportedNote): boolean => typeof rootOf(note, null) === 'string',
     restore,
     files: (): ExportedFiles => attachments.forExport,
-    /** Throws if the bytes are not text. */
-    decode(bytes: Uint8Array): MarkdownText {
-      const utf8 = decodeMarkdown(bytes)
-      if (utf8.ok && wideEncodingOf(bytes) === null) return utf8.value
-      const other = decodeText(bytes, systemLanguage())
-      if (other?.encoding) return { text: other.text, bom: false }
-      if (utf8.ok) return utf8.value
-      throw new MirrorError(utf8.error)
-    },
     /** [I10] Another device may have made a shared note since the file was identified. If it has had no file here, it is the result. */
     async create(file: NewFile, hadFile: (id: NoteId) => boolean): Promise<NoteId> {
       const { path, text, bom, modifiedAt, isShared } = file

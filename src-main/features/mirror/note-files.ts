@@ -18,7 +18,8 @@ import { sha256 } from '../../storage/contents/content-file.ts'
 import { ensureWhole, readData, unreadableData } from './data-files.ts'
 import { chooseDataBase } from './data-note-base.ts'
 import { chooseDrawingBase, withoutScene } from './drawing-base.ts'
-import { MirrorError } from './errors.ts'
+import { MirrorError, Unread } from './errors.ts'
+import { textOfFile } from './file-text.ts'
 import { type FoundFile, partsOf, timeStepMs } from './folder.ts'
 import { baseIfTypedAgain, chooseBase } from './merge-base.ts'
 import type { SaveBase } from './mirrored-notes.ts'
@@ -68,21 +69,23 @@ function isDefaultText(path: string, text: string): boolean {
 
 /** Null: the file changed meanwhile. `name`: the path that a kept file had. */
 export async function readSaved(
-  { folder, notes }: Session,
+  session: Session,
   path: string,
   file: FoundFile,
   name = path,
 ): Promise<Saved | null> {
+  const { folder } = session
   if (dataKindOfPath(name) !== null) {
     const text = await readData(folder, path, name)
     if ((await folder.find(path))?.stamp !== file.stamp) return null
     if (text === null) throw new MirrorError(unreadableData)
     return { ...file, text, bom: false, hash: sha256(text) }
   }
-  if (file.size > noteBytesMax) throw new MirrorError(tooLong)
+  if (file.size > noteBytesMax) throw new Unread(path, tooLong)
   const bytes = await folder.readIfThere(path)
   if (bytes === null || (await folder.find(path))?.stamp !== file.stamp) return null
-  return { ...file, ...notes.decode(bytes), hash: sha256(bytes) }
+  const { text, bom } = await textOfFile(session, { path, name, inode: file.inode, bytes })
+  return { ...file, text, bom, hash: sha256(bytes) }
 }
 
 export async function readNoteFile(

@@ -39,7 +39,11 @@ export class Scanner {
     const found = await this.#differences()
     const last = this.doubts
     const now = this.#clock.now()
-    for (const path of last.keys()) if (!found.has(path)) this.#session.skipped.delete(path)
+    for (const [path, { stamp }] of last) {
+      // What was wrong with a file says nothing about the path that it has left.
+      const hasLeft = stamp !== null && found.get(path) === null
+      if (hasLeft || !found.has(path)) this.#session.skipped.delete(path)
+    }
     this.doubts = new Map()
     return [...found].map(([path, file]) => {
       const before = last.get(path)

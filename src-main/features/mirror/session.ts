@@ -27,6 +27,7 @@ interface SessionPorts {
   readonly found: Set<NoteId>
   readonly clock: Clock
   readonly signal: AbortSignal
+  encoding(): string | null
 }
 
 export class Session {
@@ -37,6 +38,8 @@ export class Session {
   readonly found: Set<NoteId>
   readonly kept: KeptFiles
   readonly skipped: SkippedFiles
+  /** The user's choice for files that are not UTF-8. */
+  readonly encoding: () => string | null
   readonly savedLinks = new SavedLinks(this)
   readonly #clock: Clock
   readonly #signal: AbortSignal
@@ -44,7 +47,8 @@ export class Session {
   #isAdopting = false
   #periodicIds: ((path: string) => NoteId | null) | null = null
 
-  constructor({ folder, records, notes, kept, found, clock, signal }: SessionPorts) {
+  constructor({ folder, records, notes, kept, found, clock, signal, encoding }: SessionPorts) {
+    this.encoding = encoding
     this.folder = folder
     this.records = records
     this.notes = notes

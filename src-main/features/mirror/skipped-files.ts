@@ -1,7 +1,8 @@
 /** The files that could not be read or written, and when each is tried again. */
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
-import { fileProblemOf, Unreadable } from './errors.ts'
+import { isNewExcerpt } from '../../core/note-files/reading/encoding-choices.ts'
+import { fileProblemOf, Undecodable, Unread } from './errors.ts'
 
 /** How long such a file is left alone, unless it changes. */
 export const skipMs = 30_000
@@ -13,9 +14,11 @@ export const retryShare = 5
 interface Skipped {
   readonly reason: Text
   readonly isUnreadable: boolean
+  /** Of a text that needs an encoding. */
+  readonly excerpt: Uint8Array | null
   /** Null: it was to be written. */
   readonly stamp: string | null
-  readonly failedAt: number
+  failedAt: number
   turnAt: number
 }
 
@@ -31,6 +34,23 @@ export class SkippedFiles {
 
   get all(): ReadonlyMap<string, { readonly reason: Text }> {
     return this.#files
+  }
+
+  /** Of the first files that need an encoding. */
+  excerpts(): readonly Uint8Array[] {
+    const excerpts: Uint8Array[] = []
+    for (const { excerpt } of this.#files.values())
+      if (excerpt !== null && isNewExcerpt(excerpts, excerpt)) excerpts.push(excerpt)
+    return excerpts
+  }
+
+  /** Those files are tried again at once. Until then they count as unread. */
+  encodingChanged(): void {
+    for (const file of this.#files.values()) {
+      if (file.excerpt === null) continue
+      file.failedAt = Number.NEGATIVE_INFINITY
+      file.turnAt = 0
+    }
   }
 
   has(path: string): boolean {
@@ -61,8 +81,16 @@ export class SkippedFiles {
     const failedAt = this.#clock.now()
     this.#failedMs += tookMs
     this.#lastTurnAt = Math.max(this.#lastTurnAt, failedAt) + retryShare * tookMs
-    const isUnreadable = error instanceof Unreadable
-    this.#files.set(path, { reason, isUnreadable, stamp, failedAt, turnAt: this.#lastTurnAt })
+    const isUnreadable = error instanceof Unread
+    const excerpt = error instanceof Undecodable ? error.excerpt : null
+    this.#files.set(path, {
+      reason,
+      isUnreadable,
+      excerpt,
+      stamp,
+      failedAt,
+      turnAt: this.#lastTurnAt,
+    })
   }
 
   /** If it was unreadable, the cloud may be back, so the others need not wait for their turns. */

@@ -39,8 +39,10 @@ export function MirrorLine() {
   )
 }
 
-function problemOf({ error, warning, skipped }: MirrorStatus): string | null {
+function problemOf({ error, warning, skipped, encoding }: MirrorStatus): string | null {
   if (error !== null) return t('The mirror is paused')
   if (warning !== undefined) return t('The mirror folder is shared')
+  if (encoding?.choices.some(({ sample }) => sample !== ''))
+    return t('The mirror can’t read some files. Choose their encoding')
   return skipped.length > 0 ? t('The mirror skipped some files') : null
 }

@@ -2,10 +2,12 @@ import { type SubmitEvent, useState } from 'react'
 import { errorText, fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
+import type { EncodingOffer } from '../../../src-shared/ipc/imports.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
+import { EncodingChoice } from '../../workspace/encoding-choice.tsx'
 import { Explained } from '../../workspace/manual-link.tsx'
 import '../../ui/record-list.css'
 import { FolderField } from './folder-field.tsx'
@@ -23,7 +25,11 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
   const [question, setQuestion] = useState<{ folder: string; warning: string } | null>(null)
   const path = folder.trim()
   const isOn = status !== null && (path === status.folder || path === '')
-  const choose = (request: { folder: string | null; confirm?: boolean }): void => {
+  const choose = (request: {
+    folder: string | null
+    confirm?: boolean
+    encoding?: string
+  }): void => {
     bridge
       .call('mirror/choose', request)
       .then((chosen) => setRejection(chosen.ok ? null : errorText(chosen.error)), unlessLost)
@@ -91,6 +97,12 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
           </p>
         </Confirm>
       )}
+      {status?.encoding === undefined ? null : (
+        <FolderEncoding
+          offer={status.encoding}
+          onChoose={(encoding) => choose({ folder: status.folder, encoding })}
+        />
+      )}
       {status === null || status.skipped.length === 0 ? null : (
         <ul className="record-list" aria-label={t('Skipped files')}>
           {status.skipped.map((file) => (
@@ -104,6 +116,44 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
         </ul>
       )}
     </div>
+  )
+}
+
+interface FolderEncodingProps {
+  readonly offer: EncodingOffer
+  onChoose(encoding: string): void
+}
+
+/** Selecting only shows the samples, because the files are converted as soon as the choice is made. */
+function FolderEncoding({ offer: { used, choices }, onChoose }: FolderEncodingProps) {
+  const [selected, setSelected] = useState<string | null>(null)
+  const value = choices.find(({ name }) => name === selected)?.name ?? used
+  return (
+    <>
+      <EncodingChoice
+        label={t('Encoding of the files that aren’t UTF-8')}
+        choices={choices}
+        value={value}
+        onChange={setSelected}
+      />
+      <div className="backup-actions">
+        {value === used ? null : (
+          <Button variant="main" onClick={() => onChoose(value)}>
+            {t('Convert the files to UTF-8')}
+          </Button>
+        )}
+        {used === '' ? null : (
+          <Button
+            onClick={() => {
+              setSelected(null)
+              onChoose('utf-8')
+            }}
+          >
+            {t('Ask again next time')}
+          </Button>
+        )}
+      </div>
+    </>
   )
 }
 

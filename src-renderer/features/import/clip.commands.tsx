@@ -29,12 +29,16 @@ async function clipAndOpen(
   const notebook = filter.kind === 'notebook' ? filter.notebook : null
   const clipped = await bridge.call('clips/create', { url, notebook })
   if (!clipped.ok) return errorText(clipped.error)
-  const { id, skipped } = clipped.value
+  const { id, skipped, hasBadBytes } = clipped.value
   closeDialog()
   if (notebook === null) browse.show({ kind: 'all' })
   browse.search('')
   layout.showNotes('main')
   router.open(id, 'text')
+  if (hasBadBytes)
+    notices.notify(
+      t('Clipped the page, but some of its characters were damaged. They show as “�”.'),
+    )
   if (skipped > 0)
     notices.notify(
       t(

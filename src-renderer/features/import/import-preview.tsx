@@ -1,12 +1,12 @@
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
-import type { CodePageGuess, ImportPreview } from '../../../src-shared/ipc/imports.ts'
+import type { ImportPreview } from '../../../src-shared/ipc/imports.ts'
 import { notebookProblem } from '../../notes/name-problems.ts'
-import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { formatList, formatNumber } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
+import { EncodingChoice } from '../../workspace/encoding-choice.tsx'
 import { Destination } from './import-destination.tsx'
 import { Counted, FileList } from './import-lists.tsx'
 import { useImports } from './imports.ts'
@@ -15,15 +15,20 @@ import { useImports } from './imports.ts'
 export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) {
   const imports = useImports()
   const { notes, unchanged, trashed, notebooks, attachments, dataNotes } = preview
-  const { formats, refused, warnings, codePage } = preview
+  const { formats, refused, warnings } = preview
   const typed = useStore(imports.destination)
   const notebook = typed.trim()
   const problem = notebookProblem(notebook || null)
   const start = () => void (problem === null && imports.start(notebook))
   const isEmpty = notes + trashed + attachments === 0
   const apps = formats.filter(({ format }) => format !== 'markdown').map(({ label }) => label)
+  const isAsking = [preview.encoding, preview.codePage].some(
+    (offer) => offer?.used === '' && offer.choices.length > 0,
+  )
   const title = isEmpty
-    ? t('Nothing to import')
+    ? isAsking
+      ? t('Choose an encoding')
+      : t('Nothing to import')
     : apps.length === 0
       ? t('Import Markdown')
       : t('Import from {apps}', { apps: formatList(apps) })
@@ -32,7 +37,9 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
     <Dialog title={title} onClose={imports.cancel}>
       <div className="dialog-body">
         {isEmpty ? (
-          <p>{t('Quire didn’t find any notes that it can import.')}</p>
+          isAsking ? null : (
+            <p>{t('Quire didn’t find any notes that it can import.')}</p>
+          )
         ) : (
           <ul className="import-counts" aria-label={t('Found')}>
             <li>
@@ -75,7 +82,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
             onEnter={start}
           />
         ) : null}
-        {codePage === null ? null : <CodePage guess={codePage} />}
+        <Encodings preview={preview} />
         <FileList
           lines={refused}
           summary={msg(
@@ -102,25 +109,26 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
   )
 }
 
-function CodePage({ guess }: { readonly guess: CodePageGuess }) {
+function Encodings({ preview: { encoding, codePage } }: { readonly preview: ImportPreview }) {
   const imports = useImports()
   return (
-    <label className="import-option">
-      {guess.isSure
-        ? t('File name encoding')
-        : t(
-            'Quire can’t tell how this zip’s file names are encoded. Choose the option that looks right:',
-          )}
-      <select
-        value={guess.used}
-        onChange={(event) => void imports.reread({ codePage: event.currentTarget.value })}
-      >
-        {guess.choices.map(({ name, label, sample }) => (
-          <option key={name} value={name}>
-            {t(label)}: {escapeBidi(sample)}
-          </option>
-        ))}
-      </select>
-    </label>
+    <>
+      {codePage === null ? null : (
+        <EncodingChoice
+          label={t('Encoding of the zip’s file names')}
+          choices={codePage.choices}
+          value={codePage.used}
+          onChange={(chosen) => void imports.reread({ codePage: chosen })}
+        />
+      )}
+      {encoding === null || encoding.choices.length === 0 ? null : (
+        <EncodingChoice
+          label={t('Encoding of the files that aren’t UTF-8')}
+          choices={encoding.choices}
+          value={encoding.used}
+          onChange={(chosen) => void imports.reread({ encoding: chosen })}
+        />
+      )}
+    </>
   )
 }

@@ -39,13 +39,19 @@ export type ImportState =
       readonly remedy: ManualSection | null
     }
 
+interface ReadOptions {
+  readonly encoding?: string
+  readonly codePage?: string
+  readonly confirmed?: true
+}
+
 export interface Imports extends Readable<ImportState> {
   /** The notebook as typed in the preview. It outlasts reading the files again. */
   readonly destination: Store<string>
   /** Sends the files to the device and shows what they hold. Does nothing while another import is under way. */
   import(files: readonly ChosenFile[], how?: 'dropped' | 'chosen'): Promise<void>
-  /** Reads the files again: with this code page, or after the user has accepted their size. */
-  reread(options: { readonly codePage?: string; readonly confirmed?: true }): Promise<void>
+  /** Reads the files again: with an encoding, or after the user has accepted their size. */
+  reread(options: ReadOptions): Promise<void>
   /** `notebook`: where the new notes go. */
   start(notebook?: string): Promise<void>
   /** A running import stops and shows its report. At any other step, the dialog closes. */
@@ -63,7 +69,7 @@ interface Run {
   readonly run: string
   /** Files that were not sent. */
   readonly refused: ReportLine[]
-  options: { readonly codePage?: string; readonly confirmed?: true }
+  options: ReadOptions
 }
 
 /** `restore` gets the files that turn out to be backups, as their folder. */

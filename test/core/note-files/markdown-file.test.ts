@@ -1,13 +1,14 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  checkNotePath,
-  decodeMarkdown,
-  encodeMarkdown,
-} from '../../../src-main/core/note-files/markdown-file.ts'
+import { checkNotePath, encodeMarkdown } from '../../../src-main/core/note-files/markdown-file.ts'
+import { decodeText } from '../../../src-main/core/note-files/reading/encoding.ts'
+import { decodeFile } from '../../../src-main/features/import/reader/decoded-file.ts'
+import { SourceDecoder } from '../../../src-main/features/import/text/source-decoder.ts'
 import { nameBytesMax } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax, pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { cases } from '../../support/volume.ts'
+
+const decodeMarkdown = (bytes: Uint8Array) => decodeFile(bytes, null, new SourceDecoder())
 
 test('valid UTF-8 round-trips byte for byte', async () => {
   const text = fc.string({
@@ -28,7 +29,7 @@ test('valid UTF-8 round-trips byte for byte', async () => {
   await fc.assert(
     fc.property(text, (written) => {
       const bytes = new TextEncoder().encode(written)
-      const decoded = decodeMarkdown(bytes)
+      const decoded = decodeText(bytes, { allowsNul: true })
       if (!decoded.ok) return false
       expect(encodeMarkdown(decoded.value.text, decoded.value.bom)).toEqual(bytes)
       expect(decoded.value.bom).toBe(written.startsWith('\ufeff'))
@@ -37,12 +38,13 @@ test('valid UTF-8 round-trips byte for byte', async () => {
   )
 })
 
-test('arbitrary bytes either round-trip or are rejected', async () => {
+test('arbitrary bytes round-trip, are rejected, or are listed as converted', async () => {
   await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
       const decoded = decodeMarkdown(bytes)
       return (
         !decoded.ok ||
+        decoded.value.warnings.length > 0 ||
         Buffer.compare(encodeMarkdown(decoded.value.text, decoded.value.bom), bytes) === 0
       )
     }),
@@ -52,9 +54,9 @@ test('arbitrary bytes either round-trip or are rejected', async () => {
 
 test('a byte order mark is stored separately from the text, and a second one counts as text', () => {
   const once = decodeMarkdown(Buffer.from('\ufeff# Title'))
-  expect(once).toEqual({ ok: true, value: { text: '# Title', bom: true } })
+  expect(once).toMatchObject({ ok: true, value: { text: '# Title', bom: true } })
   const twice = decodeMarkdown(Buffer.from('\ufeff\ufeffx'))
-  expect(twice).toEqual({ ok: true, value: { text: '\ufeffx', bom: true } })
+  expect(twice).toMatchObject({ ok: true, value: { text: '\ufeffx', bom: true } })
 })
 
 test.each([
@@ -62,8 +64,8 @@ test.each([
   ['half a character at the end', [0x61, 0xe6, 0x97], 'UTF-8'],
   ['a surrogate encoded as UTF-8', [0xed, 0xa0, 0x80], 'UTF-8'],
   ['an overlong slash', [0xc0, 0xaf], 'UTF-8'],
-  ['UTF-16, little-endian', [0xff, 0xfe, 0x61, 0], 'UTF-16'],
-  ['UTF-16, big-endian', [0xfe, 0xff, 0, 0x61], 'UTF-16'],
+  ['UTF-16 that is cut off', [0xff, 0xfe, 0x61, 0, 0x62], 'UTF-16'],
+  ['UTF-16 with half a surrogate pair', [0xfe, 0xff, 0xd8, 0, 0, 0x61], 'UTF-16'],
 ])('%s is rejected', (_, bytes, reason) => {
   const decoded = decodeMarkdown(Uint8Array.from(bytes))
   expect(decoded).toEqual({

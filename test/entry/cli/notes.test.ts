@@ -304,6 +304,22 @@ test('edit merges with changes made meanwhile, and keeps the text whatever happe
   expect((await json('show', 'Trip three')).body).toBe('Trip three')
 })
 
+test('an import names --encoding and the parameter as the remedy for a text that is not UTF-8', async () => {
+  const { run, json, files } = await running()
+  writeFileSync(join(files, 'Shop.txt'), Buffer.from('Kupi\xe6 m\xb9k\xea', 'latin1'))
+  expect((await run(['import', 'Shop.txt'])).lines).toEqual(
+    expect.arrayContaining([
+      expect.stringContaining('Couldn’t import Shop.txt: It is not text in UTF-8'),
+      expect.stringContaining('again with --encoding'),
+      '  windows-1250 (Central European): Kupić mąkę',
+    ]),
+  )
+  expect((await json('import', 'Shop.txt')).remedy).toContain('encoding=NAME')
+  expect((await run(['import', 'Shop.txt', '--encoding', 'morse'])).stderr).toContain('encoding:')
+  const imported = await json('import', 'Shop.txt', '--encoding', 'windows-1250')
+  expect([imported.imported, imported.remedy]).toEqual([1, undefined])
+})
+
 test('a folder is imported, exported, backed up and restored, with progress on a terminal', async () => {
   const { run, json, files } = await running()
   const vault = { 'Ünï/Rome.md': 'See ![](../map.png)\r\n', 'map.png': 'PNG', '.git/x.md': 'no' }

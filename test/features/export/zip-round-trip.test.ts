@@ -24,7 +24,7 @@ function realFiles(): InputFile[] {
     ['mixed ends.md', 'one\r\ntwo\nthree\rfour'],
     ['front.md', '---\ntitle: "kept: as text"\r\ntags: [a]\n---\n\n# Title'],
     ['empty.markdown', ''],
-    ['深い/フォルダ/メモ.md', '# 日本語 😀\0\u2028'],
+    ['深い/フォルダ/メモ.md', '# 日本語 😀\u2028'],
   ]
   return [...files, ...more.map(([path, text]) => ({ path, bytes: Buffer.from(text) }))]
 }

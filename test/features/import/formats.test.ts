@@ -389,7 +389,7 @@ test('HTML: follows the declared encoding, extracts embedded pictures and names 
   expect(bare(notes[0]?.text)).toBe('![](attachments/image.png)![](gone.png)\n')
   expect(Object.values(files).map(String)).toEqual(['png'])
   expect(lines).toEqual([
-    expect.stringContaining('windows-1251'),
+    expect.stringContaining('Windows-1251'),
     expect.stringMatching(/^refused gone.png/),
   ])
 })

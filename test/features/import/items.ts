@@ -21,6 +21,7 @@ interface Upload {
   readonly source?: string
   readonly isConfirmed?: boolean
   readonly language?: string
+  readonly encoding?: string
   readonly codePage?: string
 }
 
@@ -34,6 +35,7 @@ export async function withItems<T>(
     source = '',
     isConfirmed = false,
     language = 'en-US',
+    encoding = null,
     codePage,
   }: Upload,
   use: (items: AsyncIterable<ImportItem>, opened: OpenedImport) => Promise<T>,
@@ -42,7 +44,7 @@ export async function withItems<T>(
   try {
     const range = await spool(scratch, bytes)
     if (!range.ok) return range
-    const options = { isConfirmed, language, codePage: codePage ?? null }
+    const options = { isConfirmed, language, encoding, codePage: codePage ?? null }
     const opened = await openImport(
       scratch,
       { kind: 'file', source, file: { path: fileName, ...range.value } },
@@ -66,23 +68,19 @@ export async function read(
     bytes: Readable.from([Buffer.from(data)]),
     ...options,
   }
-  const outcome = await withItems(
-    new WatchedDisk(),
-    upload,
-    async (items, { formats, codePage }) => {
-      const notes: ImportedNote[] = []
-      const files: Record<string, Buffer> = {}
-      const lines: string[] = []
-      for await (const item of items) {
-        if (item.kind === 'note') notes.push(item.note)
-        else if (item.kind === 'file') files[item.file.path] = Buffer.from(item.file.bytes)
-        else if (item.kind === 'attachment')
-          files[item.file.path] = await buffer(Readable.from(item.file.bytes))
-        else lines.push(`${item.kind} ${item.path}: ${item.reason}`)
-      }
-      return { formats: formats.map(({ format }) => format), codePage, notes, files, lines }
-    },
-  )
+  const outcome = await withItems(new WatchedDisk(), upload, async (items, { formats }) => {
+    const notes: ImportedNote[] = []
+    const files: Record<string, Buffer> = {}
+    const lines: string[] = []
+    for await (const item of items) {
+      if (item.kind === 'note') notes.push(item.note)
+      else if (item.kind === 'file') files[item.file.path] = Buffer.from(item.file.bytes)
+      else if (item.kind === 'attachment')
+        files[item.file.path] = await buffer(Readable.from(item.file.bytes))
+      else lines.push(`${item.kind} ${item.path}: ${item.reason}`)
+    }
+    return { formats: formats.map(({ format }) => format), notes, files, lines }
+  })
   if (!outcome.ok) throw new Error(outcome.error.message)
   return outcome.value
 }

@@ -4,17 +4,17 @@ import { knownNotes } from '../../../src-main/features/import/apply/existing-not
 import { importerPorts } from '../../../src-main/features/import/apply/import.ts'
 import { NoteImporter } from '../../../src-main/features/import/apply/note-importer.ts'
 import type { ImportItem, InputFile } from '../../../src-main/features/import/importer.ts'
-import { decodeFile } from '../../../src-main/features/import/reader/decoded-file.ts'
+import { decodeAgain } from '../../../src-main/features/import/reader/decoded-file.ts'
 import { type ReadItem, readItems } from '../../../src-main/features/import/reader/read-items.ts'
+import { SourceDecoder } from '../../../src-main/features/import/text/source-decoder.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { runSteps } from '../../../src-shared/basics/time-slices.ts'
 import { isLeftOut } from '../../../src-shared/notes/file-names.ts'
 
-const language = 'en'
-
 /** The items as the reader hands them to the device. */
 export async function* asRead(
   items: AsyncIterable<ImportItem> | Iterable<ImportItem>,
+  decoder = new SourceDecoder(),
 ): AsyncGenerator<ReadItem> {
   const rereads = new Map<string, InputFile['reread']>()
   async function* listed(): AsyncGenerator<ImportItem> {
@@ -23,9 +23,8 @@ export async function* asRead(
       if (item.kind !== 'file' || !isLeftOut(item.file.path)) yield item
     }
   }
-  const reread = async (path: string) =>
-    decodeFile(await rereads.get(path)(), null, language).value.text
-  for await (const item of readItems(listed(), language)) {
+  const reread = async (path: string) => decodeAgain(await rereads.get(path)(), decoder).value
+  for await (const item of readItems(listed(), decoder)) {
     const isRereadable = item.kind === 'text' && item.isRereadable
     yield isRereadable ? { ...item, reread: () => reread(item.path) } : item
   }

@@ -1,11 +1,7 @@
-import iconv from 'iconv-lite'
 import { expect, test } from 'vitest'
 import { readDate } from '../../../src-main/core/note-files/reading/dates.ts'
-import { decodeText } from '../../../src-main/core/note-files/reading/encoding.ts'
 import { tagLengthMax, tagsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { ImportBench } from '../../app/support/import-bench.ts'
-import { rawZip } from '../export/raw-zip.ts'
-import { read } from './items.ts'
 
 const local = (hours = 0, minutes = 0, day = 4) =>
   new Date(2020, 2, day, hours, minutes).toISOString()
@@ -69,28 +65,6 @@ test.each([
   expect(readDate(written)).toEqual({ kind })
 })
 
-test.each([
-  ['windows-1252', 'Café “naïve” – 5 €', 'en'],
-  ['windows-1252', 'Größe', 'ru'],
-  ['utf-16le', 'Café 笔记', 'en'],
-  ['utf-16be', 'Café 笔记', 'en'],
-  ['windows-1250', 'Zażółć gęślą jaźń, to jest zdanie', 'pl'],
-  ['windows-1251', 'Завтра нужно купить молоко и хлеб, а потом позвонить маме.', 'en'],
-  ['gbk', '这是我的笔记，明天要去买牛奶和面包，然后给妈妈打电话。', 'en'],
-  ['shift_jis', 'これは私のノートです。明日は牛乳とパンを買います。', 'en'],
-  // It has bytes that Windows-1253, the first guess, lacks.
-  ['shift_jis', '会議は、月曜日です。', 'en'],
-])('decodes %s: %s', (encoding, text, language) => {
-  expect(decodeText(iconv.encode(text, encoding), language)?.text).toBe(text)
-})
-
-test('keeps the accents of UTF-8 that has one stray byte, and rejects what is not text', () => {
-  expect(
-    decodeText(Buffer.concat([Buffer.from('Größe Caf'), Buffer.from([0xe9])]), 'en')?.text,
-  ).toBe('Größe Café')
-  expect(decodeText(Buffer.from('\x89PNG\r\n\x1a\n\0\0\0\rIHDR', 'latin1'), 'en')).toBeNull()
-})
-
 const clean = '---\ntitle: Café\ntags: [a, b]\ncreated: 2020-03-04T05:06:00Z\n---\nText\n'
 
 test('files in other spellings give the same title, tags and date as a clean one', async () => {
@@ -106,12 +80,14 @@ test('files in other spellings give the same title, tags and date as a clean one
     'semicolons.md': clean.replace('[a, b]', 'a; b'),
     'A: plan.md': clean,
   })
-  expect(bench.titles).toEqual(Array(9).fill('Café'))
+  expect(bench.titles).toEqual(Array(8).fill('Café'))
   for (const note of bench.notes()) expect(note).toMatchObject({ tags: ['a', 'b'], createdAt: utc })
-  expect(bench.notes().filter(({ body }) => body === clean)).toHaveLength(4)
+  expect(bench.notes().filter(({ body }) => body === clean)).toHaveLength(3)
   expect(report.warnings).toMatchObject([
     { path: 'notepad.md', reason: 'It was read as UTF-16LE and converted to UTF-8.' },
-    { path: 'ansi.md', reason: 'It was read as Windows-1252 and converted to UTF-8.' },
+  ])
+  expect(report.refused).toMatchObject([
+    { path: 'ansi.md', reason: expect.stringContaining('UTF-8') },
   ])
 })
 
@@ -137,60 +113,4 @@ test('the report names an ambiguous date and the tags that were cut or left out'
     },
     { path: 'long.md', reason: expect.stringContaining('Shortened') },
   ])
-})
-
-function explorerZip(codePage: string, files: Record<string, string>): Uint8Array {
-  return rawZip(
-    Object.entries(files).map(([name, data]) => ({
-      name: iconv.encode(name, codePage),
-      data,
-      flags: 0,
-      system: 0,
-    })),
-  )
-}
-
-test.each([
-  ['cp850', 'Reunião', 'pt-BR'],
-  ['gbk', '笔记', 'zh-CN'],
-  ['shift_jis', '予定表', 'ja'],
-  ['cp949', '회의록', 'ko'],
-  ['big5', '筆記', 'zh-TW'],
-  ['cp866', 'Заметки', 'ru'],
-  ['cp852', 'Książka', 'pl'],
-])(
-  'reads names in %s by a link to them, or by the language of the user',
-  async (codePage, name, language) => {
-    const linked = await read(
-      'a.zip',
-      explorerZip(codePage, { 'a.md': `![](${encodeURI(name)}.png)`, [`${name}.png`]: '' }),
-    )
-    expect(Object.keys(linked.files)).toEqual(['a.md', `${name}.png`])
-    expect(linked.codePage?.isSure).toBe(true)
-    const alone = await read('a.zip', explorerZip(codePage, { [`${name}\\a.md`]: '' }), {
-      language,
-    })
-    expect(Object.keys(alone.files)).toEqual([`${name}/a.md`])
-  },
-)
-
-test('offers no code page that lacks a byte of a name', async () => {
-  const offered = async (name: string) =>
-    (await read('a.zip', explorerZip('cp850', { [name]: '' }))).codePage?.choices.map(
-      (choice) => choice.name,
-    )
-  expect(await offered('Größe.md')).toContain('windows-1252')
-  expect(await offered('Müller.md')).not.toContain('windows-1252')
-})
-
-test('guesses from the names alone, says when it is unsure, and follows a choice', async () => {
-  expect(
-    Object.keys((await read('a.zip', explorerZip('cp850', { 'Reunião.md': '' }))).files),
-  ).toEqual(['Reunião.md'])
-  const zip = explorerZip('gbk', { '笔记.md': '' })
-  const guessed = await read('a.zip', zip)
-  expect(Object.keys(guessed.files)).toEqual(['笔记.md'])
-  expect(guessed.lines).toEqual([expect.stringContaining('If they look wrong')])
-  expect(Object.keys((await read('a.zip', zip, { codePage: 'cp437' })).files)).toEqual(['▒╩╝╟.md'])
-  await expect(read('a.zip', zip, { codePage: 'morse' })).rejects.toThrow('codePage')
 })

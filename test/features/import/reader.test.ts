@@ -20,7 +20,7 @@ afterEach(async () => {
   await household.close()
 })
 
-const options = { isConfirmed: true, language: 'en', codePage: null }
+const options = { isConfirmed: true, language: 'en', encoding: null, codePage: null }
 const tooMuchMemory = 'Reading it takes more than 1,024 MiB of memory. Split it into smaller files.'
 
 async function opened(path: string, data: string | Uint8Array, reading: ReaderOptions) {

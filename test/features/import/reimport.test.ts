@@ -134,7 +134,12 @@ test('a preview changes nothing, a canceled import keeps its notes, and the next
     value(await staged.add(windowId, 'run', true, [part(0, 100)]))
     value(await staged.add(windowId, 'run', false, [part(100, bytes.length)]))
     return value(
-      await staged.preview(windowId, 'run', { isConfirmed: false, language: 'en', codePage: null }),
+      await staged.preview(windowId, 'run', {
+        isConfirmed: false,
+        language: 'en',
+        encoding: null,
+        codePage: null,
+      }),
     )
   }
   expect(await preview()).toMatchObject({

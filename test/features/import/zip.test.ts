@@ -11,7 +11,7 @@ import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { type RawEntry, rawZip } from '../export/raw-zip.ts'
-import { withItems } from './items.ts'
+import { read, withItems } from './items.ts'
 
 const name = 'import.zip'
 
@@ -90,12 +90,17 @@ test('a backslash from Windows is a slash', async () => {
   expect(await outcomesOf([{ name: 'a\\b.md', data: 'x', system: 0 }])).toEqual([['a/b.md', 'x']])
 })
 
-test('names without the flag are UTF-8 where they can be, else of the old code page', async () => {
+test('names without the flag are UTF-8 where they can be, and else need a code page', async () => {
   const entries = [
     { name: 'naïve.md', flags: 0 },
     { name: Uint8Array.from([0x81, 0x2e, 0x6d, 0x64]), flags: 0 },
   ]
-  expect((await outcomesOf(entries)).map(([path]) => path)).toEqual(['naïve.md', 'ü.md'])
+  expect(await outcomesOf(entries)).toEqual([
+    ['\ufffd.md', expect.stringContaining('code page')],
+    ['naïve.md', expect.any(String)],
+  ])
+  const { files } = await read('a.zip', rawZip(entries), { codePage: 'cp437' })
+  expect(Object.keys(files)).toEqual(['naïve.md', 'ü.md'])
 })
 
 test('a flagged name that is not UTF-8 is rejected', async () => {

@@ -1,115 +1,143 @@
-import { analyse } from 'chardet'
+/**
+ * [I60] Turns a file's bytes into text. A text is what its byte order mark says, and else UTF-8. A declared or chosen encoding counts only
+ * for a file that is refused as such, because older encodings accept nearly any bytes.
+ */
 import iconv from 'iconv-lite'
-import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
+import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
+import type { MarkdownText } from '../markdown-file.ts'
 
-export interface DecodedText {
-  readonly text: string
-  /** The name for users; null: it was UTF-8. */
-  readonly encoding: string | null
+export const utf8 = 'utf-8'
+
+export interface DecodeOptions {
+  /** What the file or its server says. Such a text is never refused for a bad byte. */
+  readonly declared?: string | null
+  readonly chosen?: string | null
+  /** Quire wrote the file, so its NULs are a note's. */
+  readonly allowsNul?: boolean
 }
 
-/** Detected by a byte order mark, or by the zeros of ASCII characters. Needs the first few hundred bytes. */
-export function wideEncodingOf(bytes: Uint8Array): string | null {
-  const [a, b, c, d] = bytes
-  if (a === 0xff && b === 0xfe) return c === 0 && d === 0 ? 'UTF-32LE' : 'UTF-16LE'
-  if (a === 0xfe && b === 0xff) return 'UTF-16BE'
-  if (a === 0 && b === 0 && c === 0xfe && d === 0xff) return 'UTF-32BE'
-  const head = bytes.subarray(0, 512)
-  if (head.length < 4 || !head.includes(0)) return null
-  const zeros = (side: number) => head.filter((byte, at) => byte === 0 && at % 2 === side).length
-  const even = zeros(0)
-  const odd = zeros(1)
-  if (Math.max(even, odd) < Math.max(2, head.length / 8) || Math.min(even, odd) > 0) return null
-  return odd > even ? 'UTF-16LE' : 'UTF-16BE'
+export interface DecodedText extends MarkdownText {
+  readonly encoding: string
+  /** Some bytes were not valid in the declared encoding, and have become U+FFFD. */
+  readonly hasBadBytes: boolean
 }
 
-/** Decodes a file in whatever encoding it has, without a byte order mark. Null if it is not text. */
-export function decodeText(bytes: Uint8Array, language: string, declared = ''): DecodedText | null {
+/** The mark of UTF-32LE begins with that of UTF-16LE, so it comes first. */
+const marks = [
+  [utf8, [0xef, 0xbb, 0xbf]],
+  ['utf-32le', [0xff, 0xfe, 0, 0]],
+  ['utf-32be', [0, 0, 0xfe, 0xff]],
+  ['utf-16le', [0xff, 0xfe]],
+  ['utf-16be', [0xfe, 0xff]],
+] as const
+
+const notUtf8 = message(
+  'import.unknown-encoding',
+  'It is not text in UTF-8. To read it, choose its encoding.',
+)
+
+const hasNul = message(
+  'import.encoding-nul',
+  'It has NUL characters, so it is not text, or all or part of it is UTF-16. Save it as UTF-8, or choose its encoding.',
+)
+
+export const badBytes = message(
+  'import.encoding-bad-bytes',
+  'Some of its bytes are not valid in the encoding that it declares. They have become “�”.',
+)
+
+/** The encoding that a byte order mark names; null without one. */
+export function markedEncodingOf(bytes: Uint8Array): string | null {
+  return marks.find(([, mark]) => mark.every((byte, at) => bytes[at] === byte))?.[0] ?? null
+}
+
+/** The standard name for a label such as `latin1` or `cp1250`; null if there is no such encoding. */
+export function encodingNamed(label: string): string | null {
+  try {
+    return new TextDecoder(label).encoding
+  } catch {
+    // The web's standard lacks most code pages of DOS.
+    return /^cp\d+$/i.test(label) && iconv.encodingExists(label) ? label.toLowerCase() : null
+  }
+}
+
+export function decodeText(
+  bytes: Uint8Array,
+  { declared = null, chosen = null, allowsNul = false }: DecodeOptions = {},
+): Outcome<DecodedText, Message> {
+  const marked = markedEncodingOf(bytes)
+  const isText = ({ text }: DecodedText): boolean => allowsNul || !text.includes('\0')
+  const own = decodeAs(bytes, marked ?? utf8)
+  // ISO-2022-JP has only bytes of ASCII, so UTF-8 would never refuse it.
+  const isEscaped = marked === null && declared === 'iso-2022-jp' && bytes.includes(0x1b)
+  if (isText(own) && !own.hasBadBytes && !isEscaped) return ok(own)
+  if (marked !== null) {
+    if (!isText(own)) return fail(markedWithNul)
+    return declared === null ? fail(damaged(marked)) : ok(own)
+  }
+  const stated = declared === null ? null : decodeAs(bytes, declared)
+  if (stated !== null && isText(stated)) return ok(stated)
+  const refusal = isText(own) ? notUtf8 : hasNul
+  if (chosen === null || chosen === utf8 || !mayBeIn(bytes, chosen)) return fail(refusal)
+  const other = decodeAs(bytes, chosen)
+  if (!isText(other)) return fail(refusal)
+  return other.hasBadBytes ? fail(notChosen(chosen)) : ok(other)
+}
+
+/** UTF-16 would read any even number of bytes, so it is only for files with NULs, which its spaces and line breaks have. */
+export function mayBeIn(bytes: Uint8Array, encoding: string): boolean {
+  return encoding.startsWith('utf-16') === bytes.includes(0)
+}
+
+/** Never fails: bad bytes become U+FFFD. */
+export function decodeAs(bytes: Uint8Array, encoding: string): DecodedText {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-  const as = (encoding: string) => ({ text: iconv.decode(buffer, encoding), encoding })
-  const wide = wideEncodingOf(bytes)
-  if (wide !== null) return bytes.length % 2 === 0 ? as(wide) : null
-  const utf8 = fromUtf8(bytes)
-  // Editors save as UTF-8 and leave the declaration as it was. Text in another encoding is hardly ever valid UTF-8.
-  if (utf8 !== null && !/2022/.test(declared))
-    return { text: utf8.replace(/^\ufeff/, ''), encoding: null }
-  if (/^iso-2022-jp$/i.test(declared))
-    return { text: new TextDecoder(declared).decode(bytes), encoding: declared }
-  const latin1 = buffer.toString('latin1')
-  if (/[^\t-\r\cZ -\xff]|\xff\xfe|\xfe\xff/.test(latin1)) return null
-  if (!/^utf/i.test(declared) && iconv.encodingExists(declared)) return as(supersetOf(declared))
-  return mostlyUtf8(latin1) ?? as(guessEncoding(buffer, latin1, language))
+  const whole = iconv.decode(buffer, encoding, { stripBOM: false })
+  if (!encoding.startsWith('utf-')) {
+    // Like a browser, iconv-lite gives a control character for some bytes that an encoding lacks.
+    const text = whole.replace(/[\x80-\x9f]/g, '\ufffd')
+    return { text, bom: false, encoding, hasBadBytes: text.includes('\ufffd') }
+  }
+  // A Unicode text may have U+FFFD of its own.
+  const hasBadBytes = whole.includes('\ufffd') && !buffer.equals(iconv.encode(whole, encoding))
+  // Only the first mark is removed; a second one is text.
+  const isMarked = whole.startsWith('\ufeff')
+  const text = isMarked ? whole.slice(1) : whole
+  return { text, bom: isMarked && encoding === utf8, encoding, hasBadBytes }
 }
 
-/** A byte that the encoding lacks becomes U+FFFD, which shows a wrong guess. iconv-lite, like a browser, gives a control character for some. */
-export function decodeMarkingGaps(bytes: Uint8Array, encoding: string): string {
-  return iconv.decode(Buffer.from(bytes), encoding).replace(/[\x80-\x9f]/g, '\ufffd')
-}
-
-/** Browsers and editors read these names as the larger Windows encodings. */
-function supersetOf(name: string): string {
-  if (/^(iso-?8859-1|latin1|(us-)?ascii)$/i.test(name)) return 'Windows-1252'
-  return /^iso-?8859-9$/i.test(name) ? 'Windows-1254' : name
-}
-
-const utf8Sequence = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/g
-
-/** UTF-8 into which some Windows-1252 was pasted. Read as the latter, all its accents would be garbled. */
-function mostlyUtf8(latin1: string): DecodedText | null {
-  const sound = latin1.match(utf8Sequence)?.length ?? 0
-  const stray = latin1.replace(utf8Sequence, '').replace(/[^\x80-\xff]/g, '').length
-  if (sound === 0 || sound < stray) return null
-  const text = latin1.replace(new RegExp(`${utf8Sequence.source}|[\x80-\xff]`, 'g'), (found) =>
-    iconv.decode(Buffer.from(found, 'latin1'), found.length > 1 ? 'utf8' : 'windows-1252'),
+/** What the report says about a text that is not stored as it came. */
+export function describeDecoding({ encoding, hasBadBytes }: DecodedText): readonly Message[] {
+  const converted = message(
+    'import.converted',
+    'It was read as {encoding} and converted to UTF-8.',
+    { encoding: displayName(encoding) },
   )
-  return { text, encoding: 'UTF-8 mixed with Windows-1252' }
+  return [...(encoding === utf8 ? [] : [converted]), ...(hasBadBytes ? [badBytes] : [])]
 }
 
-const windowsEncodings: readonly (readonly [RegExp, string])[] = [
-  [/^(pl|cs|sk|hu|hr|sl|ro|sq)/, 'Windows-1250'],
-  [/^(ru|uk|be|bg|sr|mk)/, 'Windows-1251'],
-  [/^el/, 'Windows-1253'],
-  [/^(tr|az)/, 'Windows-1254'],
-  [/^he/, 'Windows-1255'],
-  [/^(ar|fa|ur)/, 'Windows-1256'],
-  [/^(lt|lv|et)/, 'Windows-1257'],
-  [/^th/, 'Windows-874'],
-  [/^ja/, 'Shift_JIS'],
-  [/^ko/, 'CP949'],
-  [/^zh-(hant|tw|hk|mo)/, 'Big5'],
-  [/^zh/, 'GB18030'],
-]
-const latinEncodings = /^(windows-125[0247]|iso-8859-[129])$/i
-const guessedBytesMax = 64 * 1024
-/** Below this, chardet's answer is noise. */
-const confidenceMin = 30
+export const markedWithNul = message(
+  'import.encoding-marked-nul',
+  'It has NUL characters, so it is not text, or a part of it is in another encoding. Remove them, and save it as UTF-8.',
+)
 
-function guessEncoding(buffer: Buffer, latin1: string, language: string): string {
-  const local = windowsEncodings.find(([users]) => users.test(language.toLowerCase()))?.[1]
-  const sample = latin1.slice(0, guessedBytesMax)
-  const high = sample.replace(/[^\x80-\xff]/g, '').length
-  // In Latin scripts, accented letters stand among plain ones. In the others, whole words are made of high bytes.
-  const inRuns = sample.match(/[\x80-\xff]{3,}|(?:[\x81-\x9f][@-\xfc]){3,}/g)?.join('').length ?? 0
-  const isLatin = inRuns < high / 2
-  if (local !== undefined && latinEncodings.test(local) === isLatin) return local
-  const guesses = analyse(buffer.subarray(0, guessedBytesMax))
-  const guess = guesses.find(({ name }) => {
-    if (/^UTF|2022|ASCII/.test(name) || latinEncodings.test(name) !== isLatin) return false
-    return iconv.encodingExists(name) && !decodeMarkingGaps(buffer, name).includes('\ufffd')
-  })
-  if (guess === undefined || (isLatin && (high < 10 || guess.confidence < confidenceMin)))
-    return 'Windows-1252'
-  return supersetOf(guess.name)
+function damaged(encoding: string): Message {
+  return message(
+    'import.encoding-damaged',
+    'It begins as {encoding} text, but is damaged or goes on in another encoding. Correct it, and save it as UTF-8.',
+    { encoding: displayName(encoding) },
+  )
 }
 
-export function describeConversion(encoding: string): Message {
-  return message('import.converted', 'It was read as {encoding} and converted to UTF-8.', {
-    encoding,
-  })
+function notChosen(encoding: string): Message {
+  return message(
+    'import.encoding-other',
+    'It is not text in UTF-8 or {encoding}. To read it, choose another encoding.',
+    { encoding: displayName(encoding) },
+  )
 }
 
-/** The language for guessing an encoding where the user's is not known. */
-export function systemLanguage(): string {
-  return Intl.DateTimeFormat().resolvedOptions().locale
+function displayName(encoding: string): string {
+  return encoding.toUpperCase().replace('WINDOWS', 'Windows')
 }

@@ -34,10 +34,11 @@ export const clip: Command<{ html?: string; notebook?: string }> = {
       return { ...clipped, title: note?.title ?? '', notice: syncNotice(connection, clipped) }
     }
     const clipped = await withDevice(context, work, { mayCreate: true })
-    const { id, title, pictures, skipped, notice } = clipped
+    const { id, title, pictures, skipped, warning, notice } = clipped
     const { out } = context
     const line = out.isTerminal ? `Clipped ${quoteTitle(title)} (${displayId(context, id)}).` : id
-    out.result({ id, title, committed: notice === null, pictures, skipped }, [line])
+    out.result({ id, title, committed: notice === null, pictures, skipped, warning }, [line])
+    if (warning !== undefined) out.notice(warning)
     for (const { address, reason } of skipped) out.notice(`Not saved: ${address}: ${reason}`)
     if (notice !== null) out.notice(notice)
   },
@@ -54,5 +55,7 @@ async function readPage(context: Context, file: string): Promise<string> {
     throw new CommandError(`The page is larger than ${pageBytesMax / 2 ** 20} MiB.`)
   const html = fromUtf8(await readFile(path).catch(unreadable))
   if (html !== null) return html
-  throw new CommandError('The file isn’t UTF-8 text. quire import converts other encodings.')
+  throw new CommandError(
+    'The file isn’t UTF-8 text. quire import --encoding NAME reads other encodings.',
+  )
 }

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream'
 import type { ImportReport } from '../../../../src-shared/ipc/imports.ts'
+import { type OpenChoice, openChoicesOf } from '../../../features/import/open-choices.ts'
 import { type ApiClient, ApiError } from '../../serve/api-client.ts'
 import { type Command, CommandError, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
@@ -10,6 +11,7 @@ import { type Progress, withProgress } from '../progress.ts'
 export interface ImportOptions {
   readonly notebook?: string
   readonly source?: string
+  readonly encoding?: string
   readonly codePage?: string
   readonly yes?: boolean
 }
@@ -17,6 +19,7 @@ export interface ImportOptions {
 export const importOptions = {
   '--notebook <name>': 'put the new notes into this notebook, with their folders below it',
   '--source <name>': 'the name by which a later import recognizes these files',
+  '--encoding <name>': 'the encoding of texts that are not UTF-8, such as windows-1250',
   '--code-page <name>': 'the encoding of file names in an old zip, such as cp850 or gbk',
   '--yes': 'import an archive even if it unpacks to a very large size',
 }
@@ -46,11 +49,12 @@ export async function upload(
   { out }: Context,
   api: ApiClient,
   from: PackedImport,
-  { source = from.source, codePage = '', yes = false, notebook = '' }: ImportOptions,
+  { source = from.source, encoding, codePage = '', yes = false, notebook = '' }: ImportOptions,
 ): Promise<ImportReport> {
   const query = {
     name: from.name,
     source,
+    encoding,
     codePage,
     confirmed: yes,
     notebook: notebook || undefined,
@@ -111,6 +115,17 @@ export function printReport({ out }: Context, report: ImportReport): void {
     `${formats.map(({ label }) => label).join(', ') || 'No notes found'}: ${counts.join(', ')}`,
     ...refused.map(({ path, reason }) => `Couldn’t import ${path}: ${reason}`),
     ...warnings.map(({ path, reason }) => `Warning: ${path}: ${reason}`),
+    ...openChoicesOf(report).flatMap(choiceLines),
   ]
   out.result(report, lines.map(printableField))
+}
+
+function choiceLines({ parameter, choices }: OpenChoice): readonly string[] {
+  const option = parameter === 'encoding' ? '--encoding' : '--code-page'
+  return [
+    `Import it again with ${option} and the name whose sample looks right:`,
+    ...choices.map(
+      ({ name, label, sample }) => `  ${name} (${label}): ${sample.replaceAll('\n', ' | ')}`,
+    ),
+  ]
 }

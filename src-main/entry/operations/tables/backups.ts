@@ -45,6 +45,7 @@ export const passphrase = string
 const ids = z.array(noteIdSchema).min(1).max(restoredNotesMax)
 const confirm = boolean.optional()
 const shareFolder = boolean.optional().describe('Confirms a folder that another group mirrors.')
+const encoding = string.max(64).optional().describe('Of the files that are not UTF-8.')
 const startNew = boolean.optional()
 const folderOrNone = z.strictObject({ folder: path.nullable() })
 const passphraseChange = z.strictObject({ passphrase: newPassphrase.nullable() })
@@ -170,17 +171,19 @@ export const backupOperations = [
   call('mirror/check', z.strictObject({ folder: path }), async ({ folder }, { mirror }) =>
     textField('warning', await mirror.warningFor(folder)),
   ),
-  fallible('mirror/choose', folderOrNone.extend({ confirm }), ({ folder, confirm }, { mirror }) =>
-    mirror.choose(folder, confirm),
+  fallible(
+    'mirror/choose',
+    folderOrNone.extend({ confirm, encoding }),
+    ({ folder, confirm, encoding }, { mirror }) => mirror.choose(folder, confirm, encoding),
   ),
   route('PUT /v1/mirror', 'Choose the mirror folder, or turn the mirror off', {
-    body: fullPathOrNone.extend({ confirm, shareFolder }),
+    body: fullPathOrNone.extend({ confirm, shareFolder, encoding }),
     output: object(() => ({ mirror: mirrorStatus.nullable() })),
-    run: async ({ folder, confirm, shareFolder }, { mirror }) => {
+    run: async ({ folder, confirm, shareFolder, encoding }, { mirror }) => {
       const warning = folder === null || shareFolder ? null : await mirror.warningFor(folder)
       if (warning !== null)
         throw new ProblemError('to-confirm', `${englishOf(warning)} ${howToShare}`)
-      return { mirror: unwrap(await mirror.choose(folder, confirm)) }
+      return { mirror: unwrap(await mirror.choose(folder, confirm, encoding)) }
     },
   }),
 ] as const

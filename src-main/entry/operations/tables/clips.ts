@@ -20,7 +20,11 @@ export const clipOperations = [
     'clips/create',
     page,
     (request, { clips }, { wait, window }) => clips.clip(request, wait, window),
-    ({ id, skipped }) => ({ id, skipped: skipped.length }),
+    ({ id, skipped, warning }) => ({
+      id,
+      skipped: skipped.length,
+      ...(warning !== undefined && { hasBadBytes: true }),
+    }),
   ),
   // The window's clip fails, unless it is being stored already.
   call('clips/cancel', nothing, (_, { clips }, { window }) => clips.cancel(window)),
@@ -34,6 +38,7 @@ export const clipOperations = [
       state: saved,
       pictures: int,
       skipped: z.array(z.object({ address: string, reason: string })),
+      warning: string.optional(),
     })),
     isCreated: true,
     isPending,

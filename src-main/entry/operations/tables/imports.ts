@@ -1,13 +1,19 @@
 /** Importing. Exports are streams. */
 
 import { z } from 'zod'
-import { importReport, importUndone } from '../../../../src-shared/ipc/imports.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
+import {
+  type ImportReport,
+  importReport,
+  importUndone,
+} from '../../../../src-shared/ipc/imports.ts'
 import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { timeSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { pathLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Device } from '../../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../../features/import/limits.ts'
+import { openChoicesOf } from '../../../features/import/open-choices.ts'
 import { call, fallible, nothing, route } from '../operation.ts'
 import { fileName, flag, invalid, type Parameter, segment } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
@@ -26,7 +32,13 @@ const notebook = string.refine(
 )
 const part = z.strictObject({ path, source, modifiedAt: timeSchema.optional(), ...chunk })
 const parts = z.array(part).max(filesPerRequestMax)
-const preview = z.strictObject({ run, language: word, codePage: word.optional(), confirmed })
+const preview = z.strictObject({
+  run,
+  language: word,
+  encoding: word.optional(),
+  codePage: word.optional(),
+  confirmed,
+})
 const start = z.strictObject({ run, notebook: notebook.optional() })
 
 const shortName = fileName(
@@ -48,6 +60,13 @@ const destination = fileName((text, name) =>
 
 const stagedImportsOf = async ({ transfer }: Device) => (await transfer.importing()).staged
 
+function withRemedy(report: ImportReport): ImportReport {
+  const remedies = openChoicesOf(report).map(
+    ({ parameter }) => `Repeat the request with ${parameter}=NAME, from ${parameter}.choices.`,
+  )
+  return remedies.length === 0 ? report : { ...report, remedy: remedies.join(' ') }
+}
+
 export const importOperations = [
   // Hands over files of any format, in order; a large one in chunks. `isFirst` starts a run and discards the window's last.
   fallible(
@@ -56,10 +75,11 @@ export const importOperations = [
     async ({ run, isFirst, parts }, device, { window }) =>
       (await stagedImportsOf(device)).add(window, run, isFirst, parts.map(withBytes)),
   ),
-  // Reads the run's files without changing anything. May be repeated: with `confirmed` after `to-confirm`, or with a code page.
+  // Reads the run's files without changing anything. May be repeated: with `confirmed` after `to-confirm`, or with an encoding.
   fallible('imports/preview', preview, async (request, device, { window }) => {
     const { run, language, codePage = null, confirmed: isConfirmed = false } = request
-    return (await stagedImportsOf(device)).preview(window, run, { language, codePage, isConfirmed })
+    const options = { language, encoding: request.encoding ?? null, codePage, isConfirmed }
+    return (await stagedImportsOf(device)).preview(window, run, options)
   }),
   fallible('imports/start', start, async ({ run, notebook }, device, { window }) =>
     (await stagedImportsOf(device)).start(window, run, notebook),
@@ -77,6 +97,7 @@ export const importOperations = [
       source: shortName,
       notebook: destination,
       confirmed: flag,
+      encoding: fileName((text) => text || null),
       codePage: fileName((text) => text?.toLowerCase() || null),
     },
     consumes: '*/*',
@@ -86,11 +107,12 @@ export const importOperations = [
         throw new ProblemError('too-large', uploadTooLarge.text)
       const language = /^[a-z]{2,3}(-\w{2,8}){0,3}/i.exec(req.header('accept-language') ?? '')?.[0]
       const bytes = env.incoming.iterator({ destroyOnReturn: false })
-      return (await transfer.importing()).upload(bytes, {
+      const imported = await (await transfer.importing()).upload(bytes, {
         ...from,
         language,
         isConfirmed: confirmed ?? false,
       })
+      return imported.ok ? ok(withRemedy(imported.value)) : imported
     },
   }),
   fallible('imports/undo', z.strictObject({ id: word }), async ({ id }, { transfer }) =>

@@ -12,7 +12,7 @@ import type {
   ImportUndone,
 } from '../../../../src-shared/ipc/imports.ts'
 import type { DataUpdate } from '../../../core/attachments/reimport.ts'
-import { systemLanguage } from '../../../core/note-files/reading/encoding.ts'
+import { systemLanguage } from '../../../core/note-files/reading/encoding-choices.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
@@ -36,6 +36,7 @@ import { type ImportedChange, ImportUndo, type NewDataFile } from './import-undo
 import { removeFormerNames, restoreFormerNames } from './moved-files.ts'
 import { type ImporterPorts, NoteImporter } from './note-importer.ts'
 import { PreviewedFiles } from './previewed-files.ts'
+import { type OpenedSource, offersFor, openSource, rememberChoices } from './source-encodings.ts'
 import { type ImportControl, type OpenedImports, StagedImports } from './staged-imports.ts'
 
 export interface UploadFrom {
@@ -47,6 +48,7 @@ export interface UploadFrom {
   readonly name?: string
   /** The user's; that of the system by default. */
   readonly language?: string | undefined
+  readonly encoding?: string | null
   readonly codePage?: string | null
   /** The notebook that new notes go into. */
   readonly notebook?: string | null
@@ -87,6 +89,7 @@ export class Importing {
     this.staged = new StagedImports({
       newScratch: () => this.#newScratch(),
       newReader: (scratch) => new ExportReader(scratch, options),
+      open: (...all) => openSource(disk, ...all),
       preview: (...all) => this.#preview(...all),
       run: (...all) => this.#run(...all),
     })
@@ -94,7 +97,8 @@ export class Importing {
 
   /** Imports one file of any format. */
   async upload(bytes: AsyncIterable<Uint8Array>, from: UploadFrom): Result<ImportReport> {
-    const { source, name = '', isConfirmed, language = systemLanguage(), codePage = null } = from
+    const { source, name = '', isConfirmed, language = systemLanguage() } = from
+    const { encoding = null, codePage = null } = from
     const member = await this.#member()
     if (!member.ok) return member
     const scratch = this.#newScratch()
@@ -103,7 +107,8 @@ export class Importing {
       const span = await spool(scratch, bytes)
       if (!span.ok) return span
       const upload = { kind: 'file', source, file: { path: name, ...span.value } } as const
-      const opened = await reader.open(upload, { isConfirmed, language, codePage })
+      const options = { isConfirmed, language, encoding, codePage }
+      const opened = await openSource(this.#disk, reader, upload, options)
       if (!opened.ok) return opened
       const imports = { opened: [opened.value], notebook: from.notebook ?? null }
       return await this.#run(imports, { done: 0, isCancelled: false })
@@ -159,6 +164,7 @@ export class Importing {
       text: (id) => textOf(member, id),
     })
     this.#undoable.add(id, { member, undo })
+    await rememberChoices(this.#disk, opened)
     const changedDataNotes = new Set([...dataUpdates.map(({ id }) => id), ...dataNotes.moved]).size
     return ok({
       ...report,
@@ -269,13 +275,11 @@ async function importAll(
   }
 }
 
-function describe(opened: readonly ReadExport[]): Pick<ImportPreview, 'formats' | 'codePage'> {
+function describe(
+  opened: readonly OpenedSource[],
+): Pick<ImportPreview, 'formats' | 'encoding' | 'codePage'> {
   const formats = new Map(
     opened.flatMap(({ formats }) => formats).map((each) => [each.format, each]),
   )
-  const guesses = opened.flatMap(({ codePage }) => codePage ?? [])
-  return {
-    formats: [...formats.values()],
-    codePage: guesses.find(({ isSure }) => !isSure) ?? guesses[0] ?? null,
-  }
+  return { formats: [...formats.values()], ...offersFor(opened) }
 }

@@ -10,8 +10,9 @@ import type {
 import { type ApiError, failWith, notNow, type Result } from '../../../core/requests/errors.ts'
 import type { DiskScratch } from '../containers/scratch.ts'
 import type { UnpackOptions } from '../containers/unpacking.ts'
-import type { ExportReader, ReadExport } from '../reader/export-reader.ts'
-import { type ChosenFile, uploadsOf } from '../uploads.ts'
+import type { ExportReader } from '../reader/export-reader.ts'
+import { type ChosenFile, type Upload, uploadsOf } from '../uploads.ts'
+import type { OpenedSource } from './source-encodings.ts'
 
 /** A file, or one chunk of it. */
 export interface StagedPart {
@@ -32,7 +33,7 @@ export interface ImportControl {
 
 /** The exports that were chosen together, and the user's language. */
 export interface OpenedImports {
-  readonly opened: readonly ReadExport[]
+  readonly opened: readonly OpenedSource[]
   /** The notebook that new notes go into. */
   readonly notebook?: string | null
 }
@@ -40,6 +41,7 @@ export interface OpenedImports {
 export interface StagingPorts {
   newScratch(): DiskScratch
   newReader(scratch: DiskScratch): ExportReader
+  open(reader: ExportReader, upload: Upload, options: UnpackOptions): Result<OpenedSource>
   preview(imports: OpenedImports, control: ImportControl): Result<ImportPreview>
   run(imports: OpenedImports, control: ImportControl, by: WindowId): Result<ImportReport>
 }
@@ -116,9 +118,9 @@ export class StagedImports {
       const reader = this.#ports.newReader(staged.scratch)
       staged.reader = reader
       staged.previewed = null
-      const opened: ReadExport[] = []
+      const opened: OpenedSource[] = []
       for (const upload of uploadsOf(staged.files)) {
-        const one = await reader.open(upload, options)
+        const one = await this.#ports.open(reader, upload, options)
         if (!one.ok && upload.kind === 'file') {
           const name = upload.file.path
           const cause = causeOf(one.error)

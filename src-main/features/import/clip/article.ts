@@ -14,7 +14,11 @@ import {
 import { escapeMarkdown, linkLabel } from '../../../../src-shared/html/escape.ts'
 import { elementToMarkdown } from '../../../../src-shared/html/to-markdown.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
-import { decodeText, systemLanguage } from '../../../core/note-files/reading/encoding.ts'
+import {
+  type DecodedText,
+  decodeText,
+  encodingNamed,
+} from '../../../core/note-files/reading/encoding.ts'
 import { declaredEncoding } from '../text/html-note.ts'
 import { cutOut } from './cut-out.ts'
 import { datelinesIn } from './dateline.ts'
@@ -43,12 +47,12 @@ export interface Article {
   readonly title: string | null
   /** The note's text, with its front matter. */
   readonly parts: readonly (string | Picture)[]
+  /** Some of the article's bytes have become U+FFFD. */
+  readonly hasBadBytes?: boolean
 }
 
 /** Less text outside links is a sign-in form, a menu or an error. In UTF-8 bytes, so that a Chinese character counts for more. */
 export const articleBytesMin = 140
-/** How far into a page its encoding may be declared. */
-const headBytes = 8192
 
 const noArticle = message(
   'clip.no-article',
@@ -56,23 +60,36 @@ const noArticle = message(
 )
 const unreadable = message('clip.unreadable', 'Quire couldn’t read the HTML of this page.')
 
-export function articleOf({ url, html, encoding }: Page): Outcome<Article, Message> {
-  const text = typeof html === 'string' ? html : decodePage(html, encoding)
-  if (text === undefined) return fail(unreadable)
+const notUtf8 = message(
+  'clip.unknown-encoding',
+  'This page is not text in UTF-8, and names no other encoding. Save it, import the file, and choose its encoding there.',
+)
+
+export function articleOf({ url, html, encoding = '' }: Page): Outcome<Article, Message> {
+  const page =
+    typeof html === 'string' ? { text: html, hasBadBytes: false } : decodePage(html, encoding)
+  if (page === null)
+    return fail(typeof html !== 'string' && html.includes(0) ? unreadable : notUtf8)
   try {
-    return articleIn(parseHtml(printable(text)), url)
+    const article = articleIn(parseHtml(printable(page.text)), url)
+    const isMarred = (part: string | Picture) => typeof part === 'string' && part.includes('\ufffd')
+    return article.ok &&
+      page.hasBadBytes &&
+      [article.value.title ?? '', ...article.value.parts].some(isMarred)
+      ? ok({ ...article.value, hasBadBytes: true })
+      : article
   } catch {
     return fail(unreadable) // nested too deeply, or beyond the libraries in another way
   }
 }
 
-function decodePage(bytes: Uint8Array, encoding = ''): string | undefined {
-  const head = Buffer.from(bytes.subarray(0, headBytes)).toString('latin1')
-  const decode = (all: Uint8Array) =>
-    decodeText(all, systemLanguage(), encoding || declaredEncoding(head))?.text
-  const isPrintable = (byte: number): boolean => byte >= 0x20 || (byte >= 0x09 && byte <= 0x0d)
-  // Control characters are the sign of a binary file, unless it begins as a page does.
-  return decode(bytes) ?? (/^\s*</.test(head) ? decode(bytes.filter(isPrintable)) : undefined)
+function decodePage(bytes: Uint8Array, served: string): DecodedText | null {
+  const named = encodingNamed(served)
+  const isWide = named?.startsWith('utf-16') ?? false
+  const declared = (isWide && !bytes.includes(0) ? null : named) ?? declaredEncoding(bytes)
+  // A browser leaves NULs out, and so does `printable`. In UTF-16 they are halves of characters.
+  const decoded = decodeText(bytes, { declared, allowsNul: !isWide })
+  return decoded.ok ? decoded.value : null
 }
 
 /** Without the characters that a browser does not show and a note cannot hold, also where they are written as numbers. */

@@ -35,6 +35,8 @@ export type Clipped = Written & {
   /** How many were stored. */
   readonly pictures: number
   readonly skipped: readonly { readonly address: string; readonly reason: string }[]
+  /** Present if the text is not quite the page's. */
+  readonly warning?: string
 }
 
 type FetchedPage = Page & { readonly isPublic: boolean }
@@ -55,6 +57,8 @@ export interface ClipPorts {
   writeBlocker(): Promise<ApiError | null>
   readonly reader: ReaderOptions
 }
+
+const badPageBytes = 'Some bytes of the page are not valid in its encoding, and have become “�”.'
 
 const canceled = failWith('not-now', message('clip.canceled', 'Clipping was canceled.'))
 
@@ -101,7 +105,9 @@ export async function clip(
     notebook: request.notebook ?? null,
   }
   const written = await ports.notes.create(note, wait)
-  return written.ok ? ok({ ...written.value, pictures: links.size, skipped }) : written
+  if (!written.ok) return written
+  const warned = article.value.hasBadBytes && { warning: badPageBytes }
+  return ok({ ...written.value, pictures: links.size, skipped, ...warned })
 }
 
 async function pageFor(

@@ -1,8 +1,6 @@
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
-import { fromUtf8 } from '../../../../src-shared/basics/utf8.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
-import type { CodePageGuess } from '../../../../src-shared/ipc/imports.ts'
 import {
   isLeftOut,
   isNoteFile,
@@ -10,7 +8,7 @@ import {
 } from '../../../../src-shared/notes/file-names.ts'
 import { exportName, joinPath, normalizePath } from '../../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import { decodeMarkingGaps } from '../../../core/note-files/reading/encoding.ts'
+import { isNewExcerpt } from '../../../core/note-files/reading/encoding-choices.ts'
 import { type RejectedFile, rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
 import { archiveName, exportArchive, exportPart } from '../archive-names.ts'
 import { type InputEntry, Unreadable } from '../importer.ts'
@@ -22,18 +20,19 @@ import {
   unconfirmedBytesMax,
   unconfirmedGrowthMax,
 } from '../limits.ts'
-import { headOf } from '../text/reading.ts'
-import { guessCodePage, isDoubleByte } from './code-pages.ts'
 import { containerKind, ImportRejectedError, type ListedEntry, storedEntry } from './listing.ts'
 import type { ByteRange, Scratch } from './scratch.ts'
 import { gunzip, listTar } from './tar.ts'
-import { listZip, withSlashes, type ZipEntry } from './zip.ts'
+import { listZip, type ZipEntry } from './zip.ts'
+import { legacyNameOf, withName } from './zip-names.ts'
 
 export interface UnpackOptions {
   /** The user has accepted the unpacked size. */
   readonly isConfirmed: boolean
   readonly language: string
-  /** For names in a zip that are not Unicode; null: guessed. */
+  /** For texts that are not UTF-8; null: they are refused. */
+  readonly encoding: string | null
+  /** The same for the names in a zip. */
   readonly codePage: string | null
 }
 
@@ -47,7 +46,8 @@ export class Unpacking {
   settings: readonly InputEntry[] = []
   /** The folder that holds all files of the archive and stays in their paths; "" if there is none. */
   top = ''
-  codePage: CodePageGuess | null = null
+  /** The first names that need a code page. */
+  readonly nameExcerpts: Uint8Array[] = []
   readonly #scratch: Scratch
   readonly #options: UnpackOptions
   readonly #packedBytes: number
@@ -168,19 +168,12 @@ export class Unpacking {
     return kind === 'tar' ? listed : this.#withNames(listed as ZipEntry[])
   }
 
-  async #withNames(entries: ZipEntry[]): Promise<ListedEntry[]> {
-    const isLegacy = ({ rawName }: ZipEntry) => rawName !== undefined && fromUtf8(rawName) === null
-    const rawNames = entries.filter(isLegacy).flatMap(({ rawName }) => (rawName ? [rawName] : []))
-    if (rawNames.length === 0) return entries
-    const { language, codePage } = this.#options
-    const guess = guessCodePage(rawNames, await sampleTexts(entries), language, codePage)
-    if (this.codePage?.isSure !== false) this.codePage = guess
-    return entries.map((entry) => {
-      // Double-byte names are sometimes valid UTF-8 by chance.
-      if (!entry.rawName || !(isLegacy(entry) || isDoubleByte(guess.used))) return entry
-      const name = decodeMarkingGaps(entry.rawName, guess.used)
-      return { ...entry, path: withSlashes(name, entry.isUnix) }
-    })
+  #withNames(entries: ZipEntry[]): ListedEntry[] {
+    const legacyNames = entries.flatMap((entry) => legacyNameOf(entry) ?? [])
+    if (legacyNames.length === 0) return entries
+    for (const name of legacyNames)
+      if (isNewExcerpt(this.nameExcerpts, name)) this.nameExcerpts.push(name)
+    return entries.map((entry) => withName(entry, this.#options.codePage))
   }
 
   async #spool(chunks: AsyncIterable<Uint8Array>): Promise<ByteRange> {
@@ -232,16 +225,6 @@ function isSettingsFile({ path, error }: ListedEntry): boolean {
   const isAtEnd = (file: string) =>
     `/${path}`.endsWith(`/${file}`) && !isLeftOut(path.slice(0, -file.length))
   return error === undefined && Object.values(vaultSettingsFiles).some(isAtEnd)
-}
-
-const sampleFilesMax = 100
-const sampleBytes = 16 * 1024
-
-async function sampleTexts(entries: readonly ListedEntry[]): Promise<string> {
-  const notes = entries.filter(({ path, error }) => error === undefined && holdsNotes.test(path))
-  const texts: string[] = []
-  for (const entry of notes.slice(0, sampleFilesMax)) texts.push(await headOf(entry, sampleBytes))
-  return texts.join('\n').replaceAll('\ufffd', '')
 }
 
 function tooLarge(text: Message): ImportRejectedError {

@@ -3,17 +3,15 @@
  * every character, and would need minutes for a gigabyte.
  */
 import { createHash } from 'node:crypto'
-import iconv from 'iconv-lite'
 import sax from 'sax'
 import { sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
-import { wideEncodingOf } from '../../../core/note-files/reading/encoding.ts'
 import { formatNames } from '../../../core/note-files/reading/report-lines.ts'
 import { chunksOf, type Scratch } from '../containers/scratch.ts'
-import { type InputAttachment, type InputEntry, Unreadable } from '../importer.ts'
+import { type InputAttachment, Unreadable } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
 import { beginStep } from '../steps.ts'
-import { declaredEncoding } from '../text/html-note.ts'
+import type { EnexText } from './enex-text.ts'
 
 /** The texts of an element's descendants, by their names. */
 export type EnexFields = Map<string, string>
@@ -32,6 +30,9 @@ export interface EnexNote {
   readonly tasks: EnexFields[]
   readonly resources: EnexResource[]
   error: 'encrypted' | 'too-long' | null
+  hasNul: boolean
+  /** One of its texts has U+FFFD. */
+  hasReplacement: boolean
 }
 
 /** A note's resources stay in memory up to this size; the rest goes to the scratch file. */
@@ -40,16 +41,13 @@ const tagLengthMax = 1024
 const bypassed = /<!\[CDATA\[|<!--|<data(?:\s[^<>]*)?(?<!\/)>/
 
 /** Without `scratch`, resources are skipped. Rejects with `Unreadable` where the file is cut off. */
-export async function* readEnex(
-  entry: InputEntry,
-  scratch: Scratch | null,
-): AsyncGenerator<EnexNote> {
+export async function* readEnex(text: EnexText, scratch: Scratch | null): AsyncGenerator<EnexNote> {
   const builder = new NoteBuilder(scratch)
   const start = scratch?.size ?? 0
   let mode: 'markup' | 'cdata' | 'comment' | 'data' = 'markup'
   let rest = ''
-  await beginStep(entry.path)
-  for await (const chunk of decodeChunks(entry)) {
+  await beginStep(text.entry.path)
+  for await (const chunk of text.chunks()) {
     rest += chunk
     for (let isMore = true; isMore;) {
       if (mode === 'markup') {
@@ -63,7 +61,7 @@ export async function* readEnex(
         if (builder.finished.length > 0) {
           yield* builder.finished.splice(0)
           scratch?.rewind(start)
-          await beginStep(entry.path)
+          await beginStep(text.entry.path)
         }
         if (found === null) isMore = false
         else mode = mark === '<!--' ? 'comment' : mark.startsWith('<d') ? 'data' : 'cdata'
@@ -94,19 +92,6 @@ export async function* readEnex(
       ),
     ),
   )
-}
-
-async function* decodeChunks(entry: InputEntry): AsyncGenerator<string> {
-  let decoder: ReturnType<typeof iconv.getDecoder> | undefined
-  for await (const chunk of entry.stream()) {
-    const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length)
-    if (decoder === undefined) {
-      const declared = declaredEncoding(bytes.toString('latin1', 0, 100))
-      const narrow = !/^utf/i.test(declared) && iconv.encodingExists(declared) ? declared : 'utf8'
-      decoder = iconv.getDecoder((wideEncodingOf(bytes) ?? narrow) as 'utf8')
-    }
-    yield decoder.write(bytes)
-  }
 }
 
 class NoteBuilder {
@@ -150,7 +135,15 @@ class NoteBuilder {
     if (name === 'en-export') this.isComplete = false
     if (name === 'note' || name === 'resource' || name === 'task') this.#fields = new Map()
     if (name === 'note') {
-      this.note = { fields: this.#fields, tags: [], tasks: [], resources: [], error: null }
+      this.note = {
+        fields: this.#fields,
+        tags: [],
+        tasks: [],
+        resources: [],
+        error: null,
+        hasNul: false,
+        hasReplacement: false,
+      }
       this.#heldBytes = 0
     }
     if (name === 'content' && encoding.includes('aes') && this.note) this.note.error = 'encrypted'
@@ -168,6 +161,8 @@ class NoteBuilder {
     this.#isInData = false
     if (name === 'en-export') this.isComplete = true
     if (note === null) return
+    note.hasNul ||= text.includes('\0')
+    note.hasReplacement ||= text.includes('\ufffd')
     if (name === 'note') {
       this.finished.push(note)
       this.note = null

@@ -14,8 +14,9 @@ import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { exportName } from '../../../../src-shared/notes/file-path.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
+import { badBytes, markedWithNul } from '../../../core/note-files/reading/encoding.ts'
 import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
-import { rejectedFile } from '../../../core/note-files/reading/report-lines.ts'
+import { rejectedFile, warning } from '../../../core/note-files/reading/report-lines.ts'
 import {
   type Importer,
   type ImportItem,
@@ -33,7 +34,9 @@ import {
 } from '../text/note-paths.ts'
 import { convertIsolated, sniff, tooLongToParse } from '../text/reading.ts'
 import { Missing, withProperties } from '../text/rewriting.ts'
+import type { SourceDecoder } from '../text/source-decoder.ts'
 import { type EnexFields, type EnexNote, readEnex } from './enex-reader.ts'
+import { EnexText } from './enex-text.ts'
 
 /** For each title, the path of its note; null if several have it. */
 type Titles = ReadonlyMap<string, string | null>
@@ -49,18 +52,22 @@ export const evernote: Importer = {
       /^\s*(<[?!][^>]*>\s*)*<en-export[\s>/]/.test(head),
     ),
 
-  async *read({ entries, scratch }) {
+  async *read({ entries, scratch, decoder }) {
     const paths = new NotePaths()
     let titles: Titles | null = null
     for (const entry of entries) {
       try {
-        for await (const note of readEnex(entry, scratch)) {
+        const text = new EnexText(entry, decoder)
+        for await (const note of readEnex(text, scratch)) {
           const path = paths.add(notebookOf(entry), titleOf(note))
           // Reading all files twice is worth it only if there are links.
-          if (noteLink.test(note.fields.get('content') ?? '')) titles ??= await titlesIn(entries)
+          if (noteLink.test(note.fields.get('content') ?? ''))
+            titles ??= await titlesIn(entries, decoder)
           const known = titles ?? new Map()
           yield* convertIsolated(path, [entry], () => convert(note, path, known))
+          if (text.hasBadBytes && note.hasReplacement) yield warning(path, badBytes)
         }
+        for (const reason of text.conversions) yield warning(entry.path || 'Evernote', reason)
       } catch (cause) {
         if (!(cause instanceof Unreadable)) throw cause
         yield rejectedEntry(entry, causeOf(cause), entry.path || 'Evernote')
@@ -81,12 +88,12 @@ function titleKey(title: string): string {
   return title.normalize().replace(/\s+/g, ' ').trim()
 }
 
-async function titlesIn(entries: readonly InputEntry[]): Promise<Titles> {
+async function titlesIn(entries: readonly InputEntry[], decoder: SourceDecoder): Promise<Titles> {
   const paths = new NotePaths()
   const titles = new Map<string, string | null>()
   for (const entry of entries) {
     try {
-      for await (const note of readEnex(entry, null)) {
+      for await (const note of readEnex(new EnexText(entry, decoder), null)) {
         const path = paths.add(notebookOf(entry), titleOf(note))
         const key = titleKey(titleOf(note))
         titles.set(key, titles.has(key) ? null : path)
@@ -99,6 +106,7 @@ async function titlesIn(entries: readonly InputEntry[]): Promise<Titles> {
 }
 
 function* convert(note: EnexNote, path: string, titles: Titles): Generator<ImportItem> {
+  if (note.hasNul) return yield rejectedFile(path, markedWithNul)
   if (note.error !== null) {
     const encrypted = message(
       'import.evernote-encrypted',

@@ -8,15 +8,16 @@ import { isDocumentName } from '../archive-names.ts'
 import {
   attachmentFrom,
   type Importer,
+  type ImportInput,
   type ImportItem,
   type InputEntry,
   knownParts,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
 import { readCsv } from '../text/csv.ts'
-import { convertHtml } from '../text/html-note.ts'
+import { convertHtml, declaredEncoding } from '../text/html-note.ts'
 import { entryPath, NotePaths, relativeLink } from '../text/note-paths.ts'
-import { convertIsolated, headOf, readText } from '../text/reading.ts'
+import { convertIsolated, headOf, quietly, type Reporting, readText } from '../text/reading.ts'
 import {
   Addresses,
   isWebAddress,
@@ -89,7 +90,7 @@ export const notion: Importer = {
       }
     }
     const titles = new Map<string, string>()
-    for (const entry of chosen.values()) titles.set(entry.path, await titleOf(entry))
+    for (const entry of chosen.values()) titles.set(entry.path, await titleOf(entry, input))
     // A folder has the name of its page, shortened, and in newer exports without the id.
     const folders = new Map<string, string>()
     for (const [path, title] of titles)
@@ -107,7 +108,7 @@ export const notion: Importer = {
     const databases = new Set([...tables.values()].map(({ path }) => withoutIds(bareName(path))))
     for (const page of pages.values()) {
       const table = tables.get(page.id)
-      const text = page.entry === table ? '' : yield* readText(page.entry, input)
+      const text = page.entry === table ? '' : yield* readPage(page.entry, input)
       const csv =
         table === undefined || page.entry.path.endsWith('.html')
           ? null
@@ -144,8 +145,16 @@ const bareName = (path: string): string => path.replace(/(_all)?\.\w+$/, '')
 const withoutIds = (path: string): string =>
   path.replace(/ ([0-9a-f]{32}|[0-9a-f]{4}-[0-9a-f]{4})(?=\/|$)/g, '')
 
-async function titleOf(entry: InputEntry): Promise<string> {
-  const head = entry.path.endsWith('.csv') ? '' : await headOf(entry)
+function readPage(entry: InputEntry, input: ImportInput): Reporting<string | null> {
+  return readText(entry, input, entry.path.endsWith('.html') ? declaredEncoding : undefined)
+}
+
+const titleSearchLengthMax = 4096
+
+async function titleOf(entry: InputEntry, input: ImportInput): Promise<string> {
+  // Only the whole page tells which encoding its title has.
+  const text = entry.path.endsWith('.csv') ? null : await quietly(readPage(entry, input))
+  const head = text?.slice(0, titleSearchLengthMax) ?? ''
   const inHead = /<title>([^<]*)<\/title>/.exec(head)?.[1]
   const title = entry.path.endsWith('.md')
     ? /^# (.*)/.exec(head)?.[1]

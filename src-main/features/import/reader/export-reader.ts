@@ -21,6 +21,8 @@ import { ReaderEnded, type ReaderOptions, ReaderProcess } from './reader-process
 export interface ReadExport extends ExportFacts {
   /** May be called again, but not concurrently. */
   items(withAttachments: boolean): AsyncIterable<ReadItem>
+  /** Of the first texts that need an encoding. Known once all items were read. */
+  textExcerpts(): readonly Uint8Array[]
 }
 
 interface Export {
@@ -32,6 +34,7 @@ interface Export {
   readonly reading: Attempts
   /** The process that has it open. */
   process: ReaderProcess | null
+  excerpts: readonly Uint8Array[]
 }
 
 const filesPerMessageMax = 2_000
@@ -55,12 +58,25 @@ export class ExportReader {
   async open(upload: Upload, options: UnpackOptions): Promise<Outcome<ReadExport, NotOpened>> {
     const opening = new Attempts(this.#limits)
     const reading = new Attempts(this.#limits)
-    const one: Export = { id: ++this.#exports, upload, options, opening, reading, process: null }
+    const one: Export = {
+      id: ++this.#exports,
+      upload,
+      options,
+      opening,
+      reading,
+      process: null,
+      excerpts: [],
+    }
+    const textExcerpts = () => one.excerpts
     for (;;) {
       try {
         const facts = await this.#open(one, await this.#ensureProcess())
         if (!facts.ok) return facts
-        return ok({ ...facts.value, items: (withAttachments) => this.#items(one, withAttachments) })
+        return ok({
+          ...facts.value,
+          textExcerpts,
+          items: (withAttachments) => this.#items(one, withAttachments),
+        })
       } catch (cause) {
         if (!(cause instanceof ReaderEnded)) throw cause
         if (opening.refuse(cause) !== null) continue
@@ -68,7 +84,14 @@ export class ExportReader {
         async function* items(): AsyncGenerator<ReadItem> {
           yield line
         }
-        return ok({ source: upload.source, formats: [], codePage: null, listing: null, items })
+        return ok({
+          source: upload.source,
+          formats: [],
+          nameExcerpts: [],
+          listing: null,
+          textExcerpts,
+          items,
+        })
       }
     }
   }
@@ -152,6 +175,7 @@ export class ExportReader {
         else yield { ...item, reread: this.#rereader(one, item.path) }
         await slice()
       }
+      one.excerpts = response.excerpts
     } finally {
       if (response.kind !== 'end') process.kill()
     }

@@ -2,7 +2,7 @@
 
 import { assert } from '../../../../src-shared/basics/assert.ts'
 import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
-import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { chunkBytesMax, startWatchdog } from '../../../core/subprocess/child.ts'
 import { Scratch } from '../containers/scratch.ts'
@@ -10,7 +10,7 @@ import { Unreadable } from '../importer.ts'
 import { type OpenedImport, openImport } from '../open-import.ts'
 import { watchSteps } from '../steps.ts'
 import type { StoredFile } from '../uploads.ts'
-import { decodeFile } from './decoded-file.ts'
+import { decodeAgain } from './decoded-file.ts'
 import { DeviceLink, type Order } from './device-link.ts'
 import type { Job, Refusals } from './messages.ts'
 import { type AttachmentItem, readItems, textOfItem } from './read-items.ts'
@@ -29,7 +29,7 @@ class Jobs {
       return this.link.send({ kind: 'failed', stack })
     })
   })
-  readonly #exports = new Map<number, { opened: OpenedImport; language: string }>()
+  readonly #exports = new Map<number, OpenedImport>()
   #scratch = new Scratch(this.link.scratchFile)
   #files: StoredFile[] = []
   #step = 0
@@ -58,20 +58,23 @@ class Jobs {
     const whole = upload.kind === 'folder' ? { ...upload, files: this.#files.splice(0) } : upload
     const opened = await openImport(this.#scratch, whole, options)
     if (!opened.ok) return this.link.respond({ kind: 'opened', outcome: opened })
-    this.#exports.set(id, { opened: opened.value, language: options.language })
-    const { source, formats, codePage, listing } = opened.value
-    await this.link.respond({ kind: 'opened', outcome: ok({ source, formats, codePage, listing }) })
+    this.#exports.set(id, opened.value)
+    const { source, formats, nameExcerpts, listing } = opened.value
+    await this.link.respond({
+      kind: 'opened',
+      outcome: ok({ source, formats, nameExcerpts, listing }),
+    })
   }
 
   async #read({ id, fromStep, withAttachments, refusals }: JobOf<'read'>): Promise<void> {
     this.#countSteps(refusals)
-    const { opened, language } = this.#export(id)
-    for await (const item of readItems(opened.items(), language)) {
+    const opened = this.#export(id)
+    for await (const item of readItems(opened.items(), opened.decoder)) {
       if (this.#step < fromStep) continue
       if (item.kind === 'attachment') await this.#sendAttachment(item, withAttachments)
       else await this.link.respond({ kind: 'item', item }, textOfItem(item)?.length)
     }
-    await this.link.respond({ kind: 'end' })
+    await this.link.respond({ kind: 'end', excerpts: opened.decoder.excerpts })
   }
 
   async #sendAttachment(item: AttachmentItem, withBytes: boolean): Promise<void> {
@@ -94,11 +97,10 @@ class Jobs {
   }
 
   async #reread({ id, path }: JobOf<'reread'>): Promise<void> {
-    const { opened, language } = this.#export(id)
+    const opened = this.#export(id)
     const entry = opened.entryAt(path)
     assert(entry !== undefined, 'a file that was read is in its export')
-    const decoded = decodeFile(await entry.bytes(), null, language)
-    const outcome = decoded.ok ? ok(decoded.value.text) : fail(decoded.error)
+    const outcome = decodeAgain(await entry.bytes(), opened.decoder)
     await this.link.respond({ kind: 'text', outcome })
   }
 
@@ -107,7 +109,7 @@ class Jobs {
     await this.link.respond({ kind: 'article', outcome: articleOf(page) }, page.html.length)
   }
 
-  #export(id: number) {
+  #export(id: number): OpenedImport {
     const found = this.#exports.get(id)
     assert(found !== undefined, 'an export is opened before it is read')
     return found

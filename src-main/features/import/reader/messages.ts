@@ -53,7 +53,8 @@ export type Response =
   | { readonly kind: 'attachment'; readonly item: AttachmentItem }
   | { readonly kind: 'chunk'; readonly bytes: Uint8Array }
   | { readonly kind: 'attachment-end'; readonly damage: Reason | null }
-  | { readonly kind: 'end' }
+  /** `excerpts`: of the texts that need an encoding. */
+  | { readonly kind: 'end'; readonly excerpts: readonly Uint8Array[] }
   | { readonly kind: 'text'; readonly outcome: Outcome<string, Reason> }
   | { readonly kind: 'article'; readonly outcome: Outcome<Article, Reason> }
 

@@ -21,6 +21,7 @@ import {
 } from '../../../core/note-files/reading/report-lines.ts'
 import type { ImportItem, InputFile } from '../importer.ts'
 import { beginStep, StepRefused } from '../steps.ts'
+import type { SourceDecoder } from '../text/source-decoder.ts'
 import { type DecodedFile, decodeFile } from './decoded-file.ts'
 
 export type NoteItem = Extract<ImportItem, { kind: 'note' }>
@@ -46,7 +47,7 @@ export type ReadItem =
 
 export async function* readItems(
   items: AsyncIterable<ImportItem>,
-  language: string,
+  decoder: SourceDecoder,
 ): AsyncGenerator<ReadItem> {
   let manifest = noManifest
   for await (const item of items) {
@@ -66,19 +67,19 @@ export async function* readItems(
       if (read?.ok && read.value.isDamaged) yield warning(path, damagedManifest)
       if (read?.ok) manifest = read.value
       else if (read?.error.kind === 'newer') yield rejectedFile(path, newerManifest)
-      else yield readFile(item.file, manifest, language)
+      else yield readFile(item.file, manifest, decoder)
     }
   }
 }
 
-function readFile(file: InputFile, manifest: Manifest, language: string): ReadItem {
+function readFile(file: InputFile, manifest: Manifest, decoder: SourceDecoder): ReadItem {
   const { bytes, modifiedAt } = file
   const path = normalizeIfValid(file.path)
   const kind = kindOfFile(path)
   if (kind === 'attachment') return { kind, file: { path, bytes: [bytes], modifiedAt } }
   if (kind !== 'note') return rejectedFile(path, kind.reason)
   const entry = manifest.notes.get(path) ?? null
-  const decoded = decodeFile(bytes, entry, language)
+  const decoded = decodeFile(bytes, entry, decoder)
   const metadata =
     decoded.ok && entry === null ? metadataIn({ path, text: decoded.value.text }) : undefined
   const isRereadable = file.reread !== undefined

@@ -8,6 +8,7 @@ import {
   markTrackedChanges,
 } from '../../../../src-shared/html/word-markup.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import { encodingNamed } from '../../../core/note-files/reading/encoding.ts'
 import { warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from '../importer.ts'
 import { dataIn } from './data-address.ts'
@@ -75,9 +76,16 @@ function* extractData(address: string, from: string): Generator<ImportItem, stri
   return relativeLink(from, path)
 }
 
-/** The encoding that a page's `meta` element or XML declaration names. */
-export function declaredEncoding(head: string): string {
-  return /<(?:meta\b[^>]*charset|\?xml\b[^>]*encoding)\s*=\s*["']?([\w-]+)/i.exec(head)?.[1] ?? ''
+/** How far into a page its encoding may be declared. */
+const declarationBytesMax = 8192
+
+/** The encoding that a page's `meta` element or XML declaration names; null if it names none that it can be in. */
+export function declaredEncoding(page: Uint8Array): string | null {
+  const head = Buffer.from(page.subarray(0, declarationBytesMax)).toString('latin1')
+  const label = /<(?:meta\b[^>]*charset|\?xml\b[^>]*encoding)\s*=\s*["']?([\w-]+)/i.exec(head)?.[1]
+  const encoding = encodingNamed(label ?? '')
+  // A page in which this could be read is not UTF-16, although Word writes `charset=unicode`.
+  return encoding?.startsWith('utf-16') ? null : encoding
 }
 
 const voidName = /^(area|base|br|col|embed|hr|img|input|link|meta|param|source|track|wbr)$/i

@@ -1,12 +1,12 @@
 /** Reading the entries of an export as text or JSON. */
-import iconv from 'iconv-lite'
 import { jsonIn } from '../../../../src-shared/basics/json.ts'
 import { causeOf, sentences } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import {
-  decodeText,
-  describeConversion,
-  wideEncodingOf,
+  decodeAs,
+  describeDecoding,
+  markedEncodingOf,
+  utf8,
 } from '../../../core/note-files/reading/encoding.ts'
 import { rejectedFile, warning } from '../../../core/note-files/reading/report-lines.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
@@ -23,19 +23,23 @@ import { beginStep, StepRefused } from '../steps.ts'
 /** Below this size, unpacking a whole file is faster than starting a stream. */
 const smallBytesMax = 256 * 1024
 
-/** The start of a file, to detect its format; "" if it is damaged. */
+/** Rejects with `Unreadable`. */
+export async function headBytesOf(entry: InputEntry, size: number): Promise<Uint8Array> {
+  if (entry.size <= smallBytesMax) return (await entry.bytes()).subarray(0, size)
+  let bytes: Uint8Array = new Uint8Array(0)
+  for await (const chunk of entry.stream()) {
+    bytes = Buffer.concat([bytes, chunk])
+    if (bytes.length >= size) break
+  }
+  return bytes.subarray(0, size)
+}
+
+/** The start of a file, to detect its format; "" if it is damaged. Only its ASCII is reliable. */
 export async function headOf(entry: InputEntry, size = 4096): Promise<string> {
   try {
-    let bytes: Uint8Array = new Uint8Array(0)
-    if (entry.size <= smallBytesMax) bytes = await entry.bytes()
-    else {
-      for await (const chunk of entry.stream()) {
-        bytes = Buffer.concat([bytes, chunk])
-        if (bytes.length >= size) break
-      }
-    }
-    const head = Buffer.from(bytes.subarray(0, size))
-    return iconv.decode(head, wideEncodingOf(head) ?? 'utf8')
+    const head = await headBytesOf(entry, size)
+    // A file with NULs goes to the importer of its format too, which names the cause if it refuses it.
+    return decodeAs(head, markedEncodingOf(head) ?? utf8).text.replaceAll('\0', '')
   } catch (cause) {
     if (cause instanceof Unreadable) return ''
     throw cause
@@ -67,18 +71,17 @@ export type Reporting<T> = AsyncGenerator<ImportItem, T>
 /** Null, with the reason in the report, if the file is damaged, too long or not text. */
 export async function* readText(
   entry: InputEntry,
-  { language }: Pick<ImportInput, 'language'>,
-  declaredIn: (head: string) => string = () => '',
+  { decoder }: Pick<ImportInput, 'decoder'>,
+  declaredIn: (bytes: Uint8Array) => string | null = () => null,
 ): Reporting<string | null> {
   try {
     if (entry.size > documentBytesMax) throw new Unreadable(tooLongToParse)
     await beginStep(entry.path)
     const bytes = await entry.bytes()
-    const declared = declaredIn(Buffer.from(bytes.subarray(0, 4096)).toString('latin1'))
-    const decoded = decodeText(bytes, language, declared)
-    if (decoded === null) throw new Unreadable(message('import.not-text', 'It is not text.'))
-    if (decoded.encoding !== null) yield warning(entry.path, describeConversion(decoded.encoding))
-    return decoded.text
+    const decoded = decoder.decode(bytes, declaredIn(bytes))
+    if (!decoded.ok) throw new Unreadable(decoded.error)
+    for (const reason of describeDecoding(decoded.value)) yield warning(entry.path, reason)
+    return decoded.value.text
   } catch (cause) {
     if (!(cause instanceof Unreadable)) throw cause
     yield rejectedEntry(entry, causeOf(cause))

@@ -138,6 +138,24 @@ test('a page is read in the encoding that its server or its head names', () => {
   expect(read(page('<meta charset="latin1">'), { encoding: 'gbk' }).text).toContain('港口结冰了。')
 })
 
+test('a page that is not UTF-8 and names no encoding is refused with that cause', () => {
+  const html = iconv.encode(pageOf('<p>Kupić mąkę</p>'), 'windows-1250')
+  expect(articleOf({ url, html }).error?.code).toBe('clip.unknown-encoding')
+})
+
+test('a bad byte in a page that declares UTF-8 becomes U+FFFD, and is reported', () => {
+  const [start, end] = pageOf('<p>Größe Caf@</p>', '<meta charset="utf-8">').split('@')
+  const html = Buffer.concat([Buffer.from(start), Buffer.of(0xe9), Buffer.from(end)])
+  expect(read(html).text).toContain('Größe Caf\ufffd')
+  expect(articleOf({ url, html }).value.hasBadBytes).toBe(true)
+})
+
+test('a page is UTF-16 only if its bytes can be', () => {
+  const page = pageOf('<p>Größe 港口</p>', '<meta charset="unicode">')
+  expect(read(Buffer.from(page), { encoding: 'unicode' }).text).toContain('Größe 港口')
+  expect(read(Buffer.from(page, 'utf16le'), { encoding: 'utf-16' }).text).toContain('Größe 港口')
+})
+
 test('a page without an article is refused with the reason', () => {
   const reasonFor = (html) => articleOf({ url, html }).error?.code
   const links = `<p><a href="/a">${prose}</a></p>`

@@ -98,9 +98,9 @@ export class MirroredDesk {
     }
   }
 
-  async choose(folder: string | null, confirm = false): Promise<void> {
+  async choose(folder: string | null, confirm = false, encoding?: string): Promise<void> {
     let isDone = false
-    const choosing = this.mirror.choose(folder, confirm).finally(() => {
+    const choosing = this.mirror.choose(folder, confirm, encoding).finally(() => {
       isDone = true
     })
     while (!isDone) await this.pass(1)
