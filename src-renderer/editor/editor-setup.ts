@@ -1,7 +1,7 @@
-import { defaultKeymap, selectAll, toggleBlockComment, toggleComment } from '@codemirror/commands'
+import { defaultKeymap, selectAll } from '@codemirror/commands'
 import { markdownKeymap } from '@codemirror/lang-markdown'
 import { highlightSelectionMatches, searchKeymap } from '@codemirror/search'
-import { Compartment, EditorState, type Extension, type StateCommand } from '@codemirror/state'
+import { Compartment, EditorState, type Extension } from '@codemirror/state'
 import {
   drawSelection,
   dropCursor,
@@ -22,6 +22,7 @@ import {
   undoWithGroups,
 } from '../session/undo-groups.ts'
 import { boundedMarkdown } from './bounded-markdown.ts'
+import { withComments } from './comment-keys.ts'
 import { findPanel } from './find/find-panel.tsx'
 import { foundMarks } from './found-marks.ts'
 import { editGuard } from './hidden/edit-guard.ts'
@@ -113,16 +114,6 @@ function isUnclaimed({ key }: KeyBinding): boolean {
   return !claimed.has(key ?? '')
 }
 
-/** CodeMirror gives these edits no user event, by which the guards know the user's edits. */
-function commenting(command: StateCommand): StateCommand {
-  return ({ state, dispatch }) =>
-    command({
-      state,
-      dispatch: ({ changes, selection }) =>
-        dispatch(state.update({ changes, selection, userEvent: 'comment' })),
-    })
-}
-
 const editorKeys = [
   { key: 'Mod-z', run: undoWithGroups, preventDefault: true },
   { key: 'Mod-Shift-z', run: redoWithGroups, preventDefault: true },
@@ -130,11 +121,11 @@ const editorKeys = [
   { key: 'Alt-ArrowUp', run: asOneUndoStep(moveUp) },
   { key: 'Alt-ArrowDown', run: asOneUndoStep(moveDown) },
   { key: 'Mod-Enter', run: withRecurrence(asOneUndoStep(toggleTask)) },
-  ...defaultKeymap.filter(isUnclaimed).map((binding) => {
-    if (binding.run === selectAll) return { ...binding, run: selectEverything }
-    const comment = [toggleComment, toggleBlockComment].find((each) => each === binding.run)
-    return comment === undefined ? binding : { ...binding, run: commenting(comment) }
-  }),
+  ...defaultKeymap
+    .filter(isUnclaimed)
+    .map((binding) =>
+      binding.run === selectAll ? { ...binding, run: selectEverything } : withComments(binding),
+    ),
 ]
 
 export function setWritable(view: EditorView, isWritable: boolean): void {

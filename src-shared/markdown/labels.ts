@@ -1,5 +1,5 @@
 /** The labels of footnotes and of reference links, which mean something only within their own note. Pure. */
-import type { SyntaxNode } from '@lezer/common'
+import type { SyntaxNode, Tree } from '@lezer/common'
 import { applyEdits, type Edit } from './edits.ts'
 import { parseMarkdown } from './parse.ts'
 import type { Span } from './span.ts'
@@ -19,7 +19,7 @@ export interface Label extends Span {
   readonly inner: readonly Label[]
 }
 
-export function labelsOf(text: string): readonly Label[] {
+export function labelsOf(text: string, tree: Tree = parseMarkdown(text)): readonly Label[] {
   const labels: Label[] = []
   let enclosing: (Span & { readonly inner: Label[] })[] = []
   const add = (node: SyntaxNode, brackets: Span, fallback = ''): void => {
@@ -40,7 +40,7 @@ export function labelsOf(text: string): readonly Label[] {
     for (const each of enclosing) each.inner.push(label)
     if (label.isDefinition) enclosing.push(label)
   }
-  parseMarkdown(text).iterate({
+  tree.iterate({
     enter: ({ name, node }) => {
       if (name === 'FootnoteLabel' && node.parent !== null) {
         add(node.parent, { from: node.from - '[^'.length, to: node.to + ']'.length })

@@ -246,3 +246,19 @@ test('scrolling up past pictures and formulas moves the text by just the distanc
       .toBeLessThan(3)
   }
 })
+
+test('a comment over several paragraphs is dimmed while it has both signs', async ({
+  editor,
+  page,
+}) => {
+  await editor.open('Kept. %% Ask her.\n\nShe is slow. ')
+  const dimmed = editor.content.locator('.md-comment')
+  await editor.click('slow')
+  await page.keyboard.press('End')
+  await expect(dimmed).toHaveCount(0)
+  await page.keyboard.type('%%')
+  await expect(dimmed).toHaveText(['%% Ask her.', 'She is slow. %%'])
+  await page.keyboard.press('ControlOrMeta+/')
+  await expect(dimmed).toHaveCount(0)
+  await expect.poll(editor.saved).toContain('Kept. Ask her.\n\nShe is slow.')
+})

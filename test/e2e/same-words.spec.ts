@@ -67,7 +67,9 @@ test('words beside comments and in angle brackets are shown and saved', async ()
     ['<iframe src="https://youtu.be/x"></iframe>', 'be https x youtu'],
     ['<div>Dear <Name><script>run()</script></div>', 'Dear Name'],
     ['| a |\n|---|\n| <ul><li>x</li><li>y</li></ul> |', 'a x y'],
-    ['%%[^b]%% [^none] a [^a]\n\n[^b]: B\n\n> [^a]: A', '1 A B a none'],
+    ['%%[^b]%% [^none] a [^a]\n\n[^b]: B\n\n> [^a]: A', '1 A a none'],
+    ['a\n\n<!-- b[^1] -->\n\n[^1]: c[^2]\n\n> [^2]: d\n\n[^3]: e', 'a e'],
+    ['a %% b[^1]\n\nc %%\n\n[^1]: d', 'a b1 c d'],
   ] as const) {
     const shown = await page.evaluate(
       (text) => (window as unknown as { wordsOf: WordsOf }).wordsOf(text),

@@ -3,6 +3,8 @@ import type { EditorState } from '@codemirror/state'
 import { EditorView, hoverTooltip } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { footnotesOfComments } from '../../../src-shared/markdown/comments/citations.ts'
+import { commentsIn } from '../../../src-shared/markdown/comments/signs.ts'
 import {
   footnoteKey,
   footnoteLabel,
@@ -11,6 +13,7 @@ import {
 } from '../../../src-shared/markdown/footnote-numbers.ts'
 import { plainTextOf } from '../../../src-shared/markdown/plain-text.ts'
 import type { Read } from '../../../src-shared/markdown/span.ts'
+import { isCovered } from '../../../src-shared/markdown/span-search.ts'
 import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
 import { renderBlocks, renderInlines } from '../../markdown/content.ts'
 import type { Rendering } from '../../markdown/rendering.ts'
@@ -135,11 +138,23 @@ function numberIn({ tree, read }: Rendering, node: SyntaxNode): number | undefin
   return footnotesIn(tree, read).uses.get(footnoteKey(node, read))?.number
 }
 
+/** Without the footnotes that only hidden comments cite. */
+function shownTexts({ tree, read }: Rendering): readonly SyntaxNode[] {
+  const { texts } = footnotesIn(tree, read)
+  if (texts.length === 0) return texts
+  const text = read(0, tree.length)
+  const comments = commentsIn(text, tree).filter(({ isLong }) => !isLong)
+  const hidden = footnotesOfComments(text, tree, comments)
+  return texts.filter(({ from }) => !isCovered(hidden, from))
+}
+
 /** The texts of the footnotes by number, then those that nothing refers to, under their labels. */
 export function footnoteList(rendering: Rendering): readonly HTMLElement[] {
-  const { texts } = footnotesIn(rendering.tree, rendering.read)
+  const texts = shownTexts(rendering)
   const numbered = texts.map((node) => ({ node, number: numberIn(rendering, node) }))
-  numbered.sort((a, b) => (a.number ?? texts.length + 1) - (b.number ?? texts.length + 1))
+  numbered.sort(
+    (a, b) => (a.number ?? Number.MAX_SAFE_INTEGER) - (b.number ?? Number.MAX_SAFE_INTEGER),
+  )
   const items = numbered.map(({ node, number }, index) => {
     const isInline = node.name === 'InlineFootnote'
     const item = element(

@@ -14,6 +14,7 @@ import { footnoteHover } from './footnotes.ts'
 import { hiddenSource } from './hidden-source.ts'
 import { inlineBuilder } from './inline-builder.ts'
 import { lineEdges } from './line-edges.ts'
+import { longComments } from './long-comments.ts'
 import { mediaKeys } from './media.ts'
 import { modes } from './mode.ts'
 import { modeSwitch } from './mode-switch.ts'
@@ -29,6 +30,7 @@ export function livePreview(): Extension {
     calloutFolds,
     blockBuilder,
     inlineBuilder,
+    longComments,
     hiddenSource,
     lineEdges,
     firstParse,

@@ -1,5 +1,8 @@
 /** Finds the footnotes and link definitions that are there only for comments. */
-import type { Label } from '../labels.ts'
+import type { Tree } from '@lezer/common'
+import { type Label, labelsOf } from '../labels.ts'
+import type { Span } from '../span.ts'
+import { isCovered } from '../span-search.ts'
 import { labelKey } from '../syntax/whole-text.ts'
 
 /** The text of an HTML comment is not parsed, so any brackets count that are neither a definition nor a link with an address. */
@@ -36,4 +39,18 @@ export function citedOnlyBy(
   const unneeded = doubtful.filter(({ key }) => !needed.has(key))
   const nested = new Set(unneeded.flatMap(({ inner }) => inner))
   return unneeded.filter((definition) => !nested.has(definition))
+}
+
+/** The definitions of the footnotes that only these comments cite, in a text that still has the comments. */
+export function footnotesOfComments(
+  text: string,
+  tree: Tree,
+  comments: readonly Span[],
+): readonly Label[] {
+  const citing = comments
+    .map(({ from, to }) => text.slice(from, to))
+    .filter((each) => each.includes('[^'))
+  if (citing.length === 0) return []
+  const outside = labelsOf(text, tree).filter(({ from }) => !isCovered(comments, from))
+  return citedOnlyBy(citing, outside).filter(({ name }) => name.startsWith('^'))
 }

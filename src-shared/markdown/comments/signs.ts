@@ -24,6 +24,7 @@ interface Sign extends Span {
 
 /** The comments in order. Signs beyond the end of the tree are not read. */
 export function commentsIn(text: string, tree: Tree): readonly Comment[] {
+  if (!commentOpening.test(text)) return []
   const signs = signsIn(text, tree)
   if (!isDrawing(text)) return paired(text, signs)
   // A drawing has signs of its own, and no comment reaches over it.
@@ -86,6 +87,8 @@ const literalNodes = new Set([
   'FrontMatter',
   'FencedCode',
   'CodeBlock',
+  // The editor's name for a very long fence.
+  'LongCode',
   'InlineCode',
   'MathBlock',
   'InlineMath',

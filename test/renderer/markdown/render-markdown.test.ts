@@ -37,3 +37,9 @@ test.each([
 ])('%j is rendered with %j', (markdown, html) => {
   expect(htmlOf(markdown)).toContain(html)
 })
+
+test('a footnote that only a comment cites is left out', () => {
+  expect(htmlOf('Kept.\n\n<!-- Ask her.[^1] -->\n\n[^1]: Slow.[^2]\n[^2]: Very.')).toBe(
+    '<p>Kept.</p>',
+  )
+})
