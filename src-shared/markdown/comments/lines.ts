@@ -14,13 +14,13 @@ export function lineStart(text: string, at: number): number {
 const restOfLine = /[^\r\n]*(?:\r\n?|\n)?/y
 
 /** With its line break. */
-export function lineAt(text: string, at: number): Span {
+function lineAt(text: string, at: number): Span {
   restOfLine.lastIndex = at
   restOfLine.test(text)
   return { from: lineStart(text, at), to: restOfLine.lastIndex }
 }
 
-export function lineAbove(text: string, from: number): Span {
+function lineAbove(text: string, from: number): Span {
   return { from: lineStart(text, from - (text.endsWith('\r\n', from) ? 2 : 1)), to: from }
 }
 
