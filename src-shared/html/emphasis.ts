@@ -31,7 +31,7 @@ export function emphasis(
   tag: string,
   sign?: string,
 ): (content: string, element: HtmlElement) => string {
-  const line = /^((?:\s|#{1,6} |> |- (?:\[[ x]\] )?|\d+[.)] \ufdd4)*)(.*[^\s\ufdd0])/
+  const line = /^((?:\s|#{1,6} |> |- (?:\[[ x]\] \ufdd7?)?|\d+[.)] \ufdd4)*)(.*[^\s\ufdd0\ufdd7])/
   return (content, element) => {
     if (/^(```|\| )/m.test(content)) return content
     const isHtml = sign === undefined || needsTags(sign, content, element)

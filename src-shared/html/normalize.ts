@@ -27,6 +27,9 @@ import { inlineClassRules, keepApart, showsLineBreaks } from './spacing.ts'
 import { convertWordLists } from './word-lists.ts'
 import { convertWordEquations, markTrackedChanges } from './word-markup.ts'
 
+/** A noncharacter after the box of a task that is a line, and no item of a list. Its task ends with that line. */
+export const taskLineMark = '\ufdd7'
+
 /** On a table: it is wanted as cells for another table, so it has no head and is never layout. */
 export const cellsAttribute = 'data-quire-cells'
 
@@ -180,7 +183,7 @@ function convertCheckboxes(root: HtmlElement): void {
       item.setAttribute(checkedAttribute, String(isChecked))
       remove(box)
     } else if (item === null && startsLine(box))
-      replaceByMarkdown(box, isChecked ? '- [x] ' : '- [ ] ')
+      replaceByMarkdown(box, `- [${isChecked ? 'x' : ' '}] ${taskLineMark}`)
     else replace(box, box.ownerDocument.createTextNode(isChecked ? '☑ ' : '☐ '))
   }
 }

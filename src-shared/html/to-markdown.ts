@@ -19,7 +19,7 @@ import {
 } from './escape.ts'
 import { noteAttribute, referenceAttribute } from './footnotes.ts'
 import { checkedAttribute, list, listItem, separateLists } from './lists.ts'
-import { cellsAttribute, normalize } from './normalize.ts'
+import { cellsAttribute, normalize, taskLineMark } from './normalize.ts'
 import { takeNumbersFromText } from './writer-lists.ts'
 
 /** The most columns or rows that one cell may span. */
@@ -33,6 +33,9 @@ const oneLine = (text: string): string => withoutBreaks(text).replace(/\s+/g, ' 
 const linkStart = '\ufdd2'
 // Surrounds a footnote's reference until the end, because the signs beside it could make it a link.
 const referenceEdge = '\ufdd3'
+
+/** Without an empty line, Markdown would read the next line as a part of the task. */
+const taskBeforeText = /^((?:> )*)- \[[ x]\] \ufdd7.*\n(?![> ]*(?:$|- \[[ x]\] ))/gm
 
 type Replacement = (content: string, element: HtmlElement) => string
 
@@ -218,6 +221,8 @@ export function elementToMarkdown(root: HtmlElement, note = ''): string {
   return separateLists(withoutBreaks(service.turndown(root as never)))
     .replace(/^\u00a0+$/gm, '')
     .replace(/\n{3,}/g, '\n\n')
+    .replace(taskBeforeText, (task, quotes: string) => `${task}${quotes.trimEnd()}\n`)
+    .replaceAll(taskLineMark, '')
     .replace(/(- \[[ x]\] ) +/g, '$1')
     .replaceAll('\ufdd1', '')
     .replaceAll(`!${linkStart}`, '\\!')

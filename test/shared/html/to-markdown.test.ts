@@ -57,6 +57,17 @@ test.each([
     '- [x] a\n- [ ] b\n\n- [ ] c',
   ],
   [
+    'lines after tasks',
+    '<div>a</div><div><input type=checkbox>b</div><div><input type=checkbox checked> c</div><div>d</div><div>e</div><div><input type=checkbox>f<br><b>g</b></div>',
+    'a\n- [ ] b\n- [x] c\n\nd\ne\n- [ ] f\n\n**g**',
+  ],
+  [
+    'lines after a bold task and a quoted one',
+    '<div><b><input type=checkbox> a</b></div><div>b</div><blockquote><div><input type=checkbox>c</div><div>d</div></blockquote>',
+    '- [ ] **a**\n\nb\n\n> - [ ] c\n>\n> d',
+  ],
+  ['code that looks like a task and a line', '<pre>- [ ] a\nb</pre>', '```\n- [ ] a\nb\n```'],
+  [
     'code with its empty lines and fences',
     '<pre><code class="language-js">a\n\n\n```\n  *b*\n</code></pre>',
     '````js\na\n\n\n```\n  *b*\n````',
