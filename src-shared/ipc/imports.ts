@@ -46,8 +46,10 @@ export interface ImportPreview {
   readonly trashed: number
   readonly notebooks: number
   readonly attachments: number
-  /** Those of `attachments` that are canvases and view specs, and will be notes. */
+  /** Those of `attachments` that are canvases and view specs. */
   readonly dataNotes: number
+  /** The notebook that an earlier import of these files went into; null: none. */
+  readonly destination: string | null
   readonly refused: readonly ReportLine[]
   readonly warnings: readonly ReportLine[]
   /** Null unless a text needs a choice. */

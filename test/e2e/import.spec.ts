@@ -73,7 +73,12 @@ test('the report counts no base as an attachment, like the preview', async ({ pa
   const dialog = page.getByRole('dialog')
   const vault = { 'Books.md': 'Read more', 'Reading.base': 'views: []', 'list.pdf': 'list' }
   await choose(page, 'Vault.zip', zipOf(vault))
-  await expect(dialog.getByRole('list', { name: 'Found' })).toContainText('1 attachment')
+  await expect(dialog.getByRole('list', { name: 'Found' }).getByRole('listitem')).toHaveText([
+    '1 note',
+    '0 notebooks',
+    '1 attachment',
+    '1 canvas or base',
+  ])
   await press(page, 'Import')
   await expect(dialog.locator('summary')).toHaveText([
     '1 note added',
@@ -150,4 +155,40 @@ test('shows progress, and Cancel keeps what has arrived until it is undone', asy
   await expect(page.getByRole('heading', { name: 'Import canceled' })).toBeVisible()
   await press(page, 'Undo import')
   await expect(page.getByRole('dialog')).toContainText('moved to Trash')
+})
+
+test('an import that was canceled goes on in its notebook, also after a reload', async ({
+  page,
+}) => {
+  const dialog = page.getByRole('dialog')
+  const notebook = page.getByLabel('Import into notebook')
+  const count = 400
+  const files = Array.from({ length: count }, (_, at) => [
+    [`Bills/Bill ${at}.md`, `Paid [receipt](${at}.bin)`],
+    [`Bills/${at}.bin`, `${at}`],
+  ])
+  const vault = zipOf(Object.fromEntries(files.flat()))
+  await choose(page, 'Office.zip', vault)
+  await notebook.fill('Old office')
+  await press(page, 'Import')
+  await expect(dialog.getByRole('status')).toHaveText(/^\d+ of 800 items$/)
+  await press(page, 'Cancel')
+  await expect(page.getByRole('heading', { name: 'Import canceled' })).toBeVisible()
+
+  await page.reload()
+  await expect(page.getByText(/saved on\s+this device/).first()).toBeVisible()
+  await choose(page, 'Office.zip', vault)
+  await expect(notebook).toHaveValue('Old office')
+  await press(page, 'Import')
+  await expect(page.getByRole('heading', { name: 'Import complete' })).toBeVisible()
+  await press(page, 'Done')
+  await choose(page, 'Office.zip', vault)
+  await expect(dialog).toContainText(`${count} notes are already in Quire`)
+  await press(page, 'Cancel')
+  const { origin, hash } = new URL(device.open)
+  const headers = { authorization: `Bearer ${hash.replace('#token=', '')}` }
+  const { notes } = await (
+    await fetch(`${origin}/v1/notes?query=receipt&limit=1000`, { headers })
+  ).json()
+  expect(notes.map((note) => note.notebook)).toEqual(Array(count).fill('Old office/Bills'))
 })

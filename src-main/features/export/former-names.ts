@@ -1,4 +1,4 @@
-/** [I60] Keeps the names that notes have had out of an export's manifest, unless a link in the export needs them. */
+/** [I71] Keeps the names that notes have had out of an export's manifest, unless a link in the export needs them. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import type { Slice } from '../../../src-shared/basics/time-slices.ts'

@@ -161,7 +161,7 @@ const summaries = {
 
 function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
   const { files, refused, warnings } = report
-  // The preview counts canvases and bases as notes, so they must not turn up among the attachments.
+  // The preview counts canvases and bases apart from the attachments, by the same rule.
   const dataFiles = files.attached.filter((path) => dataKindOfPath(path) !== null)
   const attached = files.attached.filter((path) => dataKindOfPath(path) === null)
   const lists = { ...files, dataFiles, attached, refused, warnings }

@@ -45,7 +45,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
             <li>
               {richText(
                 '{count, plural, one {{number} note} other {{number} notes}}',
-                ...figure(notes + dataNotes),
+                ...figure(notes),
               )}
             </li>
             <li>
@@ -60,6 +60,14 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
                 ...figure(attachments - dataNotes),
               )}
             </li>
+            {dataNotes === 0 ? null : (
+              <li>
+                {richText(
+                  '{count, plural, one {{number} canvas or base} other {{number} canvases and bases}}',
+                  ...figure(dataNotes),
+                )}
+              </li>
+            )}
           </ul>
         )}
         <Counted

@@ -69,6 +69,9 @@ interface Run {
   readonly run: string
   /** Files that were not sent. */
   readonly refused: ReportLine[]
+  /** The names of the chosen files and folders. */
+  readonly names?: string
+  isPreviewed?: boolean
   options: ReadOptions
 }
 
@@ -81,6 +84,8 @@ export function createImports(
   const destination = createStore('')
   let current: Run | null = null
   let undoable: ImportReport | null = null
+  /** The last import, until it has run to its end. It may have stopped before a note could show its notebook. */
+  let unfinished: { readonly names: Run['names']; readonly notebook: string } | null = null
 
   /** Null if the call failed, which is then shown, or if the run was canceled meanwhile. */
   async function responseOf<T>(
@@ -145,12 +150,18 @@ export function createImports(
       ...run.options,
     })
     const response = await responseOf(run, withProgress('reading', result))
+    if (response !== null && !run.isPreviewed) {
+      const resumed = unfinished?.names === run.names ? unfinished?.notebook : undefined
+      destination.set(resumed ?? response.value.destination ?? '')
+      run.isPreviewed = true
+    }
     return response && { ...response.value, refused: [...run.refused, ...response.value.refused] }
   }
 
   async function start(notebook = ''): Promise<void> {
     const run = current
     if (run === null) return
+    unfinished = { names: run.names, notebook }
     const response = await responseOf(
       run,
       withProgress(
@@ -161,6 +172,7 @@ export function createImports(
     )
     if (response === null) return
     const report = { ...response.value, refused: [...run.refused, ...response.value.refused] }
+    if (!report.isCancelled) unfinished = null
     if (isUndoable(report)) undoable = report
     store.set({ kind: 'done', report })
   }
@@ -175,9 +187,9 @@ export function createImports(
       if (isBusy()) return
       const backups = backupFolderOf(files, (file) => bridge.locate?.(file))
       if (backups !== null) return restore(backups)
-      const run: Run = { run: crypto.randomUUID(), refused: [], options: {} }
+      const names = [...new Set(files.map(({ source, path }) => source || path))].sort().join('\n')
+      const run: Run = { run: crypto.randomUUID(), names, refused: [], options: {} }
       current = run
-      destination.set('')
       const preview = (await send(run, files)) ? await read(run) : null
       if (preview === null) return
       // Whoever drops one plain file wants it at once. Whoever chose it is asked for a notebook.

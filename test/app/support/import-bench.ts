@@ -152,6 +152,7 @@ export class ImportBench {
         known,
         isIdTaken: (id) => this.desk.documents.isIdTaken(id),
         files: new AttachmentImporter(this.attachments),
+        details: (id) => this.desk.machine.state.notes.get(id) ?? null,
         text: async (id) => this.#text(id),
         version: async (id, rev) => {
           const note = loadedNote(this.desk.machine.state, id) ?? null

@@ -40,7 +40,7 @@ async function targetOf(device, from, name) {
 }
 
 test.for(['selection', 'whole'])(
-  '[I60] a %s export has only the former name that its link uses, without the former notebook',
+  '[I71] a %s export has only the former name that its link uses, without the former notebook',
   async (kind, context) => {
     const house = household(context)
     const there = await house.start('Desktop')
@@ -165,7 +165,7 @@ test('the embedded notes and the deleted attachments that an export lacks are li
   })
 })
 
-test('[I60] after any renames, a selection has no unlinked former name, and its links lead where they did', async (context) => {
+test('[I71] after any renames, a selection has no unlinked former name, and its links lead where they did', async (context) => {
   const house = household(context)
   const there = await house.start('Desktop')
   const here = await house.start('Laptop')

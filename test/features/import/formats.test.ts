@@ -37,7 +37,8 @@ test('Evernote: places tasks and images, appends unreferenced files, and reports
 })
 
 test('Evernote: a paragraph after a checkbox is no part of its task', async () => {
-  const html = '<div><span><en-todo checked="false" />Call Ann</span><br/></div><div>The roof leaks.</div><en-todo/>Pay<br/>Thanks'
+  const html =
+    '<div><span><en-todo checked="false" />Call Ann</span><br/></div><div>The roof leaks.</div><en-todo/>Pay<br/>Thanks'
   const { notes } = await read('Work.enex', enexOf(enexNote('House', html)))
   expect(notes[0]?.text).toBe('- [ ] Call Ann\n\nThe roof leaks.\n- [ ] Pay\n\nThanks\n')
 })

@@ -1,6 +1,7 @@
 /** Importing again, undoing, previewing and canceling, on a device. */
 
 import { afterEach, expect, test } from 'vitest'
+import { resolveLinks } from '../../../src-main/core/link-index/link-queries.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 import { versionsOf } from '../../app/support/operations.ts'
 import {
@@ -213,4 +214,22 @@ test('a note that was archived in its app arrives archived', async () => {
     { title: 'Done', archived: true },
     { title: 'Open', archived: false },
   ])
+})
+
+test('a retitled note keeps the links to it, and undo takes back its title and tags, but not later edits', async () => {
+  const device = await house.start('Laptop')
+  const enex = (title: string, tag: string) =>
+    enexOf(enexNote(title, 'Two leeks and four potatoes', `<tag>${tag}</tag>`))
+  value(await upload(device, 'Home.enex', enex('Soup', 'food')))
+  const [{ id }] = await notesOn(device)
+  const newer = enex('Stew: A/B', 'vegan')
+  const report = value(await upload(device, 'Home.enex', newer))
+  expect(await notesOn(device)).toMatchObject([{ id, title: 'Stew: A/B', tags: ['vegan'] }])
+  const { index } = (await device.member()).links
+  expect(await resolveLinks(index, null, [{ form: 'wiki', name: 'Soup' }])).toMatchObject([{ id }])
+  applied(await device.notes.edit(id, { pinned: true }, wait))
+  value(await (await device.transfer.importing()).undo(report.id))
+  expect(await notesOn(device)).toMatchObject([{ title: 'Soup', tags: ['food'], pinned: true }])
+  value(await upload(device, 'Home.enex', newer))
+  expect(await notesOn(device)).toMatchObject([{ id, title: 'Stew: A/B', tags: ['vegan'] }])
 })

@@ -139,7 +139,7 @@ test('a picture that was renamed in both keeps its notes, and notes and cards sh
   expect(attachments.at(`Vault/${path}`).hash).toBe(sha256('rent'))
 })
 
-test('the preview counts the valid canvases and bases that will be notes', async (context) => {
+test('the preview counts canvases and bases apart, as the report does', async (context) => {
   const house = household(context)
   const files = { 'a.md': '', 'a.png': '', 'Work/a.canvas': '', 'a.base': '', 'b.canvas': '{' }
   const bytes = zipOf(files)
@@ -153,7 +153,7 @@ test('the preview counts the valid canvases and bases that will be notes', async
   await bring(device, { Earlier: 'a' })
   await cardsOn(device)
   const counts = { notes: 1, attachments: 4 }
-  expect(await preview(device)).toMatchObject({ ...counts, dataNotes: 2, notebooks: 1 })
+  expect(await preview(device)).toMatchObject({ ...counts, dataNotes: 3, notebooks: 1 })
 })
 
 /** How each kind of file holds its words, and how one is added to it in Quire. */

@@ -44,7 +44,11 @@ export function followingMove(
 
 /** The notebook that the note's import went into. Undefined if the note was moved in Quire since. */
 export function rootOf(
-  { origin, notebook = null, names = {} }: Pick<KnownNote, 'origin' | 'notebook' | 'names'>,
+  {
+    origin,
+    notebook = null,
+    names = {},
+  }: Pick<KnownNote, 'notebook' | 'names'> & { readonly origin: { readonly path: string } | null },
   destination: string | null,
 ): string | null | undefined {
   const folder = notebookOfPath(origin?.path ?? '')

@@ -25,7 +25,7 @@ export interface ImportedFile {
   readonly settings?: readonly FieldSetting[]
   /** The file or the note is a copy from another device. Without a base, an added line may be a deleted one, and is a conflict. */
   readonly isCopied?: boolean
-  /** With `keepsOrigin`: what to save in the same write, given the result of the merge. */
+  /** What to save in the same write, given the result of the merge. */
   readonly edits?: (merged: { rev: number; text: string }) => readonly MetadataEdit[]
 }
 
@@ -57,17 +57,15 @@ export function planFile(
         : mergeFinisher(baseRev)(document, edit, at)
       if (!after.ok) return after
       const merged = { rev: Math.max(1, revAfter(after.value.pending)), text: after.value.text }
-      const fieldEdits = settings.map(settingEdit)
-      if (keepsOrigin)
-        return withMetadataEdits(after.value, [...(file.edits?.(merged) ?? []), ...fieldEdits], at)
+      const edits = [...(file.edits?.(merged) ?? []), ...settings.map(settingEdit)]
+      if (keepsOrigin) return withMetadataEdits(after.value, edits, at)
       // How to rebuild the file's text from the note's history. `note` is the one that `toFile` was computed for.
       const reverse =
         merged.text === text
           ? { rev: merged.rev }
           : { rev: note?.rev ?? 1, changes: note === null ? null : edit.toFile }
       const origin = { path, bom, imported: { source, text: hash, ...reverse } }
-      const edits = [{ kind: 'origin', origin } as const, ...fieldEdits]
-      return withMetadataEdits(after.value, edits, at)
+      return withMetadataEdits(after.value, [{ kind: 'origin', origin }, ...edits], at)
     },
   }
 }

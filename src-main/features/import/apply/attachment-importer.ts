@@ -62,8 +62,8 @@ export class AttachmentImporter {
 
   /** Call `name` or `drop` for the result. `named`: the name that it will have, apart from a top folder. */
   async store({ path, bytes }: InputAttachment, named: Address): Promise<Outcome<Content, Reason>> {
-    const error = validatePath(named.path)
-    if (error !== null) return fail(badName(error))
+    const problem = pathProblem(named.path)
+    if (problem !== null) return fail(problem)
     this.#storedKeys.add(fileKey({ source: sourceOf(named.source), path: named.path }))
     const stored = await this.#attachments.store(path, bytes)
     return stored.ok ? stored : fail(causeOf(stored.error))
@@ -135,10 +135,10 @@ export class AttachmentImporter {
       return copied
     }
     const status = this.#attachments.naming.statusOf(file)
-    const error = validatePath(path)
+    const problem = pathProblem(path)
     const hasMarkers = this.#addMarkers(file, status, address.formerPaths)
     this.#counterparts ??= new MirrorCounterparts(this.#attachments.records())
-    if (status === 'free' && error === null && !this.#counterparts.has(file)) {
+    if (status === 'free' && problem === null && !this.#counterparts.has(file)) {
       this.#addedHashes.add(file.hash)
       await this.#recordIfData(file)
       const time = this.#timeOf(file, modifiedAt)
@@ -153,7 +153,7 @@ export class AttachmentImporter {
       return ok(null)
     }
     try {
-      if (error !== null) return fail(badName(error))
+      if (problem !== null) return fail(problem)
       const record = this.#attachments.at(addressOf(file))
       if (status === 'taken' && isDataFile(record) && address.base !== undefined)
         return await this.#mergeUnsent(file, record, address.base)
@@ -291,7 +291,10 @@ function isFormer(record: FileRecord, file: NamedFile): boolean {
   return hash === file.hash && isInSameFolder && isFormerContent(record)
 }
 
-function badName(cause: string): Reason {
+/** Why no attachment can have this path, or null. */
+export function pathProblem(path: string): Reason | null {
+  const cause = validatePath(path)
+  if (cause === null) return null
   return message('import.bad-name', 'Its name can’t be used: {cause}.', { cause })
 }
 

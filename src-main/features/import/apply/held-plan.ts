@@ -56,8 +56,14 @@ async function planNotes(
     else if (numbered.isRenumbered(file, note)) places.paths.set(file, numbered.pathOf(note))
   }
   const twins = new Set(numbered.twinsAmong(keyless))
+  const identityOf = (held: HeldNote) => (isKeyed(held) ? identities.get(held) : held.identity)
+  // All renamed notes leave their paths first, because another may take one.
+  for (const held of notes) {
+    const identity = identityOf(held)
+    if (identity !== undefined) places.leave(held, identity)
+  }
   return notes.map((held) => {
-    const identity = isKeyed(held) ? identities.get(held) : held.identity
+    const identity = identityOf(held)
     const match = matches.get(held) ?? null
     if (identity !== undefined)
       return { held, identity, match, place: places.ofKeyed(held, identity, held.converted?.title) }

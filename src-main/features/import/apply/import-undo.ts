@@ -12,6 +12,7 @@ import type { ImportedFile } from '../../../core/notes/writes/imported-file.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import { turns } from '../turns.ts'
+import type { DetailsUpdate } from './note-details.ts'
 import { type ExportedText, markUndone } from './undone-exports.ts'
 
 export type ImportedChange = Change & {
@@ -34,6 +35,8 @@ type Change =
       readonly file: Pick<ImportedFile, 'source' | 'path' | 'bom' | 'keepsOrigin'>
       /** They move the note back. */
       readonly settings: readonly FieldSetting[]
+      /** Of another app's note. */
+      readonly undoDetails?: DetailsUpdate['undo'] | undefined
       /** Of a file in a Quire export. */
       readonly exported?: ExportedText | undefined
     }
@@ -156,9 +159,10 @@ export class ImportUndo {
     hasSameMetadata: boolean,
   ): Promise<Text | null> {
     const { id, before, after, base, exported, undo = [] } = change
+    const { fields = {}, title = null } = this.#ports.metadata(id) ?? {}
+    const details = change.undoDetails?.(title) ?? []
     // The last edit takes back the copy's mark, so that importing it again brings its changes again.
-    const edits = () => (hasSameMetadata ? undo : undo.slice(-1))
-    const { fields = {} } = this.#ports.metadata(id) ?? {}
+    const edits = () => [...(hasSameMetadata ? undo : undo.slice(-1)), ...details]
     const marks = exported === undefined ? [] : [markUndone(fields, exported)]
     const settings = [...(hasSameMetadata ? change.settings : []), ...marks]
     const file = { ...change.file, edits, settings }

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
@@ -24,6 +25,7 @@ import { spool } from '../uploads.ts'
 import { AttachmentImporter } from './attachment-importer.ts'
 import { Batches } from './batches.ts'
 import { DataNotePlaces } from './data-note-places.ts'
+import { EarlierDestination } from './earlier-destination.ts'
 import {
   findDataNotes,
   type ImportParts,
@@ -35,7 +37,7 @@ import { Report } from './import-report.ts'
 import { type ImportedChange, ImportUndo, type NewDataFile } from './import-undo.ts'
 import { removeFormerNames, restoreFormerNames } from './moved-files.ts'
 import { type ImporterPorts, NoteImporter } from './note-importer.ts'
-import { PreviewedFiles } from './previewed-files.ts'
+import { previewedFiles } from './previewed-files.ts'
 import { type OpenedSource, offersFor, openSource, rememberChoices } from './source-encodings.ts'
 import { type ImportControl, type OpenedImports, StagedImports } from './staged-imports.ts'
 
@@ -182,15 +184,15 @@ export class Importing {
     if (!member.ok) return member
     const skipWrite = async () => ok({ state: 'saved', id: '', rev: 0 } as const)
     const writes = { create: skipWrite, importFile: skipWrite, editMetadata: skipWrite }
-    const previewed = new PreviewedFiles()
-    const ports = () => ({ ...importerPorts(member.value, writes), files: previewed })
+    const earlier = new EarlierDestination()
+    const ports = () => ({ ...importerPorts(member.value, writes), files: previewedFiles, earlier })
     const {
       files,
       refused,
       warnings = [],
     } = (await importAll(member.value, opened, ports, control, false)).report
     const notes = [...files.created, ...files.changed, ...files.unchanged]
-    const dataNotes = previewed.dataPaths
+    const dataNotes = files.attached.filter((path) => dataKindOfPath(path) !== null)
     const folders = [...notes, ...dataNotes].map(folderOf)
     return ok({
       ...describe(opened),
@@ -200,6 +202,7 @@ export class Importing {
       notebooks: new Set(folders.filter((folder) => folder !== '')).size,
       attachments: files.attached.length,
       dataNotes: dataNotes.length,
+      destination: earlier.notebook,
       refused,
       warnings,
     })
@@ -227,6 +230,7 @@ export function importerPorts(member: ImportParts, writes: ImporterPorts['writes
     isMajorityMissing: () => member.majority.isMissing,
     isUserTyping: () => documents.isUserTyping,
     isIdTaken: (id) => documents.isIdTaken(id),
+    details: (id) => member.view.metadata(id),
     text: (id) => textOf(member, id),
     document: (id) => historyView.document(id),
     frames: (id) => historyView.whole(id).then(() => member.history.frames(id)),

@@ -6,6 +6,7 @@ import type { KnownNote, NoteTexts } from '../../../core/note-files/reading/know
 import type { HeldFile } from './file-matcher.ts'
 import { KeyedIds } from './keyed-ids.ts'
 import type { KnownFiles } from './known-files.ts'
+import { nameOf, RenamedNotes } from './renamed-notes.ts'
 import { findTwins, withoutCounter } from './twins.ts'
 
 interface Ports extends NoteTexts {
@@ -30,7 +31,7 @@ interface Family {
   readonly paths: string[]
 }
 
-/** A note of the export whose key or name is known from an earlier import. */
+/** A note of the export whose key, name or time is known from an earlier import. */
 export interface Claim {
   readonly kind: 'claim'
   readonly ids: KeyedIds
@@ -38,9 +39,11 @@ export interface Claim {
   readonly path: string
   readonly isKeyGuessed: boolean
   readonly isTrashed: boolean
+  /** The existing notes with its creation time, if its key is guessed. It may be one of them under another name. */
+  readonly contemporaries: readonly KnownNote[] | undefined
 }
 
-type ClaimedFile = Pick<HeldFile, 'text'> & { readonly claim: Claim }
+type ClaimedFile = Pick<HeldFile, 'path' | 'hash' | 'text'> & { readonly claim: Claim }
 
 export class KeyedNotes {
   readonly #known: KnownFiles
@@ -49,6 +52,7 @@ export class KeyedNotes {
   readonly #families = new Map<KeyedIds | readonly KnownNote[], Family>()
   readonly #taken = new Set<NoteId>()
   #byName: Map<string, KnownNote[]> | null = null
+  #renamed: RenamedNotes | null = null
 
   constructor(known: KnownFiles, ports: Ports) {
     this.#known = known
@@ -62,34 +66,41 @@ export class KeyedNotes {
     const ids = this.#ids.get(key) ?? new KeyedIds(key, this.#ports.isIdTaken)
     this.#ids.set(key, ids)
     const namesakes = isKeyGuessed ? this.#namesakes(source, note) : undefined
-    if (ids.given.length === 0 && namesakes === undefined) return this.#create(ids, false)
+    const contemporaries = isKeyGuessed ? this.#contemporaries(source, note) : undefined
+    if (ids.given.length === 0 && (namesakes ?? contemporaries) === undefined)
+      return this.#create(ids, false)
     const family = this.#familyOf(ids, namesakes)
     family.paths.push(path)
-    return { kind: 'claim', ids, family, path, isKeyGuessed, isTrashed }
+    return { kind: 'claim', ids, family, path, isKeyGuessed, isTrashed, contemporaries }
   }
 
   /** Null: it depends on the rest of the export. */
   identify(claim: Claim, hash: string): Identity | null {
-    const { family, path, isKeyGuessed, isTrashed } = claim
+    const { family, path, isKeyGuessed, isTrashed, contemporaries } = claim
     for (const key of contentKeys(hash, path)) {
       const equal = family.byContent.get(key) ?? []
       for (let note = equal.pop(); note !== undefined; note = equal.pop())
         if (this.#isFree(note)) return this.#take(claim, note)
     }
-    if (family.notes.size === 0 && !isTrashed) return this.#create(claim.ids, false)
+    const isNew = family.notes.size === 0 && contemporaries === undefined
+    if (isNew && !isTrashed) return this.#create(claim.ids, false)
     return isKeyGuessed ? null : this.#withoutTwins(claim)
   }
 
   /** For a note that cannot wait for the rest of the export. */
   identifyNow(claim: Claim): Identity {
-    return this.#withoutTwins(claim) ?? this.#create(claim.ids, true)
+    const { notes, vacated } = claim.family
+    const isUnsure = notes.size > 0 || (claim.isTrashed && vacated.length > 0)
+    return this.#withoutTwins(claim) ?? this.#create(claim.ids, isUnsure)
   }
 
   /** For the notes that `identify` has left, once all are known. */
   async identifyRest<F extends ClaimedFile>(held: readonly F[]): Promise<ReadonlyMap<F, Identity>> {
-    const identities = new Map<F, Identity>()
+    const identities = await this.#identifyRenamed(held)
+    const rest = held.filter((file) => !identities.has(file))
+    releaseFormerKeys(rest)
     const byFamily = new Map<Family, F[]>()
-    for (const file of held) {
+    for (const file of rest) {
       const identity = this.#withoutTwins(file.claim)
       if (identity === null) pushTo(byFamily, file.claim.family, file)
       else identities.set(file, identity)
@@ -111,12 +122,28 @@ export class KeyedNotes {
     return identities
   }
 
+  async #identifyRenamed<F extends ClaimedFile>(held: readonly F[]): Promise<Map<F, Identity>> {
+    const byTime = new Map<readonly KnownNote[], F[]>()
+    for (const file of held) {
+      const { contemporaries } = file.claim
+      if (contemporaries !== undefined) pushTo(byTime, contemporaries, file)
+    }
+    const matches = (await this.#renamed?.find(byTime)) ?? []
+    return new Map(matches.map(([file, note]) => [file, this.#take(file.claim, note)]))
+  }
+
+  #contemporaries(source: string, note: ImportedNote): readonly KnownNote[] | undefined {
+    this.#renamed ??= new RenamedNotes(this.#known.all, this.#ports, (each) => this.#isFree(each))
+    return this.#renamed.register({ source, path: note.path }, note.createdAt)
+  }
+
   /** Null if the export or Quire has several notes with the key. */
   #withoutTwins(claim: Claim): Identity | null {
     const { notes, vacated, paths } = claim.family
     if (paths.length > 1 || notes.size + vacated.length > 1) return null
     const [note] = notes
-    if (note === undefined) return claim.isTrashed ? { kind: 'deleted' } : null
+    if (note === undefined)
+      return claim.isTrashed && vacated.length > 0 ? { kind: 'deleted' } : null
     return this.#isFree(note) ? this.#take(claim, note) : null
   }
 
@@ -146,17 +173,17 @@ export class KeyedNotes {
 
   /** The ids miss a twin behind a slot that was never filled, and one whose key had a counter up to 0.5.0. */
   #namesakes(source: string, note: ImportedNote): readonly KnownNote[] | undefined {
-    const nameOf = (from: string, path: string, time = '') =>
+    const keyOf = (from: string, path: string, time = '') =>
       `${from}\n${time}\n${withoutCounter(path)}`
     if (this.#byName === null) {
       this.#byName = new Map()
       for (const known of this.#known.all) {
         const { origin, createdAt } = known
         if (origin !== null)
-          pushTo(this.#byName, nameOf(origin.imported.source, origin.path, createdAt), known)
+          pushTo(this.#byName, keyOf(origin.imported.source, origin.path, createdAt), known)
       }
     }
-    return this.#byName.get(nameOf(source, note.path, note.createdAt ?? note.updatedAt))
+    return this.#byName.get(keyOf(source, note.path, note.createdAt ?? note.updatedAt))
   }
 
   /** The notes of each key and of each name are added only once. */
@@ -178,6 +205,19 @@ export class KeyedNotes {
     families.set(namesakes, family)
     return family
   }
+}
+
+/** A renamed note keeps the id of its first key. It leaves that key's family if a file has its present name. */
+function releaseFormerKeys(files: readonly ClaimedFile[]): void {
+  const families = new Set(files.map(({ claim }) => claim.family))
+  const namesIn = new Map(
+    Array.from(families, (each) => [each, new Set(each.paths.map(withoutCounter))]),
+  )
+  const named = new Set<KnownNote>()
+  for (const [{ notes }, names] of namesIn)
+    for (const note of notes) if (names.has(nameOf(note))) named.add(note)
+  for (const [{ notes }, names] of namesIn)
+    for (const note of notes) if (named.has(note) && !names.has(nameOf(note))) notes.delete(note)
 }
 
 function emptyFamily(): Family {

@@ -22,8 +22,8 @@ export interface KnownFile extends FileName, MarkdownText, Pick<InputFile, 'modi
   readonly metadata?: Converted | undefined
   /** The id that follows from the note's id in another app. No other note matches then. */
   readonly keyedId?: NoteId | undefined
-  /** That note keeps its path, though the file has another. */
-  readonly keepsPlace?: boolean
+  /** The path for that note's origin. A twin keeps its own, whatever its number in the export. */
+  readonly keyedPath?: string
 }
 
 /** An index of the existing notes by source and path. */

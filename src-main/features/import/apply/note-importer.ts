@@ -225,7 +225,7 @@ export class NoteImporter {
       this.#control.done++
       return void report.unchanged.push(displayPath(file.path))
     }
-    const keyed = { ...file, keyedId: identity.id, keepsPlace: place.path !== file.path }
+    const keyed = { ...file, keyedId: identity.id, keyedPath: place.path }
     if (identity.kind === 'known') await this.#text(keyed, report, converted)
     else await this.#write(keyed, identity.isUnsure ? 'unsure' : null, report, converted, place)
   }
@@ -290,7 +290,7 @@ export class NoteImporter {
     if (same !== null) {
       this.#control.done++
       if (mayWait && this.#listing !== null) this.#held.holdUnchanged(file, same.note, reread)
-      return this.#writer.update(file, same, report)
+      return this.#writer.update(file, same, report, converted)
     }
     if (file.keyedId !== undefined) return this.#write(file, null, report, converted)
     if (mayWait && matcher.dependsOnRest(file) && this.#held.hold(file, converted, reread)) return
@@ -311,6 +311,6 @@ export class NoteImporter {
     const match = matched === 'unsure' ? null : matched
     const same = match && (await compare(file, match.note, this.#ports))
     if (same === null) await this.#writer.create(file, report, converted, place)
-    else await this.#writer.update(file, same, report, match?.movedTo)
+    else await this.#writer.update(file, same, report, converted, match?.movedTo)
   }
 }

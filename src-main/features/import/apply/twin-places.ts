@@ -1,4 +1,5 @@
 /** [I21] A twin keeps the path that it has in Quire, whatever its number in the export, and a new twin takes no other's path. */
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
 import { joinPath } from '../../../../src-shared/notes/file-path.ts'
@@ -9,12 +10,19 @@ import type { Identity } from './keyed-notes.ts'
 import type { FileName, KnownFiles } from './known-files.ts'
 import { withoutCounter } from './twins.ts'
 
+/** An app with ids may export a part of its tree without the folders above it, so there only the file's name counts. */
+export function isRenamed(before: string, after: string, isKeyGuessed: boolean): boolean {
+  const nameOf = (path: string): string => withoutCounter(isKeyGuessed ? path : fileNameOf(path))
+  return nameOf(before) !== nameOf(after)
+}
+
 export class TwinPlaces {
   readonly paths: ChangedPaths
   readonly #known: KnownFiles
   readonly #sources = new Set<string>()
   /** By `placeKey`. */
   readonly #taken = new Set<string>()
+  readonly #left = new Set<NoteId>()
   /** For each name, the counter that was tried last. */
   readonly #counters = new Map<string, number>()
 
@@ -43,12 +51,24 @@ export class TwinPlaces {
     if (identity.kind === 'new') return this.ofNew(file, file)
     const path = this.#known.get(identity.id)?.origin?.path ?? file.path
     const name = withoutCounter(file.path)
+    if (this.leave(file, identity)) return this.ofNew(file, file)
     // Otherwise the number is part of the title, and the note was renamed.
     const isCounted = name !== file.path.normalize() && !/\(\d+\)$/.test(title ?? '')
     const isTwin = identity.isKeyGuessed || isCounted || this.#taken.has(placeKey(file))
     if (!isTwin || name !== withoutCounter(path)) return file
     this.paths.set(file, path)
     return { source: file.source, path }
+  }
+
+  /** Frees the path of a note with a key that was renamed in its app. False if it was not. */
+  leave(file: VaultPath, identity: Identity): boolean {
+    const origin = identity.kind === 'known' ? this.#known.get(identity.id)?.origin : null
+    if (identity.kind !== 'known' || !origin) return false
+    if (!isRenamed(origin.path, file.path, identity.isKeyGuessed)) return false
+    if (!this.#left.has(identity.id))
+      this.#taken.delete(placeKey({ source: file.source, path: origin.path }))
+    this.#left.add(identity.id)
+    return true
   }
 
   /** `preferred`: the file's path as an origin. */

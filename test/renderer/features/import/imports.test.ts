@@ -170,3 +170,26 @@ test('a folder of backups leads to their restore, unless it has something to imp
   expect(await restoredFrom('/usb/', [...set, 'Note.md'])).toBeUndefined()
   expect(await restoredFrom('/usb/', ['plugin/manifest.json', 'plugin/main.js'])).toBeUndefined()
 })
+
+test('the preview offers the notebook of an earlier import, and after Cancel the one that was chosen', async () => {
+  let isCancelled = true
+  const { imports } = importsWith({
+    'imports/preview': () => ok({ ...preview, destination: 'Earlier' }),
+    'imports/start': () => ok({ ...report, isCancelled }),
+  })
+  const offeredFor = async (path: string) => {
+    imports.cancel()
+    await imports.import([file(path)], 'chosen')
+    return imports.destination.get()
+  }
+  expect(await offeredFor('Vault.zip')).toBe('Earlier')
+  imports.destination.set('Chosen')
+  await imports.reread({})
+  expect(imports.destination.get()).toBe('Chosen')
+  await imports.start('Chosen')
+  expect(await offeredFor('Other.zip')).toBe('Earlier')
+  expect(await offeredFor('Vault.zip')).toBe('Chosen')
+  isCancelled = false
+  await imports.start('Chosen')
+  expect(await offeredFor('Vault.zip')).toBe('Earlier')
+})
