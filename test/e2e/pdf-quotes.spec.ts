@@ -232,3 +232,17 @@ test('a PDF within a note is quoted into that note', async ({ editor, page }) =>
   await expect.poll(editor.saved).toMatch(/End\n\n> Responsibility ends with the lease\. \[\[a/)
   await expect.poll(() => highlightedText(sheet(page, 2))).toBe('Responsibilityendswiththelease.')
 })
+
+test('raised and lowered digits are quoted so, and highlighted', async ({ editor, page }) => {
+  const printer = await page.context().newPage()
+  await printer.setContent(
+    '<p>Seed 10<sup>6</sup> cells in H<sub>2</sub>O as in 1850<sup>12</sup> again</p>',
+  )
+  const pdf = await printer.pdf()
+  await printer.close()
+  await openBeside(editor, pdf)
+  await selectBetween(sheet(page, 1).getByText('Seed'), sheet(page, 1).getByText('again'))
+  await offered(page, 'Quote in note').click()
+  await expect.poll(editor.saved).toContain('> Seed 10⁶ cells in H₂O as in 1850¹² again [[a.pdf')
+  await expect.poll(() => highlightedText(sheet(page, 1))).toBe('Seed106cellsinH2Oasin185012again')
+})

@@ -4,12 +4,13 @@ import type { PDFViewer } from 'pdfjs-dist/legacy/web/pdf_viewer.mjs'
 import { type DrawnText, withAccentsOnLetters } from '../../../../src-shared/files/pdf-accents.ts'
 import { pagesIn, selectedRange } from '../copying.ts'
 import { type Item, type Passage, partsOf } from './passages.ts'
+import { withScripts } from './scripts.ts'
 
 /** With the options of the text layer, so that their numbers and offsets are the same. */
 export async function itemsOf(pdf: PDFDocumentProxy, page: number): Promise<readonly DrawnText[]> {
   const options = { includeMarkedContent: true, disableNormalization: true }
   const { items } = await (await pdf.getPage(page)).getTextContent(options)
-  return withAccentsOnLetters(items.filter((item) => 'str' in item))
+  return withScripts(withAccentsOnLetters(items.filter((item) => 'str' in item)))
 }
 
 /** Null while the page's text is not in the window. The element of an empty item never is. */
