@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vite'
+import { pictureBytesMax } from './features/drawings/library/picture-limits.ts'
 
 const standIns = fileURLToPath(new URL('features/drawings/library/stand-ins.ts', import.meta.url))
 const darkPhotos = fileURLToPath(
@@ -45,6 +46,11 @@ const patches: Readonly<Record<string, readonly Patch[]>> = {
     [/document\.documentElement\.(?:dir|lang)=[^,]+,/g, ''],
     // The context menu's position is within the pane already, so it would leave the window on the right.
     [/(fitInViewport:!0,)offsetLeft:\w+\.offsetLeft,offsetTop:\w+\.offsetTop,/g, '$1'],
+    // An added picture keeps its size, and brings its file along: the library rewrites an SVG.
+    [/let i=t\.type;(?=if\(Te\(this\.interactiveCanvas,"wait"\))/g, '$&const quireFile=t;'],
+    [/try\{t=await wa\(t,\{maxWidthOrHeight:Lh\}\)\}catch\(m\)\{[^}]+\}/g, ''],
+    [/t\.size>Zd(\).+?)Zd(?=\/1024)/g, `t.size>${pictureBytesMax}$1${pictureBytesMax}`],
+    [/(?<=this\.addMissingFiles\(\[\{)mimeType:i,id:a,/g, '$&original:quireFile,'],
     // An element never becomes a frame with a web page or with scripts.
     [/renderEmbeddables\(\)\{/g, '$& return null;'],
   ],

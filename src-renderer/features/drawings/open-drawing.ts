@@ -178,11 +178,14 @@ function markOf({ elements, background }: EditorScreen): string {
   return `${hashElementsVersion(elements)} ${background}`
 }
 
-function asFile({ dataURL, mimeType }: BinaryFileData): File {
-  const binary = atob(dataURL.slice(dataURL.indexOf(',') + 1))
+/** `original` is the file that the user has added. A picture that was copied from another drawing has only its address. */
+function asFile({ dataURL, mimeType, original }: BinaryFileData & { original?: unknown }): File {
   const ending = /\/(?:x-)?(\w+)/.exec(mimeType)?.[1] ?? 'png'
-  return new File(
-    [Uint8Array.from(binary, (sign) => sign.charCodeAt(0))],
-    pastedPictureName(`.${ending}`),
-  )
+  const content = original instanceof Blob ? original : bytesAt(dataURL)
+  return new File([content], pastedPictureName(`.${ending}`))
+}
+
+function bytesAt(dataUrl: string): Uint8Array<ArrayBuffer> {
+  const binary = atob(dataUrl.slice(dataUrl.indexOf(',') + 1))
+  return Uint8Array.from(binary, (sign) => sign.charCodeAt(0))
 }

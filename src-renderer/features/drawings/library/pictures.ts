@@ -14,6 +14,8 @@ import { base64OfBytes } from '../../../bridge/upload.ts'
 import { invertSvgPhotos } from './dark-photos.ts'
 import { backgroundOf, restoreCopies } from './elements.ts'
 import { formulaSvg, placeholderSvg, type Size, svgUrl } from './formula.ts'
+import { embeddedBytesMax, embeddedPixelsMin } from './picture-limits.ts'
+import { scaleDown } from './stand-ins.ts'
 import { loadFonts } from './text-sizes.ts'
 
 export interface PictureAccess {
@@ -22,6 +24,8 @@ export interface PictureAccess {
   readonly note: NoteId | null
   /** A drawing inside a drawing shows no further ones. */
   readonly isNested?: boolean
+  /** Large photos are scaled down, because one SVG is to hold them all. */
+  readonly isForSvg?: boolean
 }
 
 interface Pictures {
@@ -73,19 +77,26 @@ async function pictureUrl(
 ): Promise<string | null> {
   const embed = embeds.get(id)
   if (embed?.kind === 'formula') return svgUrl(await formulaSvg(embed.latex, size))
-  const linked = embed?.kind === 'link' ? await linkedUrl(nameIn(embed.link), access) : null
+  const linked = embed?.kind === 'link' ? await linkedUrl(nameIn(embed.link), size, access) : null
   const held = isFields(files[id]) ? files[id].dataURL : null
   return linked ?? (typeof held === 'string' && held.startsWith('data:image/') ? held : null)
 }
 
-async function linkedUrl(name: string, access: PictureAccess): Promise<string | null> {
+const photoType = /^image\/(?:png|jpeg|webp)$/
+
+async function linkedUrl(name: string, size: Size, access: PictureAccess): Promise<string | null> {
   const { bridge, note, isNested = false } = access
   if (note === null) return null
   const [file] = await bridge.call('files/look', { note, links: [`[[${name}]]`] })
   if (file) {
     const isShown = file.isHere && !file.isTrashed && mediaKindOf(file.type) === 'picture'
     const bytes = isShown ? await bridge.readFile(file.hash) : null
-    return bytes && `data:${file.type};base64,${base64OfBytes(bytes)}`
+    if (bytes === null) return null
+    const isScaled = access.isForSvg && bytes.length > embeddedBytesMax && photoType.test(file.type)
+    if (!isScaled) return `data:${file.type};base64,${base64OfBytes(bytes)}`
+    const max = Math.max(embeddedPixelsMin, 2 * size.width, 2 * size.height)
+    const scaled = await scaleDown(new Blob([bytes], { type: file.type }), { max })
+    return `data:${scaled.type};base64,${base64OfBytes(new Uint8Array(await scaled.arrayBuffer()))}`
   }
   if (isNested) return null
   const [other] = await bridge.call('links/resolve', {
@@ -107,7 +118,7 @@ export interface DrawnScene extends Size {
 }
 
 export async function drawnScene(drawing: Drawing, access: PictureAccess): Promise<DrawnScene> {
-  const { found, placeholders } = await picturesOf(drawing, access)
+  const { found, placeholders } = await picturesOf(drawing, { ...access, isForSvg: true })
   await loadFonts(drawing.elements)
   const background = backgroundOf(drawing)
   const svg: SVGSVGElement = await exportToSvg({

@@ -36,7 +36,7 @@ export default function pictureScaler() {
   return { toBlob: scaleDown }
 }
 
-async function scaleDown(picture: Blob, { max }: { readonly max: number }): Promise<Blob> {
+export async function scaleDown(picture: Blob, { max }: { readonly max: number }): Promise<Blob> {
   const bitmap = await createImageBitmap(picture)
   const scale = max / Math.max(bitmap.width, bitmap.height)
   if (scale >= 1) return picture
