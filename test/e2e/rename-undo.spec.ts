@@ -126,3 +126,49 @@ for (const [what, note] of Object.entries({
     await expect.poll(() => device.text(index)).toBe('Index\n[[Jazz music]]')
   })
 }
+
+for (const way of ['button', 'field', 'text']) {
+  test(`one Undo in the ${way} takes back a replace with its title and links, and Redo repeats it`, async ({
+    page,
+    device,
+    note,
+  }) => {
+    const index = await device.add({ body: 'Index\n[[Cat diary]]', age: 5 })
+    await note.open('Cat diary\nThe cat sleeps.')
+    const becomes = async (title: string, text: string) => {
+      await note.becomes(`${title}\n${text}`)
+      await expect.poll(() => device.text(index)).toBe(`Index\n[[${title}]]`)
+    }
+    await press(page, 'ControlOrMeta+End', '!', 'ControlOrMeta+f')
+    await page.getByRole('textbox', { name: 'Find in this note' }).fill('cat')
+    await page.getByRole('button', { name: 'Replace', exact: true }).click()
+    await page.keyboard.type('dog')
+    await page.getByRole('button', { name: 'Replace all' }).click()
+    await becomes('dog diary', 'The dog sleeps.!')
+    if (way === 'field') await page.locator('.find-replacement').focus()
+    if (way === 'text') await press(page, 'Escape', 'ControlOrMeta+Home')
+    await press(page, undo)
+    await becomes('Cat diary', 'The cat sleeps.!')
+    await press(page, redo)
+    await becomes('dog diary', 'The dog sleeps.!')
+    await press(page, undo, redo, undo, undo)
+    await becomes('Cat diary', 'The cat sleeps.')
+  })
+}
+
+test('one Undo takes back a cut that took the title and more', async ({ page, device, note }) => {
+  const index = await device.add({ body: 'Index\n[[Cat diary]]', age: 5 })
+  await note.open('Cat diary\nMonday\nDog diary\nTuesday')
+  await press(
+    page,
+    'ControlOrMeta+Home',
+    'Shift+ArrowDown',
+    'Shift+ArrowDown',
+    'Delete',
+    'ArrowDown',
+  )
+  await expect.poll(() => device.text(index)).toBe('Index\n[[Dog diary]]')
+  await press(page, undo)
+  await note.becomes('Cat diary\nMonday\nDog diary\nTuesday')
+  await expect.poll(() => device.text(index)).toBe('Index\n[[Cat diary]]')
+})

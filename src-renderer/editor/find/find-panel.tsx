@@ -108,10 +108,17 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
   const problem = patternProblem(view)
   /** Where typing the query has taken the selection. Any edit or move makes another one. */
   const jump = useRef<Record<'from' | 'to', EditorSelection>>(null)
+  /** Since the query was last edited. */
+  const hasReplaced = useRef(false)
+  const runReplace = (command: Command): void => {
+    hasReplaced.current = true
+    command(view)
+  }
   const change = (
     part: Partial<ConstructorParameters<typeof SearchQuery>[0]>,
     asPattern = isPattern,
   ): void => {
+    hasReplaced.current = false
     const { search, replace, caseSensitive, wholeWord } = query
     const changed = new SearchQuery({
       search,
@@ -132,9 +139,9 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
     if (isSought) nearestPatternMatch(view)
   }
   const keys = (event: KeyboardEvent): void => {
-    // A field has its own undo. On a button, those keys are meant for the note.
+    // A field has its own undo. On a button, or after replacing, those keys are meant for the note.
     const isUndo =
-      event.target instanceof HTMLButtonElement &&
+      (event.target instanceof HTMLButtonElement || hasReplaced.current) &&
       (event.ctrlKey || event.metaKey) &&
       /^[yz]$/i.test(event.key)
     if (runScopeHandlers(view, event.nativeEvent, isUndo ? 'editor' : 'search-panel'))
@@ -236,8 +243,8 @@ function FindBar({ view, changes, replacing }: FindBarProps) {
             spellCheck={false}
             onChange={(event) => change({ replace: event.target.value })}
           />
-          <Button onClick={() => replaceOne(view)}>{t('Replace')}</Button>
-          <Button onClick={() => replaceEvery(view)}>{t('Replace all')}</Button>
+          <Button onClick={() => runReplace(replaceOne)}>{t('Replace')}</Button>
+          <Button onClick={() => runReplace(replaceEvery)}>{t('Replace all')}</Button>
         </div>
       ) : null}
     </search>

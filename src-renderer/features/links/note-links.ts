@@ -138,7 +138,15 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): NoteLink
       }),
     ),
     // If the connection is lost, the device ends the rename itself.
-    titleLine((state, isPartOfStep) => void titleLeft(state, isPartOfStep).catch(unlessLost)),
+    titleLine((state, { isPartOfStep, isComplete }) => {
+      const following = titleLeft(state, isPartOfStep).catch(unlessLost)
+      // Undo or Redo would rename the note again while its links are being rewritten.
+      if (isComplete)
+        keysWaitFor(
+          following.then(() => true),
+          { yields: true },
+        )
+    }),
   ]
   return { resolving, inText, inNote, content, actions: { ...following, showTag: ports.showTag } }
 }

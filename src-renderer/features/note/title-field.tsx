@@ -111,7 +111,7 @@ export function TitleField({ session, note: listed, isWritable, view, head }: Ti
     const words = line === lineText() ? lineWords() : null
     if (words === null) return rename(session, before, requested)
     const changes = { ...words, insert: onOneLine(requested) }
-    session.change((state) => state.update({ changes, userEvent: 'input.replace' }))
+    session.change((state) => state.update({ changes, userEvent: 'input.replace.title' }))
     return null
   }
   const draft = useFieldDraft({

@@ -21,7 +21,7 @@ function renameFirstLine(session: NoteSession, former: string, title: string): s
   if (changes === null) return null
   // With the title, so that the line never shows.
   const effects = setOwnTitle.of(title)
-  session.change((now) => now.update({ changes, effects, userEvent: 'input.replace' }))
+  session.change((now) => now.update({ changes, effects, userEvent: 'input.replace.title' }))
   return state.sliceDoc(changes.from, changes.to)
 }
 
