@@ -1,5 +1,5 @@
 import { defaultKeymap, selectAll } from '@codemirror/commands'
-import { markdownKeymap } from '@codemirror/lang-markdown'
+import { deleteMarkupBackward } from '@codemirror/lang-markdown'
 import { highlightSelectionMatches, searchKeymap } from '@codemirror/search'
 import { Compartment, EditorState, type Extension } from '@codemirror/state'
 import {
@@ -29,7 +29,8 @@ import { editGuard } from './hidden/edit-guard.ts'
 import { selectEverything, selecting } from './hidden/selecting.ts'
 import { lineDirections } from './line-direction.ts'
 import { lineEnds } from './line-ends.ts'
-import { indentAsWritten, renumberLists } from './list-keys.ts'
+import { indentAsWritten } from './list-keys.ts'
+import { renumberLists } from './list-renumbering.ts'
 import { longLines } from './long-lines.ts'
 import { markdownKeys, toggleTask } from './markdown-keys.ts'
 import { markerKeys } from './marker-keys.ts'
@@ -99,7 +100,7 @@ export function textExtensions(nonce: string): Extension {
     }),
     // Normalizes pasted CR LF, so that a text with LF line ends keeps them.
     EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
-    keymap.of([...markdownKeys, ...markerKeys, ...markdownKeymap, ...editorKeys]),
+    keymap.of([...markdownKeys, ...markerKeys, ...editorKeys]),
   ]
 }
 
@@ -115,6 +116,7 @@ function isUnclaimed({ key }: KeyBinding): boolean {
 }
 
 const editorKeys = [
+  { key: 'Backspace', run: deleteMarkupBackward },
   { key: 'Mod-z', run: undoWithGroups, preventDefault: true },
   { key: 'Mod-Shift-z', run: redoWithGroups, preventDefault: true },
   { key: 'Mod-y', run: redoWithGroups, preventDefault: true },

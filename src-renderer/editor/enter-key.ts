@@ -3,21 +3,14 @@
  * or quote line, and spaces at the break.
  */
 import { insertNewlineAndIndent } from '@codemirror/commands'
-import { insertNewlineContinueMarkupCommand } from '@codemirror/lang-markdown'
 import { syntaxTree } from '@codemirror/language'
-import type {
-  ChangeSpec,
-  EditorState,
-  StateCommand,
-  Transaction,
-  TransactionSpec,
-} from '@codemirror/state'
+import type { EditorState, StateCommand, Transaction, TransactionSpec } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import { closestNode, isInside } from '../../src-shared/markdown/syntax-nodes.ts'
 import { lineMarks } from './line-marks.ts'
-import { endsItem, marginBelow, onParsedText } from './list-keys.ts'
-
-const continueMarkup = onParsedText(insertNewlineContinueMarkupCommand({ nonTightLists: false }))
+import { endsItem, marginBelow } from './list-keys.ts'
+import { lineBreakEvent } from './list-renumbering.ts'
+import { nextItem, transactionOf } from './next-item.ts'
 
 /** Continues a list or a quote. On an empty item or quote line it ends the list or the quote. */
 export const enter: StateCommand = ({ state, dispatch }) => {
@@ -38,15 +31,13 @@ export const enter: StateCommand = ({ state, dispatch }) => {
   const before = split === null ? null : state.update(split.spec, { filter: false })
   const middle = before?.state ?? state
   const broken =
-    transactionOf(nextItem, middle) ??
-    transactionOf(continueMarkup, middle) ??
-    (before === null ? null : transactionOf(insertNewlineAndIndent, middle))
+    nextItem(middle) ?? (before === null ? null : transactionOf(insertNewlineAndIndent, middle))
   if (broken === null) return false
   const after = before === null ? blankLines(broken) : reopening(broken, split?.opening ?? '')
   const changes = before === null ? broken.changes : before.changes.compose(broken.changes)
   dispatch(
     state.update(
-      { changes, selection: broken.selection, scrollIntoView: true, userEvent: 'input' },
+      { changes, selection: broken.selection, scrollIntoView: true, userEvent: lineBreakEvent },
       { ...after, sequential: true },
     ),
   )
@@ -63,31 +54,6 @@ export const lineWithin: StateCommand = ({ state, dispatch }) => {
   if (margin === null) return false
   const typed = state.replaceSelection(`\n${margin}`)
   dispatch(state.update(typed, { scrollIntoView: true, userEvent: 'input' }))
-  return true
-}
-
-/** On a later line of an item's first paragraph, starts the next item. CodeMirror's command does that only on the first line. */
-const nextItem: StateCommand = ({ state, dispatch }) => {
-  const { ranges, main } = state.selection
-  const line = state.doc.lineAt(main.head)
-  const before = state.sliceDoc(line.from, main.head)
-  if (ranges.length > 1 || !main.empty || !/^[ >]*(?:\t| {2})/.test(before)) return false
-  const from = line.from + before.trimEnd().length
-  const text = closestNode(syntaxTree(state).resolveInner(from, -1), 'Paragraph', 'Task')
-  if (text?.prevSibling?.name !== 'ListMark' || !/[^\s>]/.test(before)) return false
-  const first = state.doc.lineAt(text.prevSibling.from)
-  if (first.from === line.from || text.from > first.to) return false
-  const selection = { anchor: first.from + first.text.trimEnd().length }
-  const there = transactionOf(continueMarkup, state.update({ selection, filter: false }).state)
-  const changes: ChangeSpec[] = []
-  let anchor = -1
-  there?.changes.iterChanges((start, end, _from, _to, insert) => {
-    const isBreak = insert.lines > 1
-    changes.push(isBreak ? { from, to: main.head, insert } : { from: start, to: end, insert })
-    if (isBreak) anchor = from + insert.length
-  })
-  if (anchor < 0) return false
-  dispatch(state.update({ changes, selection: { anchor } }))
   return true
 }
 
@@ -136,18 +102,6 @@ function codeMargin(state: EditorState): string | null {
   const margin = marginBelow(lead)
   const own = line.text.startsWith(margin) ? state.sliceDoc(line.from, main.from) : ''
   return margin + (/^[ \t]*/.exec(own.slice(margin.length))?.[0] ?? '')
-}
-
-/** The last transaction of the command, which is not dispatched. */
-function transactionOf(command: StateCommand, state: EditorState): Transaction | null {
-  let made: Transaction | null = null
-  const isHandled = command({
-    state,
-    dispatch: (transaction) => {
-      made = transaction
-    },
-  })
-  return isHandled ? made : null
 }
 
 /** Sets the line that has left a list apart from it. Markdown would read it as part of the item above. */

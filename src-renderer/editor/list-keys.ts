@@ -1,17 +1,14 @@
-/** List editing: Tab nests an item by Markdown's rules, and ordered lists are renumbered. */
+/** List editing: Tab nests an item by Markdown's rules. */
 import { ensureSyntaxTree, indentUnit, syntaxTreeAvailable } from '@codemirror/language'
 import {
   type ChangeSpec,
   countColumn,
-  EditorState,
   type Extension,
   type StateCommand,
   type Text,
 } from '@codemirror/state'
-import type { Edit } from '../../src-shared/markdown/edits.ts'
-import { hiddenIn } from './hidden/hidden-text.ts'
 
-const linePattern = /^((?: {0,3}> ?)*)([ \t]*)(?:([-*+]|(\d{1,9})[.)])([ \t]{1,4}|$))?/
+const linePattern = /^((?: {0,3}> ?)*)([ \t]*)(?:([-*+]|\d{1,9}[.)])([ \t]{1,4}|$))?/
 /** Markdown's tab width, in columns. */
 export const tabStop = 4
 
@@ -26,10 +23,6 @@ interface Item {
   readonly indent: number
   /** The column where the item's text starts. Nested content must start there too. */
   readonly text: number
-  /** Null for a bullet item. */
-  readonly number: number | null
-  /** Number of characters before the list marker. */
-  readonly before: number
 }
 
 function linesAround(doc: Text, line: number): Lines {
@@ -37,9 +30,9 @@ function linesAround(doc: Text, line: number): Lines {
 }
 
 function parseLine(doc: Text, line: number) {
-  const [all = '', margin = '', white = '', sign = '', number, gap = ''] =
+  const [all = '', margin = '', white = '', sign = '', gap = ''] =
     linePattern.exec(doc.line(line).text) ?? []
-  return { all, margin, white, sign, number, gap, quotes: margin.split('>').length - 1 }
+  return { all, margin, white, sign, gap, quotes: margin.split('>').length - 1 }
 }
 
 function columnsOf(written: string): number {
@@ -48,13 +41,11 @@ function columnsOf(written: string): number {
 
 function itemAt({ doc, quotes }: Lines, line: number): Item | null {
   if (line < 1 || line > doc.lines) return null
-  const { margin, white, sign, number, gap, quotes: depth } = parseLine(doc, line)
+  const { white, sign, gap, quotes: depth } = parseLine(doc, line)
   if (sign === '' || depth !== quotes) return null
   return {
     indent: columnsOf(white),
     text: columnsOf(`${white}${sign}${gap || ' '}`),
-    number: number === undefined ? null : Number(number),
-    before: margin.length + white.length,
   }
 }
 
@@ -176,100 +167,4 @@ export function onParsedText(command: StateCommand): StateCommand {
     dispatch(parsed)
     return command({ state: parsed.state, dispatch })
   }
-}
-
-/** Renumbering covers at most this many lines. */
-const countedMax = 1_000
-
-/** Renumbers an ordered list after items are moved, deleted, nested or pasted, in the same undo step. Folded items keep their numbers. */
-export function renumberLists(): Extension {
-  return EditorState.transactionFilter.of((transaction) => {
-    const { startState, newDoc, changes } = transaction
-    const isLess = transaction.isUserEvent('delete') && newDoc.lines < startState.doc.lines
-    const isMoved = transaction.isUserEvent('move') || transaction.isUserEvent('input.indent')
-    const isMore = transaction.isUserEvent('input.paste') && newDoc.lines > startState.doc.lines
-    if (!isLess && !isMoved && !isMore) return transaction
-    let from = newDoc.length
-    let to = 0
-    changes.iterChangedRanges((_from, _to, start, end) => {
-      from = Math.min(from, start)
-      to = Math.max(to, end)
-    })
-    if (from > to) return transaction
-    const at = newDoc.lineAt(from).number
-    const lines = linesAround(newDoc, at)
-    const oldAt = startState.doc.lineAt(changes.invertedDesc.mapPos(from)).number
-    const oldLines = linesAround(startState.doc, oldAt)
-    const old = listStart(oldLines, oldAt)
-    const begins = itemAt(oldLines, old)?.number ?? null
-    // A list pasted into plain text keeps its numbers.
-    if ((isMore && begins === null) || isUniform(oldLines, old)) return transaction
-    const back = changes.invertedDesc
-    const isShown = ({ from }: Edit): boolean =>
-      hiddenIn(startState, back.mapPos(from), back.mapPos(from), 'folded').length === 0
-    const counted = renumber(lines, listStart(lines, at), begins).filter(isShown)
-    return counted.length === 0
-      ? transaction
-      : [transaction, { changes: counted, sequential: true }]
-  })
-}
-
-/** The first line of the outermost ordered list around `line`. */
-function listStart(lines: Lines, line: number): number {
-  let start = line
-  let indent = Infinity
-  for (let at = line; at >= Math.max(1, line - countedMax); at--) {
-    const item = itemAt(lines, at)
-    if (item !== null && item.number !== null) {
-      if (item.indent <= indent) {
-        start = at
-        indent = item.indent
-      }
-    } else if (at < line && indentAt(lines, at) === 0) break
-  }
-  return start
-}
-
-/** Many users write `1.` before every item and let Markdown do the numbering. */
-function isUniform(lines: Lines, first: number): boolean {
-  const item = itemAt(lines, first)
-  let items = 0
-  let line = first
-  for (let next = item; item !== null && next?.indent === item.indent; next = itemAt(lines, line)) {
-    if (next.number !== item.number) return false
-    items++
-    line = endOfItem(lines, line, next) + 1
-    while (line <= lines.doc.lines && indentAt(lines, line) === null) line++
-  }
-  return items > 1
-}
-
-/** `begins`: the list's start number before the edit. */
-function renumber(lines: Lines, first: number, begins: number | null): readonly Edit[] {
-  const { doc } = lines
-  const changes: Edit[] = []
-  const open: { indent: number; next: number }[] = []
-  for (let at = first; at <= Math.min(doc.lines, first + countedMax); at++) {
-    const item = itemAt(lines, at)
-    // Text or a bullet at the margin ends the list.
-    if ((item?.number ?? null) === null && indentAt(lines, at) === 0) break
-    if (item === null) continue
-    while ((open.at(-1)?.indent ?? -1) > item.indent) open.pop()
-    const { number, indent } = item
-    if (number === null) continue
-    let list = open.at(-1)
-    if (list?.indent !== indent) {
-      const start = open.length > 0 || indent > 0 ? 1 : (begins ?? number)
-      list = { indent, next: start }
-      open.push(list)
-    }
-    if (number !== list.next) {
-      const from = doc.line(at).from + item.before
-      const written = parseLine(doc, at).number ?? ''
-      const insert = String(list.next).padStart(written.startsWith('0') ? written.length : 0, '0')
-      changes.push({ from, to: from + written.length, insert })
-    }
-    list.next++
-  }
-  return changes
 }

@@ -21,7 +21,9 @@ function withBullets(versions: TextVersions, side: Side, blocks: readonly Block[
     if (other === null) continue
     const before = bulletOf(versions.base.segments[from]?.text)
     const after = bulletOf(versions[rival].segments[other.from]?.text)
-    if (after !== '' && before !== after) changed.set(became.from, after)
+    // A number that is still there is content, and belongs to its own item [W4].
+    const hasNumber = /\d/.test(before) || /^(?!1\D)\d/.test(after)
+    if (after !== '' && before !== after && !hasNumber) changed.set(became.from, after)
   }
   if (changed.size === 0) return versions[side]
   const found = [...segments]

@@ -11,6 +11,7 @@ import {
 } from './block-result.ts'
 import { blocksOf } from './blocks.ts'
 import { withBulletsOfList } from './bullets.ts'
+import { type KnownList, knownListsIn } from './fixed-numbers.ts'
 import type { TextVersions } from './fragments.ts'
 import { additionsOf, followersOf, outdatedFields } from './insertions.ts'
 import type { MergedText } from './merged-text.ts'
@@ -34,11 +35,15 @@ import { writeText } from './write-text.ts'
 export function mergeLines([base, committed, ours]: Three<string>): MergedText {
   if (committed === base || committed === ours) return { text: ours, conflicts: [] }
   if (ours === base) return { text: committed, conflicts: [] }
-  const version = (text: string) => ({ text, segments: withoutNumbers(segmentsOf(text)) })
+  const lists = knownListsIn([base, committed, ours])
+  const version = (text: string, known: readonly KnownList[]) => ({
+    text,
+    segments: withoutNumbers(segmentsOf(text), known),
+  })
   const versions = {
-    base: version(base),
-    committed: version(committed),
-    ours: version(ours),
+    base: version(base, lists[0]),
+    committed: version(committed, lists[1]),
+    ours: version(ours, lists[2]),
   }
   return writeText(versions, settle(versions))
 }

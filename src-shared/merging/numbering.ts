@@ -1,7 +1,8 @@
 /**
- * The numbers of an ascending list are positions, not content. The list is merged without them and then renumbered. So a shifted
+ * The numbers of a list that counts up by one are positions, not content. The list is merged without them and then renumbered. So a shifted
  * number is not an edit, and two new third items become the third and the fourth.
  */
+import type { KnownList } from './fixed-numbers.ts'
 import { indentOf, isListed, type Segment } from './segments.ts'
 
 /** Placeholder for the next number: a Unicode noncharacter, reserved for internal use. */
@@ -10,8 +11,6 @@ const next = '\ufdd0'
 interface Count {
   readonly indent: number
   readonly number: number
-  /** Index of the item. */
-  readonly at: number
 }
 
 /** The last numbers of the lists that are open, the outermost first. */
@@ -23,22 +22,24 @@ function countBefore(open: Counts, indent: number): Count | undefined {
   return open.at(-1)?.indent === indent ? open.pop() : undefined
 }
 
-export function withoutNumbers(segments: readonly Segment[]): readonly Segment[] {
+/** `lists` are those of the segments' text. A new list keeps its numbers too: it continues nothing that the other side has written. */
+export function withoutNumbers(
+  segments: readonly Segment[],
+  lists: readonly KnownList[],
+): readonly Segment[] {
+  const counted = lists.filter(({ isFixed, isNew }) => !isFixed && !isNew)
+  const lines = new Set(counted.flatMap(({ items }) => items.map(({ lineFrom }) => lineFrom)))
   const open: Counts = []
-  const found = [...segments]
-  segments.forEach((segment, at) => {
+  return segments.map((segment) => {
     const { indent, number } = numberIn(segment.text)
     const before = countBefore(open, indent)
-    if (number === null || segment.form === 'sentence') return
-    open.push({ indent, number: Number(number), at })
-    if (isListed(segment) && number === String((before?.number ?? 0) + 1)) {
-      found[at] = { ...segment, text: segment.text.replace(number, next) }
-    } else if (before !== undefined && before.number === Number(number)) {
-      // The list repeats one number (1. 1. 1.), so its numbers are kept.
-      found[before.at] = segments[before.at] as Segment
-    }
+    if (number === null || segment.form === 'sentence') return segment
+    open.push({ indent, number: Number(number) })
+    const isNext = isListed(segment) && number === String((before?.number ?? 0) + 1)
+    return isNext && lines.has(segment.from)
+      ? { ...segment, text: segment.text.replace(number, next) }
+      : segment
   })
-  return found
 }
 
 /** Returns a function that restores the numbers. Call it for every fragment in order. `isLine`: the fragment starts a line. */
@@ -49,7 +50,7 @@ export function numbering(): (fragment: string, isLine: boolean) => string {
     const last = countBefore(open, indent)
     if (number === null) return line
     const count = number === next ? (last?.number ?? 0) + 1 : Number(number)
-    open.push({ indent, number: count, at: -1 })
+    open.push({ indent, number: count })
     return number === next ? line.replace(next, String(count)) : line
   }
   return (fragment, isLine) => {

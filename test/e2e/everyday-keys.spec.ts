@@ -172,3 +172,25 @@ test('a date property is written out, so that day and month cannot be confused',
   await page.getByLabel('read', { exact: true }).focus()
   await expect(page.locator('.property-date')).toBeHidden()
 })
+
+test('dates keep their days, and Enter on a folded task starts one below its subtasks', async ({
+  editor,
+  page,
+}) => {
+  const dates = 'Dates\n\n5. April\n12. Mai\n24. Juni\n'
+  await editor.open(`${dates}\n`)
+  await editor.enter('End')
+  await editor.press('Backspace')
+  await expect.poll(editor.saved).toBe(dates)
+  await editor.press('ArrowUp', 'Alt+ArrowUp')
+  await expect.poll(editor.saved).toBe('Dates\n\n5. April\n24. Juni\n12. Mai\n')
+
+  await editor.open('Tasks\n\n- [ ] Pack\n  - [ ] tent\n- [ ] Leave')
+  await editor.click('Pack')
+  await editor.line(/Pack/).hover()
+  await page.locator('.fold-arrow').click()
+  await editor.press('End', 'Enter')
+  await page.keyboard.type('Shop')
+  await expect.poll(editor.saved).toBe('Tasks\n\n- [ ] Pack\n  - [ ] tent\n- [ ] Shop\n- [ ] Leave')
+  await expect(page.locator('.fold-placeholder')).toHaveCount(1)
+})

@@ -483,6 +483,7 @@ const sweep = [
   'processes/',
   'renderer/editor/diagram-config.test.ts',
   'renderer/editor/hidden-text-seeds.test.ts',
+  'renderer/editor/list-numbers-seeds.test.ts',
   'sim/',
   'torture/',
   // Groups of real devices, large inputs, and long property tests.

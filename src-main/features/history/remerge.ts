@@ -7,6 +7,7 @@
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
+import { knownListsIn } from '../../../src-shared/merging/fixed-numbers.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { withSettledTasks } from '../../../src-shared/merging/repeating/merge-repeating.ts'
 import type { Three } from '../../../src-shared/merging/three.ts'
@@ -14,7 +15,7 @@ import { type Changes, splice } from '../../../src-shared/notes/replicated/splic
 import { mapRange } from '../../logic/edits/map-range.ts'
 import { mergeInputs } from '../../logic/edits/merge-edit.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
-import { splitText } from './choices/passages.ts'
+import { passagesIn, splitText } from './choices/passages.ts'
 import { type Swap, swapsFor } from './choices/swaps.ts'
 
 /** A conflict's range, and what each side wrote there. */
@@ -23,6 +24,8 @@ export interface Conflict extends Span {
   readonly theirs: string
   /** The text before both edits. Absent if the conflict is about another app's save, which is a single edit. */
   readonly original?: string
+  /** It lies in a list whose numbers are content, even if the merge has made them count up. */
+  readonly keepsNumbers?: boolean
   /** What choosing each side changes. */
   readonly swaps: Readonly<Record<'mine' | 'theirs', readonly Swap[]>>
 }
@@ -49,10 +52,12 @@ export function remerge(
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts, null)
   const toResult = diff(text, result)
-  const before = splitText(original)
-  const after = splitText(result)
-  const myText = splitText(mine)
-  const theirText = splitText(theirs)
+  const fixed = knownListsIn(texts).flatMap((lists) => lists.filter(({ isFixed }) => isFixed))
+  const fixedWords = new Set(fixed.flatMap(({ items }) => items.map(({ words }) => words)))
+  const before = splitText(original, fixedWords)
+  const after = splitText(result, fixedWords)
+  const myText = splitText(mine, fixedWords)
+  const theirText = splitText(theirs, fixedWords)
   const ranges = positions.map(({ merged }) => mapRange(merged, toResult))
   const conflicts: Conflict[] = []
   for (const [at, { base: old, committed, ours }] of positions.entries()) {
@@ -75,6 +80,7 @@ export function remerge(
       mine: mine.slice(ours.from, ours.to),
       theirs: theirs.slice(committed.from, committed.to),
       original: original.slice(old.from, old.to),
+      keepsNumbers: passagesIn(after, range).some(({ hasFixedNumber }) => hasFixedNumber),
       swaps,
     })
   }

@@ -40,7 +40,7 @@ import { changesSince } from './current-text.ts'
 import { cardPlaces, withCardChoices } from './data-notes/card-review.ts'
 import type { DataConflicts } from './data-notes/remerge-data.ts'
 import { viewSpecPlaces, withViewSpecChoices } from './data-notes/view-spec-review.ts'
-import { firstNumberAt, type NumberedList, renumberLists } from './list-numbers.ts'
+import { type CountedList, firstNumberAt, renumberLists } from './list-numbers.ts'
 import type { ReviewedHistory } from './recorded-merges.ts'
 import type { Conflict } from './remerge.ts'
 import { changesOf, composeChanges, type Replacement } from './replacements.ts'
@@ -126,7 +126,7 @@ interface CurrentConflict extends Omit<Conflict, 'swaps'> {
 }
 
 function toReviewConflict(
-  { textIfChosen, ...conflict }: CurrentConflict,
+  { textIfChosen, keepsNumbers: _, ...conflict }: CurrentConflict,
   text: string,
 ): ReviewConflict {
   return {
@@ -189,7 +189,7 @@ function currentConflicts(
     const now = since.reduce<Span>(mapRange, conflict)
     if (now.from < (found.at(-1)?.to ?? 0)) continue // later edits have joined two conflicts
     const textIfChosen = (side: 'mine' | 'theirs') =>
-      applySwaps(document.text, now, swaps[side], since)
+      applySwaps(document.text, now, swaps[side], since, conflict.keepsNumbers)
     found.push({ ...conflict, ...now, textIfChosen })
   }
   return found
@@ -261,7 +261,7 @@ function changesOfTextChoice(
   if (conflicts === null || (typeof as !== 'string' && as.length !== conflicts.length)) return null
   const { text } = document
   const edits: Replacement[] = []
-  const lists: NumberedList[] = []
+  const lists: CountedList[] = []
   let shift = 0
   for (const [at, conflict] of conflicts.entries()) {
     const { from, to } = conflict
@@ -275,7 +275,7 @@ function changesOfTextChoice(
         : now
     if (now === insert) continue
     edits.push({ from, to, insert })
-    const first = firstNumberAt(text, from)
+    const first = conflict.keepsNumbers ? null : firstNumberAt(text, from)
     if (first !== null) lists.push({ at: from + shift, first })
     shift += insert.length - now.length
   }

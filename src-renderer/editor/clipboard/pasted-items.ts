@@ -1,8 +1,10 @@
 /**
  * A list that is pasted on an empty item takes that item's place. Its outer items get that item's marker and depth, and the rest
  * stays nested in them. Only indentation, markers and the boxes of tasks change; every line keeps its words and its order.
+ * Numbers that do not count up by one may be days or years, and stay [W4].
  */
 import { countColumn, type EditorState } from '@codemirror/state'
+import { countsUp, isAllOnes, numberedListsIn } from '../../../src-shared/markdown/list-numbers.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { lineMarks } from '../line-marks.ts'
 import { marginBelow, tabStop } from '../list-keys.ts'
@@ -28,8 +30,13 @@ export function pastedItems(
     return null
   const margin = marginBelow(lead.slice(0, marker.index))
   const quote = margin.replace(/(?<=^|> )[ \t]+$/, '')
-  const markerAt = (index: number): string =>
-    marker[0].replace(/^\d+/, (number) => String(Number(number) + index))
+  const content = numberedListsIn(list).filter((each) => !countsUp(each) && !isAllOnes(each))
+  const keepsNumbers = content.some(([{ column }]) => column <= list.search(/\S/))
+  if (keepsNumbers && marker[1] === undefined && !list.includes('\n')) return null
+  const markerAt = (index: number, own: string): string =>
+    keepsNumbers
+      ? own.trimStart()
+      : marker[0].replace(/^\d+/, (number) => String(Number(number) + index))
   /** The current outer item: its columns in the pasted text, and its new marker. */
   let item = { indent: 0, text: Number.POSITIVE_INFINITY, marker: '' }
   let count = 0
@@ -45,12 +52,13 @@ export function pastedItems(
     const start = itemStart.exec(text)?.[0]
     isOver ||= start === undefined || rule.test(text)
     if (isOver || start === undefined) return quote + text
-    item = { indent, text: countColumn(start, tabStop), marker: markerAt(count++) }
+    item = { indent, text: countColumn(start, tabStop), marker: markerAt(count++, start) }
     const words = text.slice(start.length)
     const own = kind === '' || box.test(words) ? words : `[ ] ${words}`
-    return count === 1 ? own : margin + item.marker + own
+    return count === 1 && !keepsNumbers ? own : (count === 1 ? '' : margin) + item.marker + own
   })
-  return { from: line.from + lead.length, text: lines.join('\n') }
+  if (!keepsNumbers) return { from: line.from + lead.length, text: lines.join('\n') }
+  return { from: line.from + marker.index, text: lines.join('\n') }
 }
 
 /** Removes columns of indentation. What is left of a tab becomes spaces. */

@@ -1,6 +1,7 @@
 /** Commands that make headings, lists, quotes and blocks, for people who do not type the marks. */
 import type { ChangeSpec, EditorState, Line, StateCommand } from '@codemirror/state'
 import { fitMarkdown } from '../clipboard/pasted-text.ts'
+import { contentNumbersIn } from '../list-renumbering.ts'
 import { tableAt } from '../tables/find-table.ts'
 import { endOf } from '../tables/table-model.ts'
 import { around } from './context.ts'
@@ -40,6 +41,14 @@ export function isLineKind({ text }: Line, kind: LineKind): boolean {
   return kind === 'quote' ? quote !== '' : kindOf(mark) === kind
 }
 
+/** Changes the kind of an item whose number is a day, a year or the like [W4]. The number becomes its first word. */
+function keepingNumber(from: number, mark: string, kind: LineKind, isRemoved: boolean): ChangeSpec {
+  const [number = '', digits = ''] = /^(\d+)\S +/.exec(mark) ?? []
+  const box = { from: from + number.length, to: from + mark.length }
+  if (kind === 'numbered' && isRemoved) return { from: from + digits.length, insert: '\\' }
+  return kind === 'numbered' || isRemoved ? box : [{ from, insert: marks[kind] }, box]
+}
+
 /** Gives the selected lines this kind. If all have it and `toggles`, they become plain text. */
 export function setLineKind(kind: LineKind, toggles = true): StateCommand {
   return ({ state, dispatch }) => {
@@ -51,8 +60,9 @@ export function setLineKind(kind: LineKind, toggles = true): StateCommand {
         ((all.length === 1 || /[^\s>]/.test(line.text)) && tableAt(state, line.from) === null),
     )
     const isRemoved = toggles && lines.every((line) => isLineKind(line, kind))
+    const content = contentNumbersIn(state, { from: all[0]?.from ?? 0, to: all.at(-1)?.to ?? 0 })
     const changes = state.changes(
-      lines.flatMap((line, index) => {
+      lines.map((line, index): ChangeSpec => {
         const [, quote = '', indent = '', mark = ''] = lineStart.exec(line.text) ?? []
         if (!isRemoved && kind !== 'numbered' && isLineKind(line, kind)) return []
         const insert = isRemoved ? '' : kind === 'numbered' ? `${index + 1}. ` : marks[kind]
@@ -64,7 +74,11 @@ export function setLineKind(kind: LineKind, toggles = true): StateCommand {
           }
         }
         const from = line.from + quote.length + indent.length
-        return { from, to: from + mark.length, insert }
+        const { main } = state.selection
+        const isChosen = isRemoved && main.from <= from && main.to > from
+        return content.has(from) && !isChosen
+          ? keepingNumber(from, mark, kind, isRemoved)
+          : { from, to: from + mark.length, insert }
       }),
     )
     const selection = state.selection.map(changes, 1)

@@ -3,7 +3,9 @@
  * merge of the rest decides only where it stands.
  */
 import { lineBreakOf } from '../../basics/line-break.ts'
+import { isAllOnes } from '../../markdown/list-numbers.ts'
 import type { Span } from '../../markdown/span.ts'
+import { knownListsIn } from '../fixed-numbers.ts'
 import { joinConflicts, type MergeConflict, type MergedText } from '../merged-text.ts'
 import { type Outline, prefixAt, type Structure } from '../outline.ts'
 import { applyReplacements, inOriginals, type Replacement } from '../replacements.ts'
@@ -63,7 +65,14 @@ export function withLists(outlines: Three<Outline>, mergeRest: MergeRest): Merge
   const all = counterpartsOf(outlines, 'lists')
   if (all.length === 0) return mergeRest(texts)
   const crossings = crossingsIn(texts)
+  // A tree is written with new numbers.
+  const fixed = mapThree(knownListsIn(texts), (known) =>
+    known.flatMap(({ isFixed, items }) => (isFixed && !isAllOnes(items) ? items[0].from : [])),
+  )
+  const hasFixed = ({ from, to }: Span, side: number): boolean =>
+    fixed[side]?.some((at) => from <= at && at < to) === true
   const readable = all.flatMap((versions, at) => {
+    if (versions.some(hasFixed)) return []
     const lists = mapThree(versions, ({ lines, items }) => listOf(lines, items))
     const isReadable = versions.every(
       ({ isRegular, lines }, side) => isRegular && isWrittenAs(lists[side] as List, lines),

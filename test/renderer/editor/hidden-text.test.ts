@@ -200,8 +200,31 @@ describe('[W3] on a folded item', () => {
     expect(editor.shows('spade')).toBe(false)
   })
 
-  test('Enter shows the lines that the new item gets', () => {
-    expect(folded(list, 'Tools').press('End', 'Enter').shows('spade')).toBe(true)
+  test.each([
+    [
+      '- [x] Tools\n  - [ ] spade\n- [ ] Seeds',
+      '- [x] Tools\n  - [ ] spade\n- [ ] New\n- [ ] Seeds',
+    ],
+    ['- [ ] Tools\r\n\t- [ ] spade\r\n', '- [ ] Tools\r\n\t- [ ] spade\r\n- [ ] New\r\n'],
+    ['1. Tools\n   1. spade\n2. Seeds', '1. Tools\n   1. spade\n2. New\n3. Seeds'],
+    ['- Shed\n  - Tools \n    - spade', '- Shed\n  - Tools \n    - spade\n  - New'],
+    ['> - **Tools**\n>   - spade\n> - Seeds', '> - **Tools**\n>   - spade\n> - New\n> - Seeds'],
+    ['- Tools\n\n  A spade.\n\n- Seeds', '- Tools\n\n  A spade.\n\n- New\n\n- Seeds'],
+    ['- Tools\n  ```\n  spade\n  ```\n\nEnd', '- Tools\n  ```\n  spade\n  ```\n- New\n\nEnd'],
+    ['- Tools\n\n  | spade |\n  | --- |', '- Tools\n\n  | spade |\n  | --- |\n- New'],
+  ])('End and Enter in %j start an item below the folded lines', (before, after) => {
+    const editor = folded(before, 'Tools').press('End', 'Enter').type('New')
+    expect([editor.text, editor.shows('spade')]).toEqual([after, false])
+  })
+
+  test('Enter twice leaves the list below its lines, and Undo takes the new item back', () => {
+    const tools = '- Tools\n  - spade'
+    expect(folded(tools, 'Tools').press('End', 'Enter', 'Enter').text).toBe(`${tools}\n\n`)
+    expect(folded(tools, 'Tools').press('End', 'Enter', 'Mod-z').text).toBe(tools)
+  })
+
+  test('Enter within its words shows the lines that the new item gets', () => {
+    expect(folded(list, 'Tools').at('ols').press('Enter').shows('spade')).toBe(true)
   })
 
   test('a ticked box leaves it folded', () => {

@@ -6,12 +6,8 @@ import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { pastedItems } from '../../../src-renderer/editor/clipboard/pasted-items.ts'
 import { isRightToLeft } from '../../../src-renderer/editor/line-direction.ts'
-import {
-  indentAsWritten,
-  nest,
-  renumberLists,
-  unnest,
-} from '../../../src-renderer/editor/list-keys.ts'
+import { indentAsWritten, nest, unnest } from '../../../src-renderer/editor/list-keys.ts'
+import { renumberLists } from '../../../src-renderer/editor/list-renumbering.ts'
 import { markdownKeys, toggleMark, toggleTask } from '../../../src-renderer/editor/markdown-keys.ts'
 import { moveDown, moveUp } from '../../../src-renderer/editor/move-lines.ts'
 import { loadRecurrence } from '../../../src-renderer/editor/task-checking.ts'
@@ -147,7 +143,7 @@ test('moving or deleting items renumbers the list, and leaves lists of equal num
     return true
   }
   expect(after(cut, '5. one\n|6. two\n|7. three')).toBe('5. one\n|6. three')
-  expect(after(cut, 'no list\n|2. two\n|7. three')).toBe('no list\n|2. three')
+  expect(after(cut, 'no list\n|2. two\n|7. three')).toBe('no list\n|7. three')
   expect(after(cut, '1. one\n\t1. a\n|\t2. b\n|\t3. c')).toBe('1. one\n\t1. a\n|\t2. c')
   const paste: StateCommand = ({ state, dispatch }) => {
     dispatch(

@@ -20,7 +20,12 @@ export function applySwaps(
   range: Span,
   swaps: readonly Swap[],
   since: readonly Changes[],
+  keepsNumbers = false,
 ): string {
+  const reapply = (before: string, after: string, target: string): string =>
+    keepsNumbers
+      ? reapplyEdits(before, after, target)
+      : reapplyEdits(withNumberOf(target, before), withNumberOf(target, after), target)
   const now = text.slice(range.from, range.to)
   const locate = (excerpt: Excerpt): Excerpt => {
     const mapped = since.reduce<Span>(mapRange, excerpt)
@@ -31,7 +36,7 @@ export function applySwaps(
   const edits = swaps.flatMap(({ rejected, chosen, completed }): Replacement[] => {
     const rejectedNow = locate(rejected)
     const replace = (by: string) => [
-      { ...rejectedNow, insert: reapplyEdits(rejected.text, rejectedNow.text, by) },
+      { ...rejectedNow, insert: reapply(rejected.text, rejectedNow.text, by) },
     ]
     if (typeof chosen === 'string') return replace(chosen)
     const chosenNow = locate(chosen)
@@ -43,10 +48,8 @@ export function applySwaps(
     }
     if (rejectedNow.text.trim() === '') return []
     const target =
-      completed === undefined
-        ? chosenNow.text
-        : reapplyEdits(chosen.text, chosenNow.text, completed)
-    const insert = reapplyEdits(rejected.text, rejectedNow.text, target)
+      completed === undefined ? chosenNow.text : reapply(chosen.text, chosenNow.text, completed)
+    const insert = reapply(rejected.text, rejectedNow.text, target)
     // If the rejected passage has sub-items, the chosen one takes its place, so that they keep a parent.
     const below = /^[ \t]*\r?\n([^\n]*)/.exec(now.slice(rejectedNow.to))?.[1] ?? ''
     const isParent =
@@ -59,7 +62,7 @@ export function applySwaps(
       : [removal, { ...chosenNow, insert }]
   })
   const result = applyReplacements(now, edits)
-  const first = firstNumberAt(now, 0)
+  const first = keepsNumbers ? null : firstNumberAt(now, 0)
   return first === null ? result : splice(result, renumberLists(result, [{ at: 0, first }]))
 }
 
@@ -97,15 +100,16 @@ function applyReplacements(text: string, edits: readonly Replacement[]): string 
 
 const itemNumber = /^(\s*)\d{1,9}(?=[.)]\s)/
 
+function withNumberOf(target: string, text: string): string {
+  const number = itemNumber.exec(target)?.[0]
+  return number === undefined ? text : text.replace(itemNumber, number)
+}
+
 /**
- * Applies to `target` the edits that led from `before` to `after`. If they touch words in which `target` differs too, the edited
+ * Applies to `target` the edits that led from `old` to `now`. If they touch words in which `target` differs too, the edited
  * passages are appended to `target` instead, so that nothing is lost.
  */
-function reapplyEdits(before: string, after: string, target: string): string {
-  const number = itemNumber.exec(target)?.[0]
-  const [old, now] = [before, after].map((each) =>
-    number === undefined ? each : each.replace(itemNumber, number),
-  ) as [string, string]
+function reapplyEdits(old: string, now: string, target: string): string {
   if (old === now || (now.trim() === '' && old !== '')) return target
   if (old === target || now === target) return now
   const toTarget = replacementsOf(old, diff(old, target))

@@ -4,6 +4,7 @@
  */
 
 import { countsOf, firstWhere } from '../../../../src-shared/basics/collections.ts'
+import { numberedListsIn } from '../../../../src-shared/markdown/list-numbers.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { cellsMax } from '../../../../src-shared/merging/matching.ts'
 import { outlineOf } from '../../../../src-shared/merging/outline.ts'
@@ -12,8 +13,10 @@ import { mergesByKey } from '../../../../src-shared/rebasing/decision.ts'
 
 /** A sentence in prose, otherwise a line. */
 export interface Passage extends Segment {
-  /** Equal for passages that differ only in white space or their list marker. */
+  /** Equal for passages that differ only in white space or in a list marker that says nothing. */
   readonly key: string
+  /** Its number is content, such as a day [W4]. */
+  readonly hasFixedNumber: boolean
 }
 
 export interface SplitText {
@@ -23,12 +26,18 @@ export interface SplitText {
   readonly counts: ReadonlyMap<string, number>
 }
 
-function keyOf(text: string): string {
-  return text.replace(/^[\s>]*(?:\d{1,9}[.)]|[-*+])\s/, '-').replace(/\s+/g, '')
-}
+const marker = /^[\s>]*(?:\d{1,9}[.)]|[-*+])\s/
 
-export function splitText(text: string): SplitText {
-  const passages = segmentsOf(text).map((each) => ({ ...each, key: keyOf(each.text) }))
+/** The lists that have an item with one of `fixedWords` keep their numbers. */
+export function splitText(text: string, fixedWords: ReadonlySet<string> = new Set()): SplitText {
+  const lists = fixedWords.size === 0 ? [] : numberedListsIn(text)
+  const fixed = lists.filter((list) => list.some(({ words }) => fixedWords.has(words)))
+  const lines = new Set(fixed.flat().map(({ lineFrom }) => lineFrom))
+  const passages = segmentsOf(text).map((each) => {
+    const hasFixedNumber = lines.has(each.from)
+    const content = hasFixedNumber ? each.text : each.text.replace(marker, '-')
+    return { ...each, key: content.replace(/\s+/g, ''), hasFixedNumber }
+  })
   return { text, passages, counts: countsOf(passages.map(({ key }) => key)) }
 }
 

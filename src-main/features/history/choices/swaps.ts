@@ -139,9 +139,9 @@ function completeRow(original: Passage, kept: Passage, dropped: Passage): Pick<S
   return { completed: `${/^\s*/.exec(kept.text)?.[0]}|${cells.join('|')}|` }
 }
 
-/** The text of `version` with the indentation and number of `place`. */
+/** The text of `version` with the indentation of `place`, and with its number if that is a position. */
 function inPlaceOf(place: Passage, version: Passage): string {
-  const start = /^\s*(?:\d{1,9}[.)](?=\s))?/
+  const start = version.hasFixedNumber ? /^\s*/ : /^\s*(?:\d{1,9}[.)](?=\s))?/
   const own = start.exec(place.text)?.[0] ?? ''
   const other = start.exec(version.text)?.[0] ?? ''
   return /\d/.test(own) === /\d/.test(other) ? own + version.text.slice(other.length) : version.text

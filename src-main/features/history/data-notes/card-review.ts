@@ -192,7 +192,8 @@ function textAfterChoice(conflict: CardConflict, now: string, side: Side): strin
   }
   const edits = passages.map((passage) => {
     const range = mapRange(passage, since)
-    return { ...range, insert: applySwaps(now, range, passage.swaps[side], [since]) }
+    const insert = applySwaps(now, range, passage.swaps[side], [since], passage.keepsNumbers)
+    return { ...range, insert }
   })
   return applyEdits(now, edits)
 }

@@ -7,11 +7,12 @@
 import { copyBelow, isLive, typedTextOf } from '../../../../src-shared/drawings/element.ts'
 import { isDrawing, layoutOf } from '../../../../src-shared/drawings/layout.ts'
 import { parseDrawing, printDrawing } from '../../../../src-shared/drawings/stored.ts'
+import { countsUp } from '../../../../src-shared/markdown/list-numbers.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
-import { firstItemAt, firstNumberAt, renumberLists } from '../list-numbers.ts'
+import { firstNumberAt, listAt, renumberLists } from '../list-numbers.ts'
 import { changesOf, composeChanges, type Replacement, replacementsOf } from '../replacements.ts'
 import { reinsertRows } from './row-reinsertion.ts'
 
@@ -123,8 +124,13 @@ function insertAndRenumber(
   if (oldFirst === null) return { insert, changes: inserting, range }
   const text = splice(today, inserting)
   const item = at + Math.max(insert.indexOf(old.slice(match.from, match.to)), insert.search(/\S/))
-  const top = firstItemAt(text, item)
-  const first = top !== undefined && top.from < at ? top.value : oldFirst
+  const others = listAt(text, item)?.filter(({ from }) => from < range.from || from >= range.to)
+  const [top] = others ?? []
+  // The deletion may have left a gap. Otherwise the list must still count up.
+  const oldNumbers = new Set(listAt(old, match.from)?.map(({ digits, words }) => digits + words))
+  const isAsItWas = others?.every(({ digits, words }) => oldNumbers.has(digits + words))
+  if (!isAsItWas && !countsUp(others ?? [])) return { insert, changes: inserting, range }
+  const first = top !== undefined && top.from < at ? Number(top.digits) : oldFirst
   const numbering = renumberLists(text, [{ at: item, first }])
   const changes = composeChanges(today, [inserting, numbering])
   return { insert, changes, range: mapRange(range, numbering) }

@@ -222,3 +222,40 @@ test('either choice leaves one wording of a line that was moved and reworded who
     theirs: note('', '- write to Ben\n'),
   })
 })
+
+test.each<[string, Texts]>([
+  [
+    'days',
+    [
+      '5. April\n12. Mai: tea\n24. Juni\n',
+      '5. April\n12. Mai: figs\n24. Juni\n',
+      '5. April\n12. Mai: jam\n24. Juni\n',
+    ],
+  ],
+  [
+    'a day that both have changed',
+    ['4. April\n7. Mai\n', '6. April\n7. Mai\n', '5. April\n7. Mai\n'],
+  ],
+  [
+    'days of which two follow each other',
+    [
+      '5. April: tea\n6. Mai\n9. Mai\n',
+      '5. April: figs\n6. Mai\n9. Mai\n',
+      '5. April: jam\n6. Mai\n9. Mai\n',
+    ],
+  ],
+  ['days that repeat', ['5. a\n5. tea\n6. b\n', '5. a\n5. figs\n6. b\n', '5. a\n5. jam\n6. b\n']],
+  [
+    'years',
+    [
+      '1998. tea\n1999. b\n2000. c\n',
+      '1998. figs\n1999. b\n2000. c\n',
+      '1998. jam\n1999. b\n2000. c\n',
+    ],
+  ],
+  ['a true list', ['1. a\n2. tea\n3. b\n', '1. a\n2. figs\n3. b\n', '1. a\n2. jam\n3. b\n']],
+])('[W4] a choice among %s gives that side’s numbers', async (_, texts) => {
+  const { places, mine, theirs } = await outcomes(texts)
+  expect(places).toHaveLength(1)
+  expect([mine, theirs]).toEqual(texts.slice(1))
+})

@@ -67,6 +67,16 @@ test.each([
     ['1. a\n2. plumber\n3. b\n', '1. a\n3. b\n', '1. z\n2. a\n3. b\n'],
     '1. z\n2. a\n3. plumber\n4. b\n',
   ],
+  [
+    'a year',
+    ['1998. a\n1999. plumber\n2000. b\n', '1998. a\n2000. b\n2004. c\n'],
+    '1998. a\n1999. plumber\n2000. b\n2004. c\n',
+  ],
+  [
+    'a day, into a list that no longer counts up',
+    ['5. a\n6. plumber\n', '5. a\n', '5. a\n24. b\n'],
+    '5. a\n6. plumber\n24. b\n',
+  ],
   ['an item among equal numbers', ['1. a\n1. plumber\n', '1. a\n'], '1. a\n1. plumber\n'],
   [
     'a row of a table with a new column',
