@@ -110,8 +110,7 @@ function newNumbers(transaction: Transaction): readonly Edit[] {
     const isSame = list.length === one.list.length && origins.length === list.length
     if (isSame && origins.every(({ item }, index) => item === one.list[index])) return []
     if (!werePositions(list, origins) || !mayJoin(list, added, one.list)) return []
-    const numbers = renumbering(list, first)
-    return numbers.filter((each) => !isFolded(each))
+    return renumbering(list, first).filter((each) => !isFolded(each))
   })
 }
 
@@ -144,11 +143,12 @@ function traceItems(
   )
   const pasted = inserted.flatMap((span) => listsIn(newDoc, span))
   const isUneven = (list: NumberedList) => list.some(({ digits }) => digits !== list[0].digits)
-  const dates = pasted.filter((list) => !countsUp(list) && isUneven(list)).flat()
+  const uneven = pasted.filter((list) => !countsUp(list) && isUneven(list))
+  const dates = new Set(uneven.flat().map(({ from }) => from))
   return (item) => {
     if (isIn(inserted, item)) {
       const moved = removed.get(lineOf(item))?.shift()
-      return moved ?? (dates.some(({ from }) => from === item.from) ? 'text' : 'added')
+      return moved ?? (dates.has(item.from) ? 'text' : 'added')
     }
     const origin = kept.get(item.from)
     return origin?.item.digits === item.digits ? origin : 'text'
@@ -201,5 +201,5 @@ function mayJoin(list: NumberedList, added: readonly NumberedItem[], old: Number
 export function contentNumbersIn({ doc }: EditorState, span: Span): ReadonlySet<number> {
   const lists = listsIn(doc, reachOf(doc, span) ?? span)
   const saying = lists.filter((list) => !countsUp(list) && !isAllOnes(list))
-  return new Set(saying.flat().map(({ from }) => from))
+  return new Set(saying.flat().flatMap(({ from, words }) => (words === '' ? [] : from)))
 }

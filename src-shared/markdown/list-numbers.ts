@@ -58,7 +58,7 @@ interface Container {
 
 const marks = /([ \t]*)(?:>|(?:[-*+]|(\d{1,9})[.)])(?=\s|$))/gy
 const box = /^\s*\[.\](?=\s|$)/
-const fenceStart = /^\s*(`{3,}(?!.*`)|~{3,}|\$\$(?=\s*$))/
+const fenceStart = /^\s*(`{3,}(?=[^`]*$)|~{3,}|\$\$(?=\s*$))/
 const blockStart = /^\s*(?:#{1,6}(?:\s|$)|```|~~~|\$\$|[-*_]{3,}\s*$|\|)/
 const tabStop = 4
 /** An indentation of one column does not nest a line. */
@@ -78,7 +78,7 @@ export function numberedListsIn(text: string, offset = 0): NumberedList[] {
     const lineFrom = next
     next += line.length + 1
     if (fence !== null) {
-      if (line.replace(/^[\s>]+/, '').startsWith(fence)) fence = null
+      if (line.trimEnd().endsWith(fence)) fence = null
       continue
     }
     let depth = 0

@@ -7,7 +7,6 @@ import {
 } from '../../src-renderer/features/drawings/library/picture-limits.ts'
 import { drawingText } from '../support/drawing-samples.ts'
 import { test } from './support/device-fixture.ts'
-import { altKey } from './support/keys.ts'
 import { press } from './support/open-note.ts'
 
 /** A long screenshot whose noise keeps it above 4 MiB. */
@@ -82,7 +81,10 @@ test('a pasted, a dropped and a chosen picture keep their bytes, and one above t
 
   await bring(page, 'paste', long, 'image/png', pictureBytesMax + 1)
   await expect(page.getByText('Maximum allowed size is 64MB')).toBeVisible()
-  await press(page, 'Escape', `${altKey}+w`)
+  await press(page, 'Escape')
+
+  await device.add({ title: 'House', body: 'Rooms\n\n![[Plan]]\n' })
+  await page.getByRole('option', { name: /^House/ }).click()
   const shown = page.locator('.drawing img:visible')
   await expect(shown).toBeVisible({ timeout: 60_000 })
   const drawn = Buffer.from((await shown.getAttribute('src'))!.split(',')[1]!, 'base64').toString()

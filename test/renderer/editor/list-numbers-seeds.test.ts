@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { pastedItems } from '../../../src-renderer/editor/clipboard/pasted-items.ts'
 import { editsOf } from '../../../src-renderer/editor/changes.ts'
+import { pastedItems } from '../../../src-renderer/editor/clipboard/pasted-items.ts'
 import { toggleFoldAt } from '../../../src-renderer/editor/folding/fold-ranges.ts'
 import { expectedAtLeast, seedRange } from '../../support/volume.ts'
 import { stubWindow } from './editor-commands.ts'

@@ -86,6 +86,7 @@ test.each([
   ],
   ['997. a / |998. b / |999. c', ['cut'], '997. a / 998. c'],
   ['|1. a / 2. b|', ['format.bullets'], '- a / - b'],
+  ['5. a / 12. b|', ['Enter', 'format.bullets'], '5. a / 12. b / - '],
   ['|5. a / 12. b|', ['format.numbers'], 'a / b'],
 ])('in %j, %j give %j', (before, keys, result) => {
   expect(after(before, ...keys)).toBe(result)
