@@ -17,7 +17,7 @@ const romanDigits = Object.entries({
 })
 
 /** A larger number is written in digits, as browsers do. */
-export const romanMax = 3999
+const romanMax = 3999
 
 export const latinLetters = 'abcdefghijklmnopqrstuvwxyz'
 

@@ -43,7 +43,9 @@ function place({ element: whole, tex: source, isBlock }: Formula): void {
     const isJoined =
       whole.nextSibling?.nodeName.toUpperCase() === 'MATH' ||
       /^[\d$]/.test(textBeside(whole, 'nextSibling'))
-    replaceByMarkdown(whole, `$${line}$${isJoined ? ' ' : ''}`)
+    // The line through struck text does not reach into a formula.
+    const shown = closest(whole, /^DEL$/) ? `\\cancel{${line}}` : line
+    replaceByMarkdown(whole, `$${shown}$${isJoined ? ' ' : ''}`)
   }
 }
 

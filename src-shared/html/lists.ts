@@ -9,7 +9,7 @@ export const markerAttribute = 'data-quire-marker'
 export const checkedAttribute = 'data-checked'
 
 /** Follows the marker of a numbered item until the end, which tells the item from a line of code. */
-export const numberedMark = '\ufdd4'
+const numberedMark = '\ufdd4'
 
 /** Whether Markdown has a list with this marker. It would drop the zero of `01.`. */
 export function isListNumber(marker: string): boolean {

@@ -5,9 +5,9 @@ import {
   type HtmlElement,
   type HtmlNode,
   remove,
-  replaceByMarkdown,
   rename,
   replace,
+  replaceByMarkdown,
   selectAll,
   styleOf,
 } from './dom.ts'

@@ -1,5 +1,5 @@
 /** LibreOffice copies `4.1` and `§ 5` as plain lists. Only the text that it copies beside the HTML has the numbers that it shows. */
-import { type HtmlElement, descendantsOf, rename, selectAll } from './dom.ts'
+import { descendantsOf, type HtmlElement, rename, selectAll } from './dom.ts'
 import { markerAttribute } from './lists.ts'
 import { prependNumber } from './word-lists.ts'
 

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import katex from 'katex'
 import { press, test } from './support/open-note.ts'
 
@@ -46,4 +46,34 @@ test('a copied column or range fills a table, with its formatting', async ({ pag
   await page.getByRole('cell', { name: 'Fig' }).click()
   await press(page, 'ControlOrMeta+v')
   await note.becomes(`${head}| *Nut* | \\*1\\* |\n|  | 22 |`)
+})
+
+test('a copy from Word shows its numbers, formulas and both texts of a change', async ({
+  page,
+  note,
+}) => {
+  const item = (label: string, html: string) =>
+    `<p style='mso-list:l0 level1 lfo1'><span style='mso-list:Ignore'>${label}&nbsp; </span>${html}</p>`
+  const change = (tag: string, html: string) => `<${tag} cite="mailto:Ann">${html}</${tag}>`
+  const part = (below: number) =>
+    `<!--[if gte msEquation 12]><m:oMath><m:f><m:num><m:r>1</m:r></m:num><m:den><m:r>${below}</m:r></m:den></m:f></m:oMath><![endif]--><![if !msEquation]><img src="file:///clip.png"><![endif]>`
+  const html =
+    item('7.', `Rent${change('del', ', 900')}${change('ins', ': 1200')}`) +
+    item('1.', `Take ${change('del', part(2))} ${change('ins', part(4))} tablet`) +
+    item('§ 5', 'Pets')
+  await note.open('')
+  // Chromium would rewrite HTML that a page puts on the clipboard, but not Word's.
+  await page.locator('.cm-content').evaluate((editor, data) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/html', data)
+    editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  }, html)
+  await note.becomes(
+    '7. Rent<del>, 900</del>==: 1200==\n\n<!-- -->\n\n1. Take ~~$\\cancel{\\frac{1}{2}}$~~ ==$\\frac{1}{4}$== tablet\n\n§ 5 Pets',
+  )
+  await page.getByRole('button', { name: 'Reading view' }).click()
+  await expect(page.locator('.md-number')).toHaveText(['7.', '1.'])
+  await expect(page.locator('.cm-content')).toContainText('Rent, 900: 1200')
+  await expect(page.locator('.cm-content')).not.toContainText('<!--')
+  await expect(page.locator('.katex')).toHaveCount(2)
 })

@@ -66,7 +66,7 @@ test.each([
   [
     'a changed equation',
     `<p>${equation(`<m:oMath><m:r>x&lt;</m:r>${deleted('<m:r>2</m:r>')}<m:r>${inserted('3')}</m:r></m:oMath>`)}</p>`,
-    '~~$x<2$~~==$x<3$==',
+    '~~$\\cancel{x<2}$~~==$x<3$==',
   ],
   ['tracked changes', `<p>Rent: ${deleted('900')}${inserted('1200')}</p>`, 'Rent: ~~900~~==1200=='],
   [

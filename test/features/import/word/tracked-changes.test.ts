@@ -82,7 +82,7 @@ test.each<[string, string[], string]>([
         `<m:oMath><m:r><m:t>x=</m:t></m:r><w:del><m:r><m:t>2</m:t></m:r></w:del><m:r><w:ins><m:t>3</m:t></w:ins></m:r></m:oMath>`,
       ),
     ],
-    '~~$x=2$~~==$x=3$==',
+    '~~$\\cancel{x=2}$~~==$x=3$==',
   ],
   [
     'the root in an equation',
@@ -91,7 +91,7 @@ test.each<[string, string[], string]>([
         '<m:oMath><m:rad><m:radPr><m:ctrlPr><w:del/></m:ctrlPr></m:radPr><m:deg/><m:e><m:r><m:t>2</m:t></m:r></m:e></m:rad></m:oMath>',
       ),
     ],
-    '~~$\\sqrt{2}$~~ ==$2$==',
+    '~~$\\cancel{\\sqrt{2}}$~~ ==$2$==',
   ],
   [
     'a whole equation',
@@ -100,7 +100,7 @@ test.each<[string, string[], string]>([
         '<w:del><m:oMathPara><m:oMath><m:r><m:t>x</m:t></m:r></m:oMath></m:oMathPara></w:del>',
       ),
     ],
-    '~~$x$~~',
+    '~~$\\cancel{x}$~~',
   ],
 ])('keeps both texts of %s, and reports it', async (_, body, text) => {
   const numbering = list(1, level(0, '%1.')) + list(2, level(0, 'o', 'bullet'))

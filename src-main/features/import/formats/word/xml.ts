@@ -15,6 +15,9 @@ const usualPrefixes = [
   [/\/markup-compatibility\/2006$/, 'mc'],
 ] as const
 
+/** Most of a file's attributes, which mean nothing to a reader and cost the converter time. */
+const editingId = /:(?:rsid|paraId|textId)/
+
 export function element(
   name: string,
   children: XmlElement['children'] = [],
@@ -31,6 +34,7 @@ export function parseXml(xml: string): XmlElement {
   const open = [top]
   const renamed = new Map<string, string>()
   const usualName = (name: string): string => {
+    if (renamed.size === 0) return name
     const colon = name.indexOf(':')
     const prefix = renamed.get(name.slice(0, colon + 1))
     return prefix === undefined ? name : `${prefix}:${name.slice(colon + 1)}`
@@ -41,15 +45,17 @@ export function parseXml(xml: string): XmlElement {
   }
   parser.onopentag = ({ name, attributes: written }) => {
     const attributes: Record<string, string> = {}
-    for (const [key, value] of Object.entries(written)) {
+    for (const key in written) {
       if (!key.startsWith('xmlns')) continue
+      const value = written[key] ?? ''
       const usual = usualPrefixes.find(([namespace]) => namespace.test(value))?.[1]
       if (usual === undefined || key === `xmlns:${usual}`) continue
       renamed.set(key === 'xmlns' ? '' : `${key.slice('xmlns:'.length)}:`, usual)
       attributes[`xmlns:${usual}`] = value
     }
-    for (const [key, value] of Object.entries(written))
-      attributes[key.includes(':') ? usualName(key) : key] = value
+    for (const key in written)
+      if (!editingId.test(key))
+        attributes[key.includes(':') ? usualName(key) : key] = written[key] ?? ''
     const opened = element(usualName(name), [], attributes)
     open.at(-1)?.children.push(opened)
     open.push(opened)
