@@ -22,7 +22,7 @@ function labelIn(line: string, start: string): string | null {
   if (start === '') return /^\S+$/.test(line) ? line : null
   for (const { index } of line.slice(0, 40).matchAll(/\s/g))
     if (withoutSpace(line.slice(index)).startsWith(start)) return line.slice(0, index)
-  return null
+  return withoutSpace(line).startsWith(start) ? '' : null
 }
 
 /** An item that the text does not have keeps the number of its list. */
@@ -41,6 +41,8 @@ export function takeNumbersFromText(root: HtmlElement, text: string): void {
     if (found < 0) continue
     next += found + 1
     const label = labelIn(candidates[found] ?? '', start) ?? ''
+    // A level may show no number.
+    if (label === '') rename(item, 'div')
     if (!/[\p{L}\p{N}]/u.test(label) || item.parentNode?.nodeName !== 'OL') continue
     if (/^H[1-6]$/.test(first.nodeName)) {
       prependNumber(first, label)

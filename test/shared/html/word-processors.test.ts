@@ -89,6 +89,11 @@ test('takes LibreOffice’s numbers from the text beside its HTML', () => {
   )
 })
 
+test('gives no number to an item that shows none in LibreOffice', () => {
+  const html = `${writer}<ol><li><h2>Sources</h2></ol>`
+  expect(htmlToMarkdown(html, '', '       Sources')).toBe('## Sources')
+})
+
 test.each([
   [skippedLinesMax, 'a) Rent'],
   [skippedLinesMax + 1, '1. Rent'],
