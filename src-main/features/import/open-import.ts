@@ -1,3 +1,4 @@
+import { jsonIn } from '../../../src-shared/basics/json.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { causeOf, type UserError, userError } from '../../../src-shared/i18n/fields.ts'
@@ -15,7 +16,9 @@ import { unrecognizedExport } from './formats/markdown.ts'
 import { isOfficeDocument, unopenedOfficeReason, wordImporter } from './formats/office.ts'
 import type { ImportInput, ImportItem, InputEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
+import { documentBytesMax } from './limits.ts'
 import { withoutBackups } from './own-backups.ts'
+import { badJson, headOf } from './text/reading.ts'
 import { SourceDecoder } from './text/source-decoder.ts'
 import { unreadableApps } from './unreadable-apps.ts'
 import type { StoredFile, Upload } from './uploads.ts'
@@ -156,7 +159,14 @@ async function unknownReason(file: InputEntry, head: Uint8Array): Promise<Messag
   if (file.size === 0) return message('import.empty-file', 'The file is empty. Export it again.')
   if (officeName.test(file.path)) return unopenedOfficeReason(file.path, head)
   const [app] = await unreadableApps([file])
-  return app?.reason ?? unrecognizedExport(file.path) ?? unknownFormat
+  if (app !== undefined) return app.reason
+  return (await jsonFault(file)) ?? unrecognizedExport(file.path) ?? unknownFormat
+}
+
+/** Null unless the file is named like JSON, and is none. */
+async function jsonFault(file: InputEntry): Promise<Message | null> {
+  if (!/\.json$/i.test(file.path) || file.size > documentBytesMax) return null
+  return jsonIn(await headOf(file, file.size)) === undefined ? badJson : null
 }
 
 const unknownFormat = message(

@@ -342,6 +342,12 @@ describe('an ENEX', () => {
     expect((await textOf(bytes, { encoding }))[0]).toBe(flour)
   })
 
+  test('has no bad byte where a chunk ends within a character', async () => {
+    const long = `\ufffd${'奶'.repeat(400_000)}`
+    const [text, ...lines] = await textOf(enexOf(enexNote('One', long)))
+    expect([text === long, lines]).toEqual([true, []])
+  })
+
   test('lists a note with NULs, and keeps the others', async () => {
     expect(await textOf(enexOf(enexNote('One', 'a\0b'), enexNote('Two', 'c')))).toEqual([
       'c',

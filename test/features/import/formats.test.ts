@@ -408,3 +408,8 @@ test('a file of no known format is rejected with the cause', async () => {
   for (const name of ['x.enex', 'x.json', 'x.zip'])
     await expect(read(name, '')).rejects.toThrow('The file is empty.')
 })
+
+test('a JSON file that no importer knows is refused for its syntax, if that is the cause', async () => {
+  await expect(read('a.json', '// Notes\n{"activeNotes": []}')).rejects.toThrow('isn’t valid JSON')
+  await expect(read('a.json', '{"other": []}')).rejects.toThrow('isn’t an export')
+})

@@ -135,6 +135,11 @@ export function asText(value: unknown): string {
   return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : ''
 }
 
+export const badJson = message(
+  'import.bad-json',
+  'It is incomplete or damaged: it isn’t valid JSON.',
+)
+
 /** Of a file that is cut off, returns the records that are whole. `depth`: how many brackets enclose a record. */
 export async function* readJson(
   entry: InputEntry,
@@ -148,13 +153,7 @@ export async function* readJson(
   const part = depth > 0 ? jsonIn(untilLastRecord(text, depth)) : undefined
   const rest =
     part === undefined ? null : message('import.first-part', 'Only the first part was imported.')
-  yield rejectedEntry(
-    entry,
-    sentences(
-      message('import.bad-json', 'It is incomplete or damaged: it isn’t valid JSON.'),
-      rest,
-    ),
-  )
+  yield rejectedEntry(entry, sentences(badJson, rest))
   return part
 }
 
