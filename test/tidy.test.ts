@@ -631,6 +631,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/features/import/archive-names.ts',
       'src-main/features/import/folder-listing.ts',
       'src-main/features/import/limits.ts',
+      'src-main/features/import/open-choices.ts',
       'src-main/entry/collections',
       'src-main/entry/serve/api-client.ts',
       'src-main/entry/mcp/server.ts',

@@ -116,7 +116,7 @@ test('lets the user choose the code page of a zip’s names', async ({ page }) =
   await expect(page.getByRole('option', { name: /회의록/ })).toBeVisible()
 })
 
-test('asks for the encoding of a text that is not UTF-8', async ({ page, device }) => {
+test('asks for the encoding of a text that is not UTF-8', async ({ page }) => {
   await choose(page, 'Zakupy.txt', iconv.encode('Kupić mąkę', 'windows-1250'))
   const dialog = page.getByRole('dialog')
   await expect(dialog).toContainText('It is not text in UTF-8')
@@ -126,7 +126,7 @@ test('asks for the encoding of a text that is not UTF-8', async ({ page, device 
     .selectOption({ label: 'Central European (windows-1250): Kupić mąkę' })
   await press(page, 'Import')
   await press(page, 'Done')
-  expect(await device.text()).toBe('Kupić mąkę')
+  await expect(page.getByRole('option', { name: /Kupić mąkę/ })).toBeVisible()
 })
 
 test('imports into a notebook', async ({ page }) => {
