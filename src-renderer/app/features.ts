@@ -15,7 +15,11 @@ import { openDay } from '../features/daily/daily-actions.ts'
 import { dailyFeature } from '../features/daily/feature.tsx'
 import { deletedDataFeature } from '../features/deleted-data/feature.ts'
 import { devicesFeature } from '../features/devices/feature.ts'
-import { drawingsFeature, sceneFileViewer } from '../features/drawings/feature.tsx'
+import {
+  drawingPainterOf,
+  drawingsFeature,
+  sceneFileViewer,
+} from '../features/drawings/feature.tsx'
 import { encryptionFeature } from '../features/encryption/feature.ts'
 import { graphFeature } from '../features/graph/feature.tsx'
 import { historyFeature } from '../features/history/feature.ts'
@@ -32,8 +36,9 @@ import { outlineFeature } from '../features/outline/feature.ts'
 import { pdfViewer } from '../features/pdf/viewer.tsx'
 import { suggestAccent } from '../features/settings/appearance.ts'
 import { settingsFeature } from '../features/settings/feature.tsx'
+import { shareFeature } from '../features/share/feature.ts'
 import { tasksFeature } from '../features/tasks/feature.tsx'
-import { viewSpecViewer, viewsFeature } from '../features/views/feature.tsx'
+import { viewPrinter, viewSpecViewer, viewsFeature } from '../features/views/feature.tsx'
 import { endsReplacedWord, keyboardBarFeature } from '../features/writing/feature.tsx'
 import { isTouch } from '../ui/touch.ts'
 import type { Feature } from '../workspace/feature.tsx'
@@ -127,6 +132,11 @@ export function createFeatures(services: Services): readonly Feature[] {
     collectionsFeature(services, suggestAccent),
     ...unlessPhone(() => [
       importFeature(services, attach, (folder) => openRestore(services, { folder })),
+      shareFeature(services, {
+        embedderOf: (file) => viewers.find(({ shows }) => shows(file)),
+        printView: viewPrinter(services),
+        paintDrawing: drawingPainterOf(services),
+      }),
       devicesFeature(services),
       activityFeature,
       backupFeature(services),

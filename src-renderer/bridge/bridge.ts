@@ -8,6 +8,7 @@ import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { fail, type Outcome } from '../../src-shared/basics/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { mayBeOpened, mediaKindOf } from '../../src-shared/files/media.ts'
+import type { PaperSize } from '../../src-shared/files/paper-size.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import { setSystemRegion } from '../../src-shared/i18n/region.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -19,9 +20,11 @@ import type {
   DesktopMenus,
   DesktopPreferences,
   DesktopReminders,
+  DocumentEnding,
   OutsideFile,
   PickRequest,
   Printed,
+  SavedPlace,
   Unconfirmed,
 } from '../../src-shared/ipc/desktop.ts'
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
@@ -41,8 +44,6 @@ import {
   unlessLost,
 } from './socket-bridge.ts'
 import type { Bytes } from './upload.ts'
-
-const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
 export { type Connection, LostConnection, unlessLost } from './socket-bridge.ts'
 
@@ -73,14 +74,14 @@ export interface WindowBridge extends Bridge {
   saveFile(file: OutsideFile): Promise<Exported>
   /** The bytes of an attached file; null if this device does not have them. */
   readFile(hash: string): Promise<Uint8Array<ArrayBuffer> | null>
-  /** Saves a note's page as a file that is named by the title. */
-  saveHtml(title: string, html: string): Promise<Exported>
-  /** The same for the bytes of a Word document. */
-  saveWord(title: string, bytes: Uint8Array<ArrayBuffer>): Promise<Exported>
+  /** Saves a file that the window has made, and names it by the title. */
+  saveDocument(title: string, ending: DocumentEnding, content: Blob): Promise<Exported>
   /** Saves what the window would print. Null in a browser, whose print dialog does that. */
-  readonly savePdf: ((title: string) => Promise<Exported>) | null
+  readonly savePdf: ((title: string, paper: PaperSize) => Promise<Exported>) | null
+  /** Opens the file that one of these two has just saved, or its folder. Null in a browser, whose downloads offer that. */
+  readonly showSaved: ((where: SavedPlace) => Promise<ErrorMessage>) | null
   /** Null in a browser, where the page prints itself. */
-  readonly print: ((title: string) => Promise<Printed>) | null
+  readonly print: ((title: string, paper?: PaperSize) => Promise<Printed>) | null
   /** Shows a folder dialog. Null in a browser, which cannot name a folder of the device. */
   readonly chooseFolder: (() => Promise<string | null>) | null
   /** Shows the system's dialog, and resolves to null if it is canceled. Null in a browser; see `FilePicker`. */
@@ -155,10 +156,13 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     filesAt: desktop.filesAt,
     saveFile: async (file) => toExported(await desktop.saveFile(file)),
     readFile: (hash) => desktop.readFile(hash),
-    saveHtml: async (title, html) => toExported(await desktop.saveHtml(title, html)),
-    saveWord: async (title, bytes) => toExported(await desktop.saveWord(title, bytes)),
-    savePdf: async (title) => toExported(await desktop.savePdf(title)),
-    print: (title) => desktop.print(title),
+    saveDocument: async (title, ending, content) =>
+      toExported(
+        await desktop.saveDocument(title, ending, new Uint8Array(await content.arrayBuffer())),
+      ),
+    savePdf: async (title, paper) => toExported(await desktop.savePdf(title, paper)),
+    showSaved: (where) => errorMessageOf(desktop.showSaved(where)),
+    print: (title, paper) => desktop.print(title, paper),
     chooseFolder: () => desktop.chooseFolder(),
     pickFiles: (request) => pickOnDesktop(desktop, request),
     locate: (file) => locateOnDesktop(desktop, file),
@@ -238,11 +242,10 @@ function browserBridge(): WindowBridge {
       const response = await fetch(filesAt + hash)
       return response.ok ? new Uint8Array(await response.arrayBuffer()) : null
     },
-    saveHtml: async (title, html) =>
-      saveBlob(new Blob([html], { type: 'text/html' }), portableFileName(`${title}.html`)),
-    saveWord: async (title, bytes) =>
-      saveBlob(new Blob([bytes], { type: wordType }), portableFileName(`${title}.docx`)),
+    saveDocument: async (title, ending, content) =>
+      saveBlob(content, portableFileName(`${title}.${ending}`)),
     savePdf: null,
+    showSaved: null,
     print: null,
     chooseFolder: null,
     pickFiles: null,

@@ -1,5 +1,4 @@
 /** The window's transport on a phone: the frames of a window's socket, exchanged with the engine's worker. */
-import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { after, type Exported, errorMessage, openOutside, type WindowBridge } from './bridge.ts'
 import type { EngineWorker } from './engine-worker.ts'
@@ -50,9 +49,9 @@ export function phoneBridge(nextWorker: () => EngineWorker, shareFile: ShareFile
     filesAt: '/files/',
     saveFile: ({ hash, name }) => saveBytes(readFile(hash), name, shareFile),
     readFile,
-    saveHtml: (title, html) => shareFile(html, portableFileName(`${title}.html`)),
-    saveWord: async () => ({ kind: 'failed', message: notHere }),
+    saveDocument: async () => ({ kind: 'failed', message: notHere }),
     savePdf: null,
+    showSaved: null,
     print: null,
     chooseFolder: null,
     pickFiles: null,

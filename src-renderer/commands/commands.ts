@@ -3,9 +3,9 @@
 import { assert } from '../../src-shared/basics/assert.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import {
-  allCommands,
   type CommandEntry,
   type CommandId,
+  commands as entries,
   labelOf,
   needsOf,
 } from '../../src-shared/ipc/commands.ts'
@@ -13,7 +13,6 @@ import type { Notices } from '../ui/announce.ts'
 import { runWhen } from '../ui/held-keys/held-keys.ts'
 import type { MenuItem } from '../ui/menu-items.ts'
 import { createService } from '../ui/service.ts'
-import { onlyOnPhone } from './phone-commands.ts'
 
 export interface Command {
   run(): void
@@ -57,7 +56,7 @@ interface CommandPorts {
 /** Throws unless the tables implement every command exactly once. */
 export function createCommands(
   tables: readonly CommandTable[],
-  { notices, leftOut = onlyOnPhone, missing, wrongKind, isNoteComing, commitDrafts }: CommandPorts,
+  { notices, leftOut = new Set(), missing, wrongKind, isNoteComing, commitDrafts }: CommandPorts,
 ): Commands {
   const find = (id: CommandId): Command => {
     if (leftOut.has(id)) return { run: () => undefined }
@@ -65,7 +64,7 @@ export function createCommands(
     assert(found !== undefined && others.length === 0, `${id} is implemented exactly once`)
     return typeof found === 'function' ? { run: found } : found
   }
-  const byId = Object.fromEntries(allCommands.map(({ id }) => [id, find(id)])) as Record<
+  const byId = Object.fromEntries(entries.map(({ id }) => [id, find(id)])) as Record<
     CommandId,
     Command
   >

@@ -1,11 +1,9 @@
-import { allCommands, type CommandId, phoneCommands } from '../../src-shared/ipc/commands.ts'
-
-export const onlyOnPhone: ReadonlySet<CommandId> = new Set(phoneCommands.map(({ id }) => id))
+import { type CommandId, commands } from '../../src-shared/ipc/commands.ts'
 
 /** Only the desktop app can start another collection. */
-const onlyOnDesktop = allCommands.map(({ id }) => id).filter((id) => id.startsWith('collections.'))
+const onlyOnDesktop = commands.map(({ id }) => id).filter((id) => id.startsWith('collections.'))
 
-export const notInBrowser: ReadonlySet<CommandId> = new Set([...onlyOnPhone, ...onlyOnDesktop])
+export const notInBrowser: ReadonlySet<CommandId> = new Set(onlyOnDesktop)
 
 /** The commands that the phone app leaves out. No menu, button or palette offers them there. */
 export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
@@ -17,6 +15,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'files.undo-import',
   'note.clip',
   'files.export',
+  'list.share',
   'list.export',
   'note.export',
   'note.pdf',

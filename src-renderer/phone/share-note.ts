@@ -2,7 +2,9 @@ import { isDrawing } from '../../src-shared/drawings/layout.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../src-shared/ipc/contract.ts'
-import { derivedTitle } from '../../src-shared/notes/title.ts'
+import { withoutComments } from '../../src-shared/markdown/comments.ts'
+import { frontMatterOf } from '../../src-shared/markdown/front-matter.ts'
+import { derivedTitle, titleAfter } from '../../src-shared/notes/title.ts'
 import { type Exported, errorMessage } from '../bridge/bridge.ts'
 import type { Services } from '../workspace/services.ts'
 import { share, sharedFileText, shareFile } from './share-sheet.tsx'
@@ -31,15 +33,19 @@ export async function shareCurrentNote({
   }
 }
 
-/** As Markdown text, which every app takes; otherwise as a file. Attachments stay behind. */
+/** As Markdown text, which every app takes; otherwise as a file. Properties, comments and attachments stay behind. */
 export async function shareNote(
   note: Pick<NoteSummary, 'title' | 'dataKind'>,
-  body: string,
+  source: string,
 ): Promise<Exported> {
-  const title = note.title || t('Untitled')
-  if (note.dataKind === undefined && !isDrawing(body) && body.length <= sharedTextLengthMax) {
+  const isText = note.dataKind === undefined && !isDrawing(source)
+  const whole = isText ? withoutComments(source).text : source
+  const body = isText ? whole.slice(frontMatterOf(whole)?.end ?? 0) : source
+  const name = titleAfter(note.title, source, whole)
+  const title = name || t('Untitled')
+  if (isText && body.length <= sharedTextLengthMax) {
     // Many apps ignore `title`.
-    const text = derivedTitle(body) === note.title ? body : `${title}\n\n${body}`
+    const text = derivedTitle(body) === name ? body : `${title}\n\n${body}`
     const sharing = await share({ title, text }, title)
     if (sharing.kind !== 'refused') return sharing
   }

@@ -1,4 +1,5 @@
 /** A camera stores a photo as its sensor saw it, and notes in the Exif data how to turn it. */
+import { viewOf } from '../basics/bytes.ts'
 
 export const uprightOrientation = 1
 const orientationTag = 0x0112
@@ -17,10 +18,6 @@ export function orientationOf(file: Uint8Array): number {
 /** Whether the bytes from `at` on are these Latin-1 characters. */
 export function hasBytes(file: Uint8Array, at: number, text: string): boolean {
   return String.fromCharCode(...file.subarray(at, at + text.length)) === text
-}
-
-function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
 }
 
 /** Of a JPEG or a PNG, which are the formats that the window turns. */

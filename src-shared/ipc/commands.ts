@@ -83,6 +83,8 @@ export const commands = [
   entry('file', 'files.import-folder', msg('Import a folder…')),
   entry('file', 'files.undo-import', msg('Undo last import…')),
   entry('file', 'note.clip', msg('Clip a web page…')),
+  ofNote('file', 'note.share', msg('Share…')),
+  entry('file', 'list.share', msg('Share notes in this list…')),
   entry('file', 'files.export', msg('Export all notes…')),
   entry('file', 'list.export', msg('Export notes in this list…')),
   ofNote('file', 'note.export', msg('Export as Markdown…')),
@@ -238,14 +240,9 @@ export const commands = [
   entry('devices', 'status.details', msg('Sync details…')),
 ] as const satisfies readonly CommandEntry[]
 
-/** Only the phone app has these, so they have no shortcut and no place in the native menus. */
-export const phoneCommands = [ofNote('note', 'note.share', msg('Share…'))] as const
+export type CommandId = (typeof commands)[number]['id']
 
-export const allCommands = [...commands, ...phoneCommands] as const
-
-export type CommandId = (typeof allCommands)[number]['id']
-
-const byId: ReadonlyMap<string, CommandEntry> = new Map(allCommands.map((each) => [each.id, each]))
+const byId: ReadonlyMap<string, CommandEntry> = new Map(commands.map((each) => [each.id, each]))
 
 export function isCommandId(text: string): text is CommandId {
   return byId.has(text)

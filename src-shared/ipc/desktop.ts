@@ -1,5 +1,6 @@
 import type { NoteId } from '../basics/ids.ts'
 import type { Outcome } from '../basics/outcome.ts'
+import type { PaperSize } from '../files/paper-size.ts'
 import type { CallError } from '../i18n/fields.ts'
 import type { LanguageSetting } from '../i18n/languages.ts'
 import type { ManualSection } from '../i18n/manual-sections.ts'
@@ -7,6 +8,12 @@ import type { Bridge } from './calls.ts'
 import type { DesktopCollections } from './collections.ts'
 import type { CommandId } from './commands.ts'
 import type { ConversionProgress } from './encryption.ts'
+
+export const documentEndings = ['html', 'docx', 'md', 'zip'] as const
+
+export type DocumentEnding = (typeof documentEndings)[number]
+
+export type SavedPlace = 'program' | 'folder'
 
 /** An attached file to be saved or opened outside the app. */
 export interface OutsideFile {
@@ -184,14 +191,18 @@ export interface DesktopBridge extends Bridge {
   saveFile(file: OutsideFile): Promise<Outcome<string | null, CallError>>
   /** The bytes of an attached file; null if this device does not have them. */
   readFile(hash: string): Promise<Uint8Array<ArrayBuffer> | null>
-  /** Shows a save dialog and writes a note's page. Returns the file name, or null if canceled. */
-  saveHtml(title: string, html: string): Promise<Outcome<string | null, CallError>>
-  /** The same for the bytes of a Word document. */
-  saveWord(title: string, bytes: Uint8Array): Promise<Outcome<string | null, CallError>>
+  /** Shows a save dialog and writes a file that the window has made. Returns the file name, or null if canceled. */
+  saveDocument(
+    title: string,
+    ending: DocumentEnding,
+    bytes: Uint8Array,
+  ): Promise<Outcome<string | null, CallError>>
   /** The same with a PDF of what the window would print. */
-  savePdf(title: string): Promise<Outcome<string | null, CallError>>
-  /** Prints the window. `title` names the PDF that is opened if no dialog can be. */
-  print(title: string): Promise<Printed>
+  savePdf(title: string, paper: PaperSize): Promise<Outcome<string | null, CallError>>
+  /** Opens the file that this window saved last by one of these two, or shows it in its folder. */
+  showSaved(where: SavedPlace): Promise<Outcome<null, CallError>>
+  /** Prints the window, by default on the region's paper. `title` names the PDF that is opened if no dialog can be. */
+  print(title: string, paper?: PaperSize): Promise<Printed>
   /** Shows a folder dialog. Returns the path, or null if canceled. */
   chooseFolder(): Promise<string | null>
   /** Shows the system's dialog, which needs no click or key in the page. Null if canceled. */

@@ -63,6 +63,11 @@ export function derivedTitle(source: string, path: string | null = null): string
   return titleWith(frontMatterOf(text), text, path)
 }
 
+/** The title of a copy whose text is changed. One that came from the text may hold words that the copy has lost, such as a comment's. */
+export function titleAfter(title: string, before: string, after: string): string {
+  return after !== before && title === derivedTitle(before) ? derivedTitle(after) : title
+}
+
 /** `derivedTitle` with this reading of the text's front matter. */
 export function titleWith(
   matter: FrontMatter | null,

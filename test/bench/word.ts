@@ -1,11 +1,12 @@
-/** Save as Word in a browser, from the click on Save to the download: a thesis of 80,000 words, and a tenth of it. */
-import { statSync } from 'node:fs'
+/** Save as Word in a browser, from the command to the download: a thesis of 80,000 words, and a tenth of it. */
 import { chromium, type Page } from '@playwright/test'
 import { noteHash } from '../../src-shared/ipc/note-address.ts'
 import { buildWindow } from '../e2e/support/build.ts'
 import { findChromium } from '../e2e/support/chromium.ts'
+import { runCommand } from '../e2e/support/open-note.ts'
+import { shareDialog } from '../e2e/support/share-dialog.ts'
 import { TestDevice } from '../e2e/support/test-device.ts'
-import { startSaving, wordDialog } from '../e2e/support/word-files.ts'
+import { saveAsWord } from '../e2e/support/word-files.ts'
 
 const footnotesPerChapter = 40
 const picturesPerChapter = 6
@@ -35,22 +36,18 @@ function drawPhoto(seed: number): string {
 }
 
 async function measure(page: Page, hasContents: boolean): Promise<object> {
-  const downloading = page.waitForEvent('download')
-  await startSaving(page, { hasContents })
   const start = performance.now()
-  const download = await downloading
+  const file = await saveAsWord(page, { hasContents })
   const seconds = Math.round((performance.now() - start) / 100) / 10
-  await page.locator('.notice').or(wordDialog(page).getByRole('listitem')).first().waitFor()
-  if (await wordDialog(page).isVisible()) throw new Error(await wordDialog(page).innerText())
-  return { hasContents, seconds, megabytes: Math.round(statSync(await download.path()).size / 1e6) }
+  return { hasContents, seconds, megabytes: Math.round(file.length / 1e6) }
 }
 
 async function cancelMs(page: Page): Promise<number> {
-  await startSaving(page)
-  await page.waitForFunction(() => document.querySelector('progress').value >= 0.5)
+  await runCommand(page, 'Save as Word')
+  await page.waitForFunction(() => document.querySelector('progress')?.value >= 0.35)
   const start = performance.now()
   await page.keyboard.press('Escape')
-  await wordDialog(page).waitFor({ state: 'detached' })
+  await shareDialog(page).waitFor({ state: 'detached' })
   return Math.round(performance.now() - start)
 }
 

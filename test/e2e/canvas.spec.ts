@@ -1,6 +1,5 @@
 /** Canvases: shown, printed, and edited by mouse and keyboard. */
 
-import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { readText, replaceText } from '../../src-main/core/attachments/text-files.ts'
 import { readCanvas, writeCanvas } from '../../src-shared/canvas/canvas.ts'
@@ -10,6 +9,7 @@ import { noteAt } from '../support/data-notes.ts'
 import { dragQuickly } from './support/dragging.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { expectAccessible, runCommand } from './support/open-note.ts'
+import { saveAsHtml } from './support/share-dialog.ts'
 import type { TestDevice } from './support/test-device.ts'
 
 const cardWith = (page: Page, text: string) => page.locator('.react-flow__node', { hasText: text })
@@ -65,9 +65,7 @@ test('a canvas shows in a note, in HTML and in a tab, and is found, without a ch
   await expect(sheet.locator('img')).toHaveJSProperty('naturalWidth', 60)
   await expect(editor.content).toContainText('isn’t valid JSON Canvas')
 
-  const downloading = page.waitForEvent('download')
-  await runCommand(page, 'Save as HTML')
-  const html = readFileSync(await (await downloading).path(), 'utf8')
+  const html = await saveAsHtml(page)
   expect(html.match(/class="canvas-(?:sheet|line)|Vatican|src="data:image/g)).toHaveLength(4)
 
   await page.getByRole('searchbox').fill('plums')
@@ -322,9 +320,7 @@ test('a canvas has a note’s title, backlinks, print, copy, Trash and history',
   await runCommand(page, 'Show or hide backlinks')
   await expect(page.locator('.backlinks')).toContainText('Sample')
 
-  const downloading = page.waitForEvent('download')
-  await runCommand(page, 'Save as HTML')
-  const html = readFileSync(await (await downloading).path(), 'utf8')
+  const html = await saveAsHtml(page)
   expect(html).toMatch(/<h1>Camp<.*class="canvas-sheet.*Tent pegs/s)
 
   await device.changeElsewhere(id, 0, 1, '')

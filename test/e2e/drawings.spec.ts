@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { readDrawing } from '../../src-shared/drawings/read.ts'
 import { writeDrawing } from '../../src-shared/drawings/write.ts'
@@ -7,6 +6,7 @@ import { drawingText, shape, words } from '../support/drawing-samples.ts'
 import { test } from './support/device-fixture.ts'
 import { altKey } from './support/keys.ts'
 import { press, runCommand } from './support/open-note.ts'
+import { saveAsHtml } from './support/share-dialog.ts'
 
 const dot =
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=='
@@ -75,9 +75,7 @@ test('a drawing is a picture in a note, in HTML and in its history, and opening 
   const formula = /href="(data:image\/svg[^"]+)"/
   expect(decoded(formula.exec(decoded(formula.exec(await svg())![1]))![1])).toContain('<mfrac>')
 
-  const downloading = page.waitForEvent('download')
-  await runCommand(page, 'Save as HTML')
-  const html = readFileSync(await (await downloading).path(), 'utf8')
+  const html = await saveAsHtml(page)
   expect(html.match(/<img [^>]*alt="Drawing: /g)).toHaveLength(2)
   expect(html).not.toContain('Excalidraw Data')
 

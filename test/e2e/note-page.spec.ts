@@ -7,6 +7,7 @@ import { ownWindow, shareWindow } from './support/device-fixture.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { altKey, shownKeys } from './support/keys.ts'
 import { runCommand } from './support/open-note.ts'
+import { whenPrepared } from './support/share-dialog.ts'
 
 shareWindow()
 
@@ -195,6 +196,7 @@ test('a note has four icons, and one Export… that offers each format', async (
   await noteAction(page, 'Export…')
   const downloading = page.waitForEvent('download')
   await menuItem(page, 'Save as HTML…').click()
+  await (await whenPrepared(page)).click()
   expect((await downloading).suggestedFilename()).toMatch(/\.html$/)
 })
 

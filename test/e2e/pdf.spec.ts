@@ -7,6 +7,7 @@ import { texPdf } from '../support/tex-pdf.ts'
 import { command } from './state-actions.ts'
 import { type EditorPage, test } from './support/editor-page.ts'
 import { manualPdf, scansPdf, scriptedPdf } from './support/handmade-pdfs.ts'
+import { saveAsHtml } from './support/share-dialog.ts'
 import type { TestDevice } from './support/test-device.ts'
 
 test.use({ actionTimeout: 60_000, permissions: ['clipboard-read', 'clipboard-write'] })
@@ -350,9 +351,7 @@ test('an embed keeps its place while the note is edited, leaves the wheel to the
   await editor.press('ControlOrMeta+Home')
   await expect(pageField(embed)).toHaveValue('1')
 
-  const saving = page.waitForEvent('download')
-  await command(page, 'Save as HTML')
-  const html = readFileSync(await (await saving).path(), 'utf8')
+  const html = await saveAsHtml(page)
   expect(
     html
       .match(/<img alt="" src="data:image\/jpeg[^>]+><small>[^<]+/g)

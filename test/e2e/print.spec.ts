@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { startGroup } from '../support/headless-device.ts'
-import { press, runCommand } from './support/open-note.ts'
+import { press } from './support/open-note.ts'
 import { test } from './support/page-errors.ts'
+import { saveAsHtml, whenPrepared } from './support/share-dialog.ts'
 
 const dot =
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=='
@@ -70,6 +70,8 @@ test('a note with pasted pictures is printed and saved as HTML, and a property i
       window.print = () => document.body.setAttribute('data-printed', '')
     })
     await press(page, 'ControlOrMeta+Alt+p')
+    await page.getByLabel('Include properties').check()
+    await (await whenPrepared(page)).click()
     await expect(page.locator('body')).toHaveAttribute('data-printed')
     await page.emulateMedia({ media: 'print' })
     await expect(page.locator('.window')).toBeHidden()
@@ -79,9 +81,7 @@ test('a note with pasted pictures is printed and saved as HTML, and a property i
     await expect(page.locator('.paper img')).toHaveCount(2)
     await page.emulateMedia({ media: 'screen' })
 
-    const downloading = page.waitForEvent('download')
-    await runCommand(page, 'Save as HTML')
-    const html = readFileSync(await (await downloading).path(), 'utf8')
+    const html = await saveAsHtml(page)
     expect(html).not.toMatch(/secret|<script|onclick|href="javascript|Nuts/)
     const saved = await context.newPage()
     const requests: string[] = []

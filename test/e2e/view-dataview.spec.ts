@@ -1,9 +1,8 @@
 /** Dataview queries in a note: they follow the notes, tick tasks, name their faults, and go on paper. */
-import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { test } from './support/editor-page.ts'
-import { runCommand } from './support/open-note.ts'
 import { books } from './support/sample-books.ts'
+import { saveAsHtml } from './support/share-dialog.ts'
 
 const fenced = (query: string, language = 'dataview') => `\`\`\`${language}\n${query}\n\`\`\``
 
@@ -63,10 +62,9 @@ test('queries show live, are read-only but for their tasks, and are saved as HTM
   await page.keyboard.type('x')
   await expect(bad.locator('.base-count')).toHaveText('0 results')
 
-  const downloading = page.waitForEvent('download')
-  await runCommand(page, 'Save as HTML')
+  const html = await saveAsHtml(page)
   const saved = await context.newPage()
-  await saved.setContent(readFileSync(await (await downloading).path(), 'utf8'))
+  await saved.setContent(html)
   const printed = saved.locator('.page-view')
   await expect(printed.nth(0).getByRole('row').nth(1).getByRole('cell')).toHaveText([
     'Emma',
@@ -110,10 +108,9 @@ test('inline queries and tasks fences show live, in embeds and in HTML, and code
   await page.keyboard.press('Home')
   await expect(values.first()).toHaveText('420')
 
-  const downloading = page.waitForEvent('download')
-  await runCommand(page, 'Save as HTML')
+  const html = await saveAsHtml(page)
   const saved = await context.newPage()
-  await saved.setContent(readFileSync(await (await downloading).path(), 'utf8'))
+  await saved.setContent(html)
   await expect(saved.locator('p', { hasText: 'Twice' })).toHaveText('Twice is 420, see the shop.')
   await expect(saved.locator('.page-embed')).toContainText('In the hall.')
   await expect(saved.locator('code')).toHaveText(code)

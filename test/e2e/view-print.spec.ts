@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { test } from './support/editor-page.ts'
 import { runCommand } from './support/open-note.ts'
 import { fenced } from './support/sample-books.ts'
 import { library } from './support/sample-views.ts'
+import { saveAsHtml, whenPrepared } from './support/share-dialog.ts'
 
 const dot =
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=='
@@ -40,9 +40,7 @@ test('views are printed and saved as HTML in every layout, and a bad one spoils 
     ),
   )
 
-  const downloading = page.waitForEvent('download')
-  await runCommand(page, 'Save as HTML')
-  const html = readFileSync(await (await downloading).path(), 'utf8')
+  const html = await saveAsHtml(page)
   expect(html).not.toMatch(/<script|example\.org|views:/)
   const saved = await context.newPage()
   await saved.setContent(html)
@@ -74,6 +72,7 @@ test('views are printed and saved as HTML in every layout, and a bad one spoils 
     window.print = () => document.body.setAttribute('data-printed', '')
   })
   await runCommand(page, 'Print')
+  await (await whenPrepared(page)).click()
   await expect(page.locator('body')).toHaveAttribute('data-printed')
   await page.emulateMedia({ media: 'print' })
   await expect(page.locator('.paper').getByRole('cell', { name: '三体' })).toBeVisible()

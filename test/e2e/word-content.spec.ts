@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
-import { tableColumnsMax } from '../../src-renderer/features/export/word/tables.ts'
+import { tableColumnsMax } from '../../src-renderer/features/share/word/tables.ts'
 import { embedDepthMax, embeddedNotesMax } from '../../src-renderer/notes/embedded-notes.ts'
 import { canvasText, card } from '../support/canvases.ts'
 import { isInstalled } from '../support/skipping.ts'
@@ -10,20 +10,17 @@ import { expectAccessibleInBothThemes } from './support/axe.ts'
 import { windowUnderTest } from './support/build.ts'
 import { svgPicture, test } from './support/editor-page.ts'
 import { runCommand } from './support/open-note.ts'
+import { shareButton, shareDialog, whenPrepared } from './support/share-dialog.ts'
 import {
   mediaOf,
   partOf,
   pictureSizes,
   readWithPandoc,
+  remarks,
   saveAsWord,
-  startSaving,
-  wordDialog,
 } from './support/word-files.ts'
 
 test.beforeEach(() => test.info().skip(!isInstalled('pandoc'), 'pandoc is not installed'))
-
-const remarks = (page: Page, title: string) =>
-  wordDialog(page).locator('section', { hasText: title }).getByRole('listitem')
 
 async function photo(page: Page, type: string, width: number, height: number): Promise<Buffer> {
   const draw = ([type, width, height]: readonly [string, number, number]): string => {
@@ -74,7 +71,7 @@ test('text that looks like markup, a field or a placeholder stays text', async (
   const xml = partOf(file, 'word/document.xml')
   expect(xml).toContain('descr="al␂t &quot;&lt;&amp;&gt;&quot;"')
   expect(xml + partOf(file, 'word/footnotes.xml')).not.toMatch(/<w:(fld|instrText)/)
-  await expect(remarks(page, 'Characters').first()).toContainText('bell␇ring')
+  expect(remarks(page, 'Characters')[0]).toContain('bell␇ring')
 })
 
 test('pictures keep their size and direction, and become a format that Word shows', async ({
@@ -106,8 +103,10 @@ test('pictures keep their size and direction, and become a format that Word show
     expect(bytes.toString('latin1', 0, 4)).toMatch(/^(\x89PNG|\xff\xd8)/)
     expect(bytes.includes('Exif')).toBe(false)
   }
-  await expect(remarks(page, 'Kept as images')).toHaveText(['Canvas: Idea'])
-  await expect(remarks(page, 'On the web')).toHaveText(['https://example.org/far.png'])
+  expect(remarks(page, 'Kept as images')).toEqual(['Canvas: Idea'])
+  expect(remarks(page, 'On the web')).toEqual(['https://example.org/far.png'])
+  await runCommand(page, 'Save as Word')
+  await whenPrepared(page)
   await expectAccessibleInBothThemes(page, 'dialog')
 })
 
@@ -154,7 +153,7 @@ test('every footnote is kept: repeated, nested, in a heading or a cell, and unci
     '^•^ Uncited',
   ])
     expect(read).toContain(part)
-  await expect(remarks(page, 'Tables')).toHaveText(['x | y'])
+  expect(remarks(page, 'Tables')).toEqual(['x | y'])
 })
 
 test('lists start anew, columns have widths, and parts have Word’s own styles', async ({
@@ -199,8 +198,8 @@ test('lists start anew, columns have widths, and parts have Word’s own styles'
   expect(partOf(file, 'word/settings.xml')).toMatch(
     /"compatibilityMode"[^>]*w:val="15"|"15"[^>]*"compatibilityMode"/,
   )
-  await expect(remarks(page, 'Kept as source')).toHaveText(['$\\ce{H2O}$', 'nonsense'])
-  await expect(remarks(page, 'Tables')).toHaveCount(1)
+  expect(remarks(page, 'Kept as source')).toEqual(['$\\ce{H2O}$', 'nonsense'])
+  expect(remarks(page, 'Tables')).toHaveLength(1)
 })
 
 test('a table of contents lists the chapters with their pages, and links lead into them', async ({
@@ -223,7 +222,7 @@ test('a table of contents lists the chapters with their pages, and links lead in
   expect(xml.match(/<w:pageBreakBefore\/>/g)).toHaveLength(2)
   expect(readWithPandoc(file)).toContain('[here](#method-1) [there](#method) [One](#one)')
   await expect(page.locator('.notice')).toContainText('Saved as Sample.docx.')
-  await expect(wordDialog(page)).toHaveCount(0)
+  await expect(shareDialog(page)).toHaveCount(0)
 })
 
 test('a thesis has its plain chapter titles as headings, citations, and a page for each chapter, in Word and as PDF', async ({
@@ -245,6 +244,7 @@ test('a thesis has its plain chapter titles as headings, citations, and a page f
     window.print = () => document.body.setAttribute('data-printed', document.title)
   })
   await runCommand(page, 'Save as PDF')
+  await (await whenPrepared(page)).click()
   await expect(page.locator('body')).toHaveAttribute('data-printed', 'Sample')
   await expect(page).toHaveTitle(/^Sample · /)
   await expect(page.locator('.paper .page-embed').first()).toHaveCSS('border-left-style', 'none')
@@ -266,7 +266,7 @@ test('an exponent’s base is the whole bracket, and equations that lose a part 
   const xml = partOf(await saveAsWord(page), 'word/document.xml')
   expect(xml).toMatch(/<m:sSup>(<m:sSupPr\/>)?<m:e><m:d>/)
   expect(xml.match(/<m:borderBox>/g)).toHaveLength(2)
-  await expect(remarks(page, 'Equations')).toHaveText(lost)
+  expect(remarks(page, 'Equations')).toEqual(lost)
 })
 
 test('an absent picture shows its name and not its size, in the editor and in Word', async ({
@@ -287,13 +287,11 @@ test('embeds beyond the depth and the count are listed', async ({ editor, page, 
   await device.addAll([...levels, { title: 'Part', body: 'Again' }, { title: 'Last', body: 'No' }])
   await editor.open('![[Level 1]]')
   expect(readWithPandoc(await saveAsWord(page))).toContain(`Text ${embedDepthMax}`)
-  await expect(remarks(page, 'Too many')).toHaveText([`Level ${embedDepthMax + 1}`])
-  await page.keyboard.press('Enter')
-  await expect(wordDialog(page)).toHaveCount(0)
+  expect(remarks(page, 'Too many')).toEqual([`Level ${embedDepthMax + 1}`])
 
   await editor.open(`${'![[Part]]\n'.repeat(embeddedNotesMax)}![[Last]]`)
   expect(readWithPandoc(await saveAsWord(page)).match(/Again/g)).toHaveLength(embeddedNotesMax)
-  await expect(remarks(page, 'Too many')).toHaveText(['Last'])
+  expect(remarks(page, 'Too many')).toEqual(['Last'])
 })
 
 test('Cancel stops the work and saves nothing, and a failure can be tried again', async ({
@@ -309,20 +307,21 @@ test('Cancel stops the work and saves nothing, and a failure can be tried again'
     )
   await answerWith('onmessage = () => postMessage({ kind: "converted" })')
   const starting = page.waitForEvent('worker')
-  await startSaving(page)
+  await runCommand(page, 'Save as Word')
   const closing = (await starting).waitForEvent('close')
-  await expect(wordDialog(page).getByRole('progressbar')).toHaveAttribute('value', '0.7')
-  await expect(wordDialog(page).getByRole('button', { name: 'Cancel' })).toBeFocused()
-  await page.keyboard.press('Enter')
+  await expect(shareDialog(page).getByRole('progressbar')).toHaveAttribute('value', '0.6')
+  await expect(shareButton(page, 'Save')).toBeDisabled()
+  await shareButton(page, 'Cancel').click()
   await closing
-  await expect(wordDialog(page)).toHaveCount(0)
+  await expect(shareDialog(page)).toHaveCount(0)
 
   await answerWith('onmessage = () => postMessage({ kind: "failed", message: "No memory" })')
-  await startSaving(page)
-  await expect(wordDialog(page).getByRole('alert')).toContainText('Word file: No memory')
+  await runCommand(page, 'Save as Word')
+  await expect(shareDialog(page).getByRole('alert')).toContainText('the file: No memory')
   expect(downloads).toEqual([])
   await page.unrouteAll()
-  await wordDialog(page).getByRole('button', { name: 'Save', exact: true }).dblclick()
+  await shareButton(page, 'Try again').click()
+  await shareButton(page, 'Save').dblclick()
   await expect(page.locator('.notice')).toContainText('Saved as Sample.docx.')
 })
 

@@ -1,13 +1,7 @@
 import { expect } from '@playwright/test'
 import { isInstalled } from '../support/skipping.ts'
 import { svgPicture, test } from './support/editor-page.ts'
-import {
-  partOf,
-  pictureSizes,
-  readWithPandoc,
-  saveAsWord,
-  wordDialog,
-} from './support/word-files.ts'
+import { partOf, pictureSizes, readWithPandoc, remarks, saveAsWord } from './support/word-files.ts'
 
 const thesis = `---
 supervisor: Hidden Property
@@ -67,5 +61,6 @@ test('Pandoc reads a thesis with an embedded chapter back from its Word file', a
   expect(read).not.toMatch(/secret|Hidden Property|Not embedded/)
   expect(pictureSizes(partOf(file, 'word/document.xml'))).toEqual(['200x50'])
   expect(partOf(file, 'word/footer1.xml')).toContain('>PAGE<')
-  await expect(wordDialog(page).getByRole('listitem')).toHaveText(['Lost chapter'])
+  expect(remarks(page, 'Not found')).toEqual(['Lost chapter'])
+  expect(remarks(page, 'Embedded notes')).toEqual(['Rye'])
 })

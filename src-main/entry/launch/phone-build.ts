@@ -3,9 +3,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 
 const serviceWorker = 'service-worker.js'
-/** The pages, which differ with each request, what no browser asks for, and what a phone does not offer: the lock window, the manual and Save as Word. */
+/** The pages, which differ with each request, what no browser asks for, and what a phone does not offer: the lock window, the manual and the Share dialog. */
 const unlisted =
-  /^\/((index|phone|lock)\.html|service-worker\.js|modules\.json|(lock|manual)\/.*|assets\/word-(worker|dialog)-.*)$/
+  /^\/((index|phone|lock)\.html|service-worker\.js|modules\.json|(lock|manual)\/.*|assets\/(word-worker|share-dialog)-.*)$/
 const listing = /^const quireBuild = .*\n/
 
 /** Writes the list of the built window's files into its service worker, as the `Build` of src-renderer/phone/service-worker/app-cache.ts. */

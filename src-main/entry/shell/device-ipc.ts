@@ -14,7 +14,7 @@ import { pickFiles, readPicked } from './files-in.ts'
 import { openFile, type Saved, saveAs, saveFile } from './files-out.ts'
 import { type DeviceHandlers, windowName } from './ipc.ts'
 import type { KeptStorage } from './kept-storage.ts'
-import { print, readFile, saveHtml, savePdf, saveWord } from './note-out.ts'
+import { print, readFile, saveDocument, savePdf, showSaved } from './note-out.ts'
 import { forgetPages } from './pages.ts'
 
 /** The handlers validate their arguments. `kept`: null if Chromium keeps the pages' local storage. */
@@ -37,10 +37,11 @@ export function deviceHandlers(
     [channels.export]: (event, ids, title) => exportTo(ownerOf(event), device, ids, title),
     [channels.saveFile]: (event, file) => saveFile(ownerOf(event), device.files, file),
     [channels.readFile]: (_event, hash) => readFile(device.files, hash),
-    [channels.saveHtml]: (event, title, html) => saveHtml(ownerOf(event), title, html),
-    [channels.saveWord]: (event, title, bytes) => saveWord(ownerOf(event), title, bytes),
-    [channels.savePdf]: (event, title) => savePdf(ownerOf(event), title),
-    [channels.print]: (event, title) => print(event.sender, title),
+    [channels.saveDocument]: (event, title, ending, bytes) =>
+      saveDocument(ownerOf(event), title, ending, bytes),
+    [channels.savePdf]: (event, title, paper) => savePdf(ownerOf(event), title, paper),
+    [channels.showSaved]: (event, where) => showSaved(event.sender, where),
+    [channels.print]: (event, title, paper) => print(event.sender, title, paper),
     [channels.chooseFolder]: (event) => askForFolder(ownerOf(event)),
     [channels.pickFiles]: (event, request) => pickFiles(ownerOf(event), request),
     [channels.readPicked]: (event, request) => readPicked(event.sender, request),

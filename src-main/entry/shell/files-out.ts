@@ -77,6 +77,10 @@ export async function openCopy(
   const written = await writeWhole(path, bytes)
   if (!written.ok) return written
   await chmod(path, 0o400)
+  return openInProgram(path)
+}
+
+export async function openInProgram(path: string): Promise<Outcome<null, CallError>> {
   const opening = shell.openPath(path)
   // On Linux, Electron may never report the result, and the page's call would fail when it is collected.
   const problem = process.platform === 'linux' ? '' : await opening
@@ -84,7 +88,7 @@ export async function openCopy(
 }
 
 /** Writes through a temporary file, so `path` is never partly written. Returns the file name. */
-async function writeWhole(path: string, bytes: AsyncIterable<Uint8Array>): Promise<Saved> {
+export async function writeWhole(path: string, bytes: AsyncIterable<Uint8Array>): Promise<Saved> {
   // Not `NAME.part`: that may be a file of the user's, or a browser's download.
   const part = join(dirname(path), `quire-${randomUUID()}.part`)
   try {

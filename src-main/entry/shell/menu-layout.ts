@@ -92,6 +92,8 @@ function fileMenu(isMac: boolean): Submenu {
         ['note.clip'],
         ['files.undo-import'],
       ),
+      'note.share',
+      'list.share',
       menu(
         'export',
         tIn('menu', 'Export'),

@@ -79,10 +79,11 @@ const desktop: DesktopBridge = {
     : null,
   saveFile: (file) => ipcRenderer.invoke(channels.saveFile, file),
   readFile: (hash) => ipcRenderer.invoke(channels.readFile, hash),
-  saveHtml: (title, html) => ipcRenderer.invoke(channels.saveHtml, title, html),
-  saveWord: (title, bytes) => ipcRenderer.invoke(channels.saveWord, title, bytes),
-  savePdf: (title) => ipcRenderer.invoke(channels.savePdf, title),
-  print: (title) => ipcRenderer.invoke(channels.print, title),
+  saveDocument: (title, ending, bytes) =>
+    ipcRenderer.invoke(channels.saveDocument, title, ending, bytes),
+  savePdf: (title, paper) => ipcRenderer.invoke(channels.savePdf, title, paper),
+  showSaved: (where) => ipcRenderer.invoke(channels.showSaved, where),
+  print: (title, paper) => ipcRenderer.invoke(channels.print, title, paper),
   chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),
   pickFiles: (request) => ipcRenderer.invoke(channels.pickFiles, request),
   locateDropped: (file) =>

@@ -45,14 +45,27 @@ export const lists: Construct = {
 function listHtml(rendering: Rendering, node: SyntaxNode): Node | string | null {
   const items = node.getChildren('ListItem')
   const made = element(node.name === 'OrderedList' ? 'ol' : 'ul')
-  const start = Number.parseInt(sourceOf(rendering, items[0]?.getChild('ListMark') ?? null), 10)
-  if (made instanceof HTMLOListElement && start !== 1) made.start = start
+  let counted = 1
+  let digits = 1
   for (const item of items) {
     const [first, ...rest] = renderBlocks(rendering, item)
     // Word processors put a gap around a paragraph in an item.
     const lead = first instanceof HTMLParagraphElement ? [...first.childNodes] : [first ?? '']
     const className = first instanceof HTMLParagraphElement ? first.className : ''
-    made.appendChild(element('li', className, [...lead, ...rest])).dir = 'auto'
+    const line = made.appendChild(element('li', className, [...lead, ...rest]))
+    line.dir = 'auto'
+    if (node.name !== 'OrderedList') continue
+    // As in the editor, an item shows the number that is written: `12. Mai` may follow `5. April`.
+    const number = Number.parseInt(sourceOf(rendering, item.getChild('ListMark')), 10)
+    if (number !== counted) {
+      if (item === items[0]) made.setAttribute('start', String(number))
+      else line.setAttribute('value', String(number))
+    }
+    counted = number + 1
+    digits = Math.max(digits, String(number).length)
   }
+  // Paper would cut off a number that juts out into its margin.
+  if (digits > 1 && rendering.ports.isImmediate !== true)
+    made.style.paddingInlineStart = `${bulletWidth + digits * digitWidth}em`
   return made
 }

@@ -44,7 +44,8 @@ export const tasks: Construct = {
     draw.replace(from, box.to, new Checkbox({ state, label, isMarker: from < box.from }))
   },
   html: (rendering, node) => {
-    const status = statusOf(sourceOf(rendering, node.getChild('TaskMarker')).slice(1, -1))
+    const marker = sourceOf(rendering, node.getChild('TaskMarker'))
+    const status = statusOf(marker.slice(1, -1))
     const isDone = !isOpen(status)
     const content = element('span', '', renderInlines(rendering, node))
     const { isImmediate, isDocument } = rendering.ports
@@ -55,7 +56,10 @@ export const tasks: Construct = {
     box.disabled = true
     box.defaultChecked = isDone
     box.setAttribute('aria-label', statusLabels[status])
-    const task = element('p', isDone ? 'rendered-task is-done' : 'rendered-task', box, content)
+    // A box is only checked or not, so a canceled task would look done.
+    const isWritten = isDocument === true && !/^\[[ x]\]$/i.test(marker)
+    const sign = isWritten ? element('span', 'rendered-task-state', `${marker} `) : box
+    const task = element('p', isDone ? 'rendered-task is-done' : 'rendered-task', sign, content)
     rendering.ports.task?.(box, node.from)
     return task
   },

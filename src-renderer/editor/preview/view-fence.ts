@@ -13,17 +13,13 @@ type DrawView = (source: string, note: NoteId, language: ViewLanguage) => Node
 /** Draws the views of a fence inside other content, such as an embedded note. `note`: whose fence it is. */
 export const viewDrawer = Facet.define<DrawView, DrawView | undefined>({ combine: ([one]) => one })
 
+/** The same for what is shared. */
 export type PrintView = (
   source: string,
   note: NoteId,
   picture: PrintPicture,
   language: ViewLanguage,
 ) => Promise<Node>
-
-/** The same for paper and HTML files. */
-export const viewPrinter = Facet.define<PrintView, PrintView | undefined>({
-  combine: ([one]) => one,
-})
 
 /** In lower case. Null for an unclosed fence, which holds the rest of the note. */
 export function fenceLanguage(node: SyntaxNode, read: Read): string | null {

@@ -58,10 +58,13 @@ export function sceneFileViewer({ bridge, router }: Services): FileViewer {
   }
 }
 
+export function drawingPainterOf({ bridge }: Services): PaintDrawing {
+  return (text, note, isDocument) => picture(bridge, { text, note, isDocument })
+}
+
 export function drawingsFeature(services: Services): Feature {
   const ports = drawingPorts(services)
-  const paint: PaintDrawing = (text, note, isDocument) =>
-    picture(services.bridge, { text, note, isDocument })
+  const paint = drawingPainterOf(services)
   return {
     providers: [providePaintDrawing(paint)],
     commands: { 'drawing.new': () => keysWaitFor(newDrawing(services)) },

@@ -2,6 +2,7 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { typedTextOf } from '../../../src-shared/drawings/element.ts'
 import { readDrawing, readSceneFile } from '../../../src-shared/drawings/read.ts'
+import { seenTexts } from '../../../src-shared/drawings/seen-texts.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import { element } from '../../markdown/element.ts'
@@ -51,7 +52,9 @@ async function fill(
   if (!read.ok) return remark(box, t('This drawing’s data is damaged.'))
   if (read.value.elements.length === 0) return remark(box, t('This drawing is empty.'))
   const drawn = await drawnScene(read.value, { bridge, note })
-  const words = read.value.elements.map(typedTextOf).join(' ').replace(/\s+/g, ' ').trim()
+  const { elements } = read.value
+  const texts = isDocument ? seenTexts(elements) : elements.map(typedTextOf)
+  const words = texts.join(' ').replace(/\s+/g, ' ').trim()
   const alt =
     words === '' ? t('Drawing') : t('Drawing: {words}', { words: words.slice(0, altLengthMax) })
   const images =
@@ -63,6 +66,7 @@ async function fill(
         ]
   await Promise.all(images.map((each) => each.decode()))
   box.replaceChildren(...images)
+  box.classList.toggle('is-partial', drawn.isPartial)
   return drawn.isPartial ? 'partial' : 'whole'
 }
 

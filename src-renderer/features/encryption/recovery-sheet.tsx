@@ -19,10 +19,8 @@ export function KeepRecoveryCode({ code }: { readonly code: string }) {
     const file = document.implementation.createHTMLDocument(title)
     file.head.appendChild(file.createElement('meta')).setAttribute('charset', 'utf-8')
     file.body.append(sheetOf(title, code))
-    const saved = await bridge.saveHtml(
-      title,
-      `<!doctype html>\n${file.documentElement.outerHTML}\n`,
-    )
+    const html = `<!doctype html>\n${file.documentElement.outerHTML}\n`
+    const saved = await bridge.saveDocument(title, 'html', new Blob([html], { type: 'text/html' }))
     if (saved.kind === 'failed') setReport(errorText(saved))
     else if (saved.kind !== 'cancelled')
       setReport(t('Saved as {name}. Move it off this computer.', { name: saved.name }))

@@ -32,10 +32,10 @@ const about: Readonly<Record<MenuRequest['about'], readonly (readonly CommandId[
   ],
   notebook: [
     ['note.new', 'notebook.new-inside'],
-    ['notebook.pin', 'notebook.rename', 'list.export'],
+    ['notebook.pin', 'notebook.rename', 'list.share', 'list.export'],
     ['notebook.remove'],
   ],
-  tag: [['tag.pin', 'tag.rename', 'list.export'], ['tag.remove']],
+  tag: [['tag.pin', 'tag.rename', 'list.share', 'list.export'], ['tag.remove']],
   search: [['search.rename', 'search.remove']],
   trash: [['trash.empty']],
   pdfs: [],
@@ -50,7 +50,6 @@ const ofOneNote: ReadonlySet<CommandId> = new Set([
   'note.duplicate',
   'note.merge',
   'note.link',
-  'note.share',
   'note.window',
   'note.history',
 ])

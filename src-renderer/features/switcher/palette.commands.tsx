@@ -1,7 +1,7 @@
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import {
   type CommandId,
-  allCommands as entries,
+  commands as entries,
   isCommandId,
 } from '../../../src-shared/ipc/commands.ts'
 import { type CommandTable, useCommands } from '../../commands/commands.ts'

@@ -3,12 +3,13 @@ import { lazy, Suspense } from 'react'
 import { isViewSpec } from '../../../src-shared/files/media.ts'
 import { msg } from '../../../src-shared/i18n/translate.ts'
 import { slashEntries } from '../../editor/formatting/slash-menu.ts'
-import { viewPrinter } from '../../editor/preview/view-fence.ts'
+import type { PrintView } from '../../editor/preview/view-fence.ts'
 import { Contained } from '../../ui/contained.tsx'
 import { useStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
+import { chosenView, fenceKeys, fileKeys } from './hosts/chosen-views.ts'
 import { fenceBlocks } from './hosts/fence-block.ts'
 import { insertView } from './hosts/insert-view.ts'
 import { mounts } from './hosts/view-element.ts'
@@ -42,13 +43,21 @@ export const viewSpecViewer = ({ bridge }: Services): FileViewer => ({
   print: async ({ file: { path }, fragment, note, content }, picture) => {
     const file = content ?? (await bridge.call('files/text', { path }))
     if (file.kind !== 'text') return null
-    const view = fragment.trim() || undefined
+    const named = fragment.trim()
+    const view = chosenView(fileKeys(note, path, named)) ?? (named || undefined)
     return (await loadPrinting()).printView(bridge, { source: file.text, view, note }, picture)
   },
   Page: ViewSpecPage,
 })
 
-export function viewsFeature({ bridge, workspace }: Services): Feature {
+export function viewPrinter({ bridge }: Services): PrintView {
+  return async (source, note, picture, language) => {
+    const view = language === 'base' ? chosenView(fenceKeys(note, source)) : undefined
+    return (await loadPrinting()).printView(bridge, { source, language, view, note }, picture)
+  }
+}
+
+export function viewsFeature({ workspace }: Services): Feature {
   const inserting = (layout: Parameters<typeof insertView>[0]) => (): void => {
     const view = workspace.editors.editor.get()
     view?.focus()
@@ -66,9 +75,6 @@ export function viewsFeature({ bridge, workspace }: Services): Feature {
       viewFences,
       inlineValues,
       fenceBlocks,
-      viewPrinter.of(async (source, note, picture, language) =>
-        (await loadPrinting()).printView(bridge, { source, language, note }, picture),
-      ),
       slashEntries.of([
         { label: msg('Table view'), icon: Table2, run: insertView('table'), also },
         {

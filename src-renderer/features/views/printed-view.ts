@@ -1,4 +1,4 @@
-/** A view on paper and in an HTML file: all of its rows, as plain elements. `features/export/page-views.css` has their look. */
+/** A view on paper and in an HTML file: all of its rows, as plain elements. `features/share/page-views.css` has their look. */
 
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'

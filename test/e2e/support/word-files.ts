@@ -1,26 +1,24 @@
 /** Saves the open note as Word, and reads the file back with Pandoc. */
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
-import type { Locator, Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import { strFromU8, unzipSync } from 'fflate'
 import sax from 'sax'
 import { runCommand } from './open-note.ts'
+import { listsOf, saveShared, shareButton, shareDialog } from './share-dialog.ts'
 
-export function wordDialog(page: Page): Locator {
-  return page.getByRole('dialog', { name: 'Save as Word' })
-}
+const listed = new WeakMap<Page, Record<string, string[]>>()
 
-export async function startSaving(page: Page, { hasContents = false } = {}): Promise<void> {
+export async function saveAsWord(page: Page, { hasContents = false } = {}): Promise<Buffer> {
   await runCommand(page, 'Save as Word')
-  await wordDialog(page).getByLabel('Add a table of contents').setChecked(hasContents)
-  await wordDialog(page).getByRole('button', { name: 'A4' }).click()
-  await wordDialog(page).getByRole('button', { name: 'Save', exact: true }).click()
+  await shareDialog(page).getByLabel('Add a table of contents').setChecked(hasContents)
+  await shareButton(page, 'A4').click()
+  listed.set(page, await listsOf(page))
+  return saveShared(page)
 }
 
-export async function saveAsWord(page: Page, options = { hasContents: false }): Promise<Buffer> {
-  const downloading = page.waitForEvent('download')
-  await startSaving(page, options)
-  return readFileSync(await (await downloading).path())
+/** What the dialog listed, before the last file was saved, under the heading that begins so. */
+export function remarks(page: Page, title: string): string[] {
+  return Object.entries(listed.get(page)).find(([each]) => each.startsWith(title))?.[1] ?? []
 }
 
 /** Throws unless the part is well-formed XML. */

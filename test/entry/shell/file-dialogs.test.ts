@@ -6,9 +6,9 @@ import { afterAll, expect, test, vi } from 'vitest'
 import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { askForFolder } from '../../../src-main/entry/shell/file-dialogs.ts'
 import { saveFile } from '../../../src-main/entry/shell/files-out.ts'
-import { print, saveHtml, savePdf, saveWord } from '../../../src-main/entry/shell/note-out.ts'
+import { print, saveDocument, savePdf, showSaved } from '../../../src-main/entry/shell/note-out.ts'
 import { mayProposeTitles, refuseWhileLocked } from '../../../src-main/entry/shell/while-locked.ts'
-import { app, BrowserWindow, dialog, system } from './support/mock-electron.ts'
+import { app, BrowserWindow, dialog, shell, system } from './support/mock-electron.ts'
 
 vi.mock('electron', () => import('./support/mock-electron.ts'))
 
@@ -19,6 +19,7 @@ const window = new BrowserWindow({})
 const sender = window.webContents
 const owner = { contents: sender, settings: new SettingsFile(folder) }
 const documents = app.getPath('documents')
+const saveHtml = (by, title, html) => saveDocument(by, title, 'html', Buffer.from(html))
 
 test('every file dialog belongs to the window that asked', async () => {
   new BrowserWindow({})
@@ -37,9 +38,22 @@ test('every file dialog belongs to the window that asked', async () => {
 })
 
 test('a Word file is written from bytes, and from nothing else', async () => {
-  await saveWord(owner, 'Thesis', Buffer.from('PK'))
-  expect((await saveWord(owner, 'Thesis', 'text')).error.kind).toBe('malformed')
+  await saveDocument(owner, 'Thesis', 'docx', Buffer.from('PK'))
+  expect((await saveDocument(owner, 'Thesis', 'docx', 'text')).error.kind).toBe('malformed')
+  expect((await saveDocument(owner, 'Thesis', 'exe', Buffer.from('MZ'))).error.kind).toBe(
+    'malformed',
+  )
   expect(readFileSync(join(documents, 'Thesis.docx'), 'utf8')).toBe('PK')
+})
+
+test('a window can show only the file that it has just saved', async () => {
+  const showItemInFolder = vi.spyOn(shell, 'showItemInFolder')
+  await saveDocument(owner, 'Offer', 'md', Buffer.from('# Offer'))
+  await showSaved(sender, 'folder')
+  expect((await showSaved(new BrowserWindow({}).webContents, 'folder')).ok).toBe(false)
+  rmSync(join(documents, 'Offer.md'))
+  expect((await showSaved(sender, 'folder')).error.message).toBe('The file was moved or deleted.')
+  expect(showItemInFolder.mock.calls).toEqual([[join(documents, 'Offer.md')]])
 })
 
 test('a PDF holds what the page showed when it was asked for', async () => {

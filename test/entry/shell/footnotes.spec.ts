@@ -32,6 +32,9 @@ test('a thesis is counted with its chapters, and its PDF has page numbers and on
 
   const path = join(machine.home, 'thesis.pdf')
   await ui.choose('note.pdf')
+  const isPrepared = `document.querySelector('dialog .button.main:focus:not([aria-disabled])') !== null`
+  await expect.poll(() => ui.inPage(isPrepared)).toBe(true)
+  await display.keys('Return')
   await ui.answerFileDialog('Save', path)
   await expect.poll(() => existsSync(path)).toBe(true)
   await ui.shows('Saved as')

@@ -21,26 +21,27 @@ test('the desktop app saves a note as PDF, and as HTML and Word with its picture
   await listed(page, 'Papers')
   const save = async (ending: string): Promise<string> => {
     await shell.choose('app', ending === 'docx' ? 'note.word' : `note.${ending}`)
-    if (ending === 'docx') await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
     await machine.display.acceptFileDialog()
     const path = join(await documents(shell), `Papers.${ending}`)
     await shell.app.until(path, () => existsSync(path))
+    await expect(page.getByRole('dialog')).toContainText(`Saved as Papers.${ending}.`)
+    await page.getByRole('button', { name: 'Open', exact: true }).click()
+    await shell.app.until('its program', () => machine.opened().includes(path))
     return readFileSync(path, 'latin1')
   }
   const pdf = await save('pdf')
   expect(pdf).toContain('/Title (Papers)\n/Creator')
+  expect(pdf).toContain('/Outlines')
   expect(pdf).toMatch(/^%PDF-.*\/MediaBox \[0 0 595.*\/Count 1\b/s)
   expect(await save('html')).toMatch(
     /<title>Papers<\/title>.*<img [^>]*src="data:image\/svg\+xml;base64,/s,
   )
   expect(await save('docx')).toMatch(/^PK.*word\/media\/\w+\.png/s)
-  await expect(page.locator('.notice')).toContainText('Saved as Papers.docx.')
   expect(await shell.quit()).toBe(0)
 })
 
-test('in dark mode, two PDFs that are asked for at once each hold their note on white paper', async ({
-  machine,
-}) => {
+test('in dark mode, two PDFs in a row each hold their note on white paper', async ({ machine }) => {
   test.info().skip(!isOnPath('pdftoppm'), 'pdftoppm is not installed')
   const titles = ['Buy milk', 'Private diary']
   const shell = Shell.start(machine)
@@ -50,14 +51,15 @@ test('in dark mode, two PDFs that are asked for at once each hold their note on 
   for (const title of titles) {
     await type(page, `${title}\n\n==Marked words== and more`)
     await listed(page, title)
-    // Both at once, before a dialog can block the menu.
-    await shell.run(({ windows }) => {
-      for (const id of ['note.pdf', 'note.new'])
-        windows()[0].webContents.send('desktop/command', id)
-    })
+    await shell.choose('app', 'note.pdf')
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    // The window moves on while the system's dialog is open.
+    await shell.run(({ windows }) => windows()[0].webContents.send('desktop/command', 'note.new'))
     await page.locator('.cm-content', { hasText: title }).waitFor({ state: 'hidden' })
+    await machine.display.acceptFileDialog()
+    await page.getByRole('button', { name: 'Done' }).click()
+    await page.locator('.cm-content').focus()
   }
-  for (const _title of titles) await machine.display.acceptFileDialog()
   for (const title of titles) {
     const pdf = join(await documents(shell), `${title}.pdf`)
     await shell.app.until(pdf, () => existsSync(pdf))
@@ -85,6 +87,7 @@ test('without a printer, Print hands a PDF of the note to the viewer, and says s
   await type(page, 'Papers\nBring the passport')
   await listed(page, 'Papers')
   await shell.choose('app', 'note.print')
+  await page.locator('dialog .button.main', { hasText: 'Print' }).click()
   await page.getByText('Opening a PDF in your viewer').first().waitFor()
   await shell.app.until('the viewer', () => machine.opened().length > 0)
   const [path] = machine.opened()

@@ -1,11 +1,9 @@
 import * as fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
-import { notePage, type PagePorts } from '../../../src-renderer/features/export/note-page.ts'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { embeddedText } from '../../../src-shared/links/embedded-text.ts'
 import { cases } from '../../support/volume.ts'
 import { provideDom } from '../markdown/dom.ts'
+import { share } from './shared-notes.ts'
 
 provideDom()
 
@@ -23,22 +21,8 @@ const notes: Readonly<Record<string, string>> = {
   Part: 'Part\n![[One]]\n![[Two]]',
 }
 
-const ports: PagePorts = {
-  findFile: async () => null,
-  findNote: async (_, link) => {
-    const whole = notes[link.path]
-    const part = whole === undefined ? null : embeddedText(whole, link)
-    return part === null ? null : { id: link.path as NoteId, text: part, title: link.path }
-  },
-  embedderOf: () => undefined,
-  printView: undefined,
-  paintDrawing: undefined,
-  fileAt: async () => null,
-  pictureUrl: async () => null,
-}
-
 async function pageOf(text: string): Promise<HTMLElement> {
-  return (await notePage({ id: 'thesis' as NoteId, text }, 'Thesis', ports)).element
+  return (await share({ ...notes, Thesis: text }, ['Thesis'])).pages[0].element
 }
 
 const textsOf = (page: Element, selector: string) =>
@@ -129,7 +113,7 @@ test.each([
   ['![[https://example.org/a.png|300]]', 'https://example.org/a.png'],
   ['| A |\n| - |\n| ![[a.png\\|300]] |', 'a.png'],
 ])('the absent picture %j shows %j', async (text, name) => {
-  expect(textsOf(await pageOf(text), 'a')).toEqual([name])
+  expect(textsOf(await pageOf(text), 'a, span')).toEqual([name])
 })
 
 test('a picture in Trash is left out and listed, in a note and in a view', async () => {
@@ -139,20 +123,23 @@ test('a picture in Trash is left out and listed, in a note and in a view', async
   const fileAt = async (path: string) =>
     ({ path, type: 'image/png', isHere: true, isTrashed: path !== 'kept.png' }) as FileInfo
   const text = '![[kept.png]] ![[deleted.png]]\n\n```base\nviews: []\n```'
-  const { element, missing } = await notePage({ id: 'thesis' as NoteId, text }, 'Thesis', {
-    ...ports,
+  const ports = {
     fileAt,
-    findFile: (_, written) => fileAt(written.slice(2, -2)),
-    pictureUrl: async ({ path }) => path,
+    findFiles: (_, links) => Promise.all(links.map((written) => fileAt(written.slice(2, -2)))),
     printView: async (_source, _note, pictureAt) => {
       const view = document.createElement('div')
       view.append((await pictureAt('cover.png')) ?? '')
       return view
     },
-  })
+  }
+  const { pages, remarks } = await share({ Thesis: text }, ['Thesis'], { ports })
+  const [{ element }] = pages
   expect(Array.from(element.querySelectorAll('img'), (each) => each.getAttribute('src'))).toEqual([
     'kept.png',
   ])
-  expect(textsOf(element, 'a')).toEqual(['deleted.png'])
-  expect(missing.toSorted()).toEqual(['cover.png', 'deleted.png'])
+  expect(textsOf(element, 'span')).toEqual(['deleted.png'])
+  expect(remarks.map(({ kind, subject }) => `${kind} ${subject}`).toSorted()).toEqual([
+    'picture cover.png',
+    'picture deleted.png',
+  ])
 })

@@ -1,30 +1,15 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { notePage, type PagePorts } from '../../../src-renderer/features/export/note-page.ts'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { embeddedText } from '../../../src-shared/links/embedded-text.ts'
 import { cases } from '../../support/volume.ts'
 import { provideDom } from '../markdown/dom.ts'
+import { share } from './shared-notes.ts'
 
 provideDom()
 
 type Notes = Readonly<Record<string, string>>
 
 async function pageOf(text: string, notes: Notes): Promise<HTMLElement> {
-  const ports: PagePorts = {
-    findFile: async () => null,
-    findNote: async (from, link) => {
-      const id = (link.path || from) as NoteId
-      const part = embeddedText(notes[id] ?? text, link)
-      return part === null ? null : { id, text: part, title: id }
-    },
-    embedderOf: () => undefined,
-    printView: undefined,
-    paintDrawing: undefined,
-    fileAt: async () => null,
-    pictureUrl: async () => null,
-  }
-  return (await notePage({ id: 'thesis' as NoteId, text }, 'Thesis', ports)).element
+  return (await share({ ...notes, Thesis: text }, ['Thesis'])).pages[0].element
 }
 
 function all(root: Element, selector: string): Element[] {

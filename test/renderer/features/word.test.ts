@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import katex from 'katex'
 import { expect, test } from 'vitest'
-import { wordTex } from '../../../src-renderer/features/export/word/equations.ts'
-import { remarkOf, subjectLengthMax } from '../../../src-renderer/features/export/word/remarks.ts'
-import { xmlText } from '../../../src-renderer/features/export/word/xml-text.ts'
+import { remarkOf, subjectLengthMax } from '../../../src-renderer/features/share/remarks.ts'
+import { wordTex } from '../../../src-renderer/features/share/word/equations.ts'
+import { xmlText } from '../../../src-renderer/features/share/xml-text.ts'
 import { cases } from '../../support/volume.ts'
 
 /** The production `Char` of XML 1.0. */

@@ -61,6 +61,12 @@ const longest = 'Trip\n'.padEnd(sharedTextLengthMax, 'by boat ')
 test.each([
   ['a note as its text', {}, '# Trip\n\nBy boat', { title: 'Trip', text: '# Trip\n\nBy boat' }],
   ['a title that the text lacks', {}, 'By boat', { text: 'Trip\n\nBy boat' }],
+  [
+    'a note without its properties and comments',
+    {},
+    '---\nrate: 950\n---\n# Trip\n\nBy boat%% slow\n\npayer%%',
+    { text: expect.stringMatching(/^# Trip\n\nBy boat\s*$/) },
+  ],
   ['the longest text', {}, longest, { text: longest }],
   ['a longer one as a file', {}, `${longest}.`, { files: [{ name: 'Trip.md' }] }],
   ['a drawing as a file', {}, newDrawingText(), { files: [{ name: 'Trip.md' }] }],

@@ -11,6 +11,7 @@ import { Contained } from '../../../ui/contained.tsx'
 import { useStore } from '../../../ui/store.ts'
 import { whereFor } from '../../../workspace/open-options.ts'
 import { useRouter } from '../../../workspace/router.ts'
+import { fenceKeys, fileKeys } from './chosen-views.ts'
 import { fenceWriter, revealAt, revealFence } from './fence-writer.ts'
 import { FileView } from './file-view.tsx'
 import { InlineValue } from './inline-value.tsx'
@@ -57,8 +58,7 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
         dataNote={dataNote}
         isHere={isHere}
         firstView={view}
-        memoryKey={`${note} ${path}#${view}`}
-        storageKey={view ? undefined : `${note} ${path}`}
+        {...fileKeys(note, path, view)}
       >
         {hasLink && isEditable ? (
           <>
@@ -106,7 +106,7 @@ const Mounted = memo(function Mounted({ mount }: { readonly mount: Mount }) {
         onShowSource={showSource}
       />
     )
-  const storageKey = `${note} ${origin.source}`
+  const { storageKey } = fenceKeys(note, origin.source)
   if (fence === null || showSource === undefined)
     return (
       <ViewFrame

@@ -10,27 +10,22 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import { useNotices } from '../../../ui/announce.ts'
 import { classes } from '../../../ui/button.tsx'
 import { matches } from '../../../ui/keys.ts'
-import { createStoredList } from '../../../ui/stored.ts'
 import { CutNotes } from '../../../workspace/cut-notes.tsx'
 import { ViewBody } from '../layouts/view-body.tsx'
 import { Toolbar, type ToolbarPorts } from '../toolbar/toolbar.tsx'
 import { useView } from '../use-view.ts'
-import { hashOf, isPair } from './hashed-keys.ts'
+import { type ChoiceKeys, chosenView, rememberView, storeView } from './chosen-views.ts'
 import { useViewActions } from './use-view-actions.ts'
 import { Problem, problemsShownMax } from './view-problems.tsx'
 import type { ViewSpecWriter } from './view-spec-writer.ts'
 import './view-frame.css'
 
-export interface ViewFrameProps extends ToolbarPorts {
+export interface ViewFrameProps extends ToolbarPorts, ChoiceKeys {
   readonly source: string
   /** Null: the view spec cannot be changed from here. */
   readonly writer: ViewSpecWriter | null
   /** The name of the view to start with. Empty: the first. */
   readonly firstView?: string
-  /** Frames with the same key start with the view that was chosen last. */
-  readonly memoryKey?: string
-  /** The same after a restart, or when the note is opened again. It may change with the source. */
-  readonly storageKey?: string
   /** The user has chosen the view with this name, or renamed it. */
   readonly onChosen?: (name: string) => void
   readonly isEmbedded: boolean
@@ -41,22 +36,14 @@ export interface ViewFrameProps extends ToolbarPorts {
   readonly onSettled?: () => void
 }
 
-/** The editor drops a view that has scrolled far away. */
-const chosenViews = new Map<string, number>()
-const chosenViewsMax = 500
-
 /** A view spec: its toolbar, what is wrong with it, and the rows of one of its views. */
 export function ViewFrame(props: ViewFrameProps) {
   const { source, writer, subject, firstView, memoryKey, isEmbedded, onSettled, onShowSource } =
     props
   const { storageKey } = props
-  const [chosen, setChosen] = useState(
-    () =>
-      chosenViews.get(memoryKey ?? '') ??
-      (storageKey === undefined ? undefined : storedChoice(storageKey)),
-  )
+  const [chosen, setChosen] = useState(() => chosenView(props))
   useEffect(() => {
-    if (storageKey !== undefined && chosen !== undefined) storeChoice(storageKey, chosen)
+    if (storageKey !== undefined && chosen !== undefined) storeView(storageKey, chosen)
   }, [storageKey, chosen])
   const [search, setSearch] = useState('')
   const words = useDeferredValue(search.trim())
@@ -71,8 +58,7 @@ export function ViewFrame(props: ViewFrameProps) {
   const index = chosen ?? result?.index ?? 0
   const actions = useViewActions(view, index, writer)
   const choose = (at: number): void => {
-    if (chosenViews.size >= chosenViewsMax) chosenViews.clear()
-    if (memoryKey !== undefined) chosenViews.set(memoryKey, at)
+    if (memoryKey !== undefined) rememberView(memoryKey, at)
     setChosen(at)
   }
   const isLoaded = result !== null || error !== null
@@ -151,20 +137,4 @@ export function ViewFrame(props: ViewFrameProps) {
       />
     </div>
   )
-}
-
-const choicesMax = 500
-
-/** Which of its views each embedded view spec showed last on this device. The most recent comes last. */
-const choices = createStoredList('quire.chosen-views', isPair)
-
-function storedChoice(key: string): number | undefined {
-  const hash = hashOf(key)
-  return choices.get().find(([each]) => each === hash)?.[1]
-}
-
-function storeChoice(key: string, index: number): void {
-  const hash = hashOf(key)
-  const others = choices.get().filter(([each]) => each !== hash)
-  choices.set([...others.slice(1 - choicesMax), [hash, index]])
 }

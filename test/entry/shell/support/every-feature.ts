@@ -155,14 +155,16 @@ async function saveAndPrint({ machine, shell, page }: Scene): Promise<void> {
     ['html', 'html'],
   ]) {
     await shell.choose('app', `note.${command}`)
-    if (command === 'word') await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
     await display.acceptFileDialog()
     await shell.app.until(ending, () => hasSaved(ending))
+    await page.getByRole('button', { name: 'Done' }).click()
   }
   await shell.choose('app', 'files.export')
   await display.acceptFileDialog()
   await shell.app.until('the zip', () => hasSaved('zip'))
   await shell.choose('app', 'note.print')
+  await page.locator('dialog .button.main', { hasText: 'Print' }).click()
   await shell.app.until('the printed copy', () => machine.opened().length === 2)
 }
 

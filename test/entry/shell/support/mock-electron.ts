@@ -158,3 +158,5 @@ export const Menu = { buildFromTemplate: vi.fn(), setApplicationMenu: vi.fn() }
 export const nativeTheme = {}
 export const protocol = { handle: vi.fn() }
 export const systemPreferences = { setUserDefault: vi.fn() }
+
+export const shell = { showItemInFolder: (_path: string): void => {} }

@@ -1,9 +1,7 @@
-/** What a Word document does not have as the note has it. */
-import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { UnshownEmbed } from '../note-page.ts'
+/** What a shared file does not have as the notes have it. */
+import { t } from '../../../src-shared/i18n/translate.ts'
 
-export type RemarkKind =
-  UnshownEmbed['reason'] | 'picture' | 'source' | 'canvas' | 'equation' | 'table' | 'characters'
+export type RemarkKind = keyof ReturnType<typeof remarkTitles>
 
 export interface Remark {
   readonly kind: RemarkKind
@@ -22,16 +20,21 @@ export function remarkOf(kind: RemarkKind, text: string): Remark {
   return { kind, subject: characters.slice(0, subjectLengthMax).join('') + ellipsis }
 }
 
-export function remarkTitles(): Readonly<Record<RemarkKind, string>> {
+/** In the order in which they are listed. */
+export function remarkTitles() {
   return {
-    limit: t('Too many or too deeply embedded notes, kept as names'),
+    companion: t('Embedded notes that come along'),
+    unreadable: t('Notes that couldn’t be read'),
     absent: t('Not found or can’t be shown, kept as names'),
-    external: t('On the web, kept as links'),
+    limit: t('Too many or too deeply embedded notes, kept as names'),
     picture: t('Images that couldn’t be included'),
+    external: t('On the web, kept as links'),
+    comment: t('Long comments, left out'),
+    cut: t('Cards that show only a part of their text'),
     source: t('Kept as source text'),
     canvas: t('Kept as images'),
     equation: t('Equations that lost their colors or lines'),
     table: t('Tables that Word can’t hold, kept as lines of text'),
     characters: t('Characters that Word can’t hold, replaced'),
-  }
+  } as const
 }

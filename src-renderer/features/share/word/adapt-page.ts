@@ -1,8 +1,8 @@
-/** Changes a note's page into the HTML from which the library makes the right Word paragraphs. */
+/** Changes a flattened page into the HTML from which the library makes the right Word paragraphs. */
 import { element } from '../../../markdown/element.ts'
+import type { AddRemark } from '../remarks.ts'
+import { xmlText } from '../xml-text.ts'
 import { wordTex } from './equations.ts'
-import type { AddRemark } from './remarks.ts'
-import { xmlText } from './xml-text.ts'
 
 /** What a note's paragraph may contain, and Word's may not. */
 const blockSelector = 'div, pre, table, .page-figure'
@@ -12,22 +12,11 @@ const lostSelector =
   '[mathcolor], [mathbackground], [rowlines], [columnlines*="d"], menclose > mtable'
 
 /** Does all that needs no pictures and no measures. */
-export function adaptPage(page: HTMLElement, title: string, remark: AddRemark): void {
+export function adaptPage(page: HTMLElement, remark: AddRemark): void {
   const all = (selector: string) => page.querySelectorAll<HTMLElement>(selector)
-  markTitle(page, title)
-  for (const chip of all('.task-chip')) chip.replaceWith(`(${chip.ariaLabel})`)
+  markTitle(page)
   for (const box of all('input')) box.replaceWith(box.hasAttribute('checked') ? '☒ ' : '☐ ')
   for (const name of all('.page-view-name b')) name.after(' ')
-  for (const notice of all('.md-script-notice'))
-    remark('source', notice.previousElementSibling?.textContent ?? '')
-  for (const note of all('.drawing-remark')) remark('picture', note.textContent ?? '')
-  for (const source of all('.md-error-source')) {
-    remark('source', source.textContent ?? '')
-    if (source.parentElement?.matches('.rendered-diagram, .rendered-formula'))
-      source.replaceWith(element('pre', '', source.textContent ?? ''))
-  }
-  for (const each of all('.page-properties, .md-error, .md-script-notice, .katex-html, svg'))
-    each.remove()
   for (const formula of all('.rendered-formula:has(math)')) {
     formula.querySelector('math')?.removeAttribute('display')
     formula.replaceWith(element('div', 'word-equation', [...formula.childNodes]))
@@ -46,11 +35,7 @@ export function adaptPage(page: HTMLElement, title: string, remark: AddRemark): 
   }
 }
 
-/** A page begins with its title, or with a heading in its place. One of several such headings is a chapter's. */
-function markTitle(page: HTMLElement, title: string): void {
-  const first = page.firstElementChild
-  const isChapter = first?.textContent?.trim() !== title && page.querySelector(':scope > h1 ~ h1')
-  if (isChapter) page.prepend(element('h1', '', title))
+function markTitle(page: HTMLElement): void {
   const heading = page.firstElementChild
   const line = element('div', '', [...(heading?.childNodes ?? [])])
   line.dir = 'auto'

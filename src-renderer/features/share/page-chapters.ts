@@ -12,15 +12,34 @@ export interface WholeNote {
 
 const isBreak = (node: Node): boolean => node.nodeName === 'BR'
 const isHeading = (node: Node | undefined): node is Element => /^H\d$/.test(node?.nodeName ?? '')
-const hasClass = (node: Node, name: string): node is Element =>
+const hasClass = (node: Node, name: string): boolean =>
   node.nodeType === Node.ELEMENT_NODE && (node as Element).classList.contains(name)
 
 function isBlank(node: Node): boolean {
   if (node.nodeType === Node.TEXT_NODE) return node.textContent?.trim() === ''
+  // The footnotes will go to the end of the page.
+  if (hasClass(node, 'rendered-footnotes')) return true
   return isBreak(node) || (node.nodeName === 'P' && Array.from(node.childNodes).every(isBlank))
 }
 
-/** Call it when the page has its title, and its footnotes are joined. `notes` has the embeds of whole notes. */
+/** The level-1 heading that a note's page begins with. A first line that is the title does not stand there twice. */
+export function titleHeading(page: HTMLElement, title: string): Element {
+  const first = page.firstElementChild ?? undefined
+  const isTitle = (nodes: readonly Node[]): boolean =>
+    nodes
+      .map((node) => node.textContent)
+      .join('')
+      .trim() === title
+  if (first?.tagName === 'P' && isTitle(linesOf(first)[0] ?? [])) return headingOfLine(first)
+  if (!isHeading(first) || first.textContent?.trim() === '') return element('h1', '', title)
+  // One of several such headings is a section's, and cannot stand for the title.
+  const isOnlyOne = Array.from(page.children).findLast((each) => each.tagName === 'H1') === first
+  if (!isOnlyOne && !isTitle([first])) return element('h1', '', title)
+  first.remove()
+  return Object.assign(element('h1', '', Array.from(first.childNodes)), { dir: 'auto' })
+}
+
+/** Call it when the page has its title. `notes` has the embeds of whole notes. */
 export function markChapters(page: HTMLElement, notes: ReadonlyMap<Node, WholeNote>): void {
   const headings = new Set<Node>()
   /** In reading order, with the blocks of each embed that stands alone in its place. */
@@ -32,7 +51,7 @@ export function markChapters(page: HTMLElement, notes: ReadonlyMap<Node, WholeNo
         if (only === undefined || hasClass(only, 'page-properties')) return []
         if (others.length > 0 || !hasClass(only, 'page-embed')) return [only]
         const note = notes.get(only)
-        const heading = note && chapterHeading(only, note)
+        const heading = note && chapterHeading(only as Element, note)
         if (heading) {
           headings.add(heading)
           // It ends its line by itself, and an empty one after it could get a sheet of its own.
@@ -52,7 +71,7 @@ export function markChapters(page: HTMLElement, notes: ReadonlyMap<Node, WholeNo
 }
 
 /** Each line has the break that ends it. */
-export function linesOf(paragraph: Node): readonly (readonly ChildNode[])[] {
+function linesOf(paragraph: Node): readonly (readonly ChildNode[])[] {
   const lines: ChildNode[][] = [[]]
   for (const node of Array.from(paragraph.childNodes)) {
     lines.at(-1)?.push(node)
@@ -87,7 +106,7 @@ function headingOfName(firstBlock: Element, name: string): HTMLElement {
 }
 
 /** Turns the first line of a paragraph into a level-1 heading. */
-export function headingOfLine(paragraph: Element): HTMLElement {
+function headingOfLine(paragraph: Element): HTMLElement {
   const [line = []] = linesOf(paragraph)
   const heading = element('h1', '', line)
   heading.dir = 'auto'

@@ -1,6 +1,6 @@
 /** Without widths, several word processors draw a table's columns a letter wide. */
 import { element } from '../../../markdown/element.ts'
-import type { AddRemark } from './remarks.ts'
+import type { AddRemark } from '../remarks.ts'
 
 /** Word refuses to open a document with a wider table. */
 export const tableColumnsMax = 63

@@ -69,7 +69,10 @@ export function pageFootnotes(): PageFootnotes {
     }
     for (const root of [page, ...items]) if (!numbers.has(root)) numberFrom(root)
     const uncited = items.filter((item) => !numbers.has(item))
-    for (const item of uncited) item.className = 'is-uncited'
+    for (const item of uncited) {
+      item.className = 'is-uncited'
+      item.removeAttribute('data-label')
+    }
     if (items.length > 0)
       page.append(element('ol', 'rendered-footnotes', [...numbers.keys(), ...uncited]))
   }

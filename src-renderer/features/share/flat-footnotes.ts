@@ -1,10 +1,10 @@
-/** Word's footnotes cannot have footnotes, and exist only where the text refers to them. */
-import { element } from '../../../markdown/element.ts'
+/** The footnotes of Word and of Pandoc cannot have footnotes, and exist only where the text refers to them. */
+import { element } from '../../markdown/element.ts'
 
 const referenceSelector = '[role="doc-noteref"]'
 
 /** A footnote's own footnotes become lettered paragraphs of it. Those that nothing refers to stay at the end, behind a bullet as on paper. */
-export function adaptFootnotes(page: HTMLElement): void {
+export function flattenFootnotes(page: HTMLElement): void {
   const list = page.querySelector(':scope > .rendered-footnotes')
   if (list === null) return
   list.remove()

@@ -15,7 +15,7 @@ import { htmlToContent } from 'docx/html'
 import { estimatePageNumbersWith } from 'docx/layout'
 import { latexToMath } from 'docx/math'
 import { wordTex } from './equations.ts'
-import { marginTwips, paperSizes, textAreaOf, type WordRequest } from './request.ts'
+import { marginTwips, paperTwips, textAreaOf, type WordRequest } from './request.ts'
 import { styleMap, stylesheet, tableStyles, wordStyles } from './styles.ts'
 
 // The library takes a run whose text is `CURRENT` or `SECTION` for a field. No text of a page has a NUL.
@@ -48,7 +48,7 @@ export async function writeDocument(
     ...(contents === null ? {} : { pageNumbers: estimatePageNumbersWith({ guess: true }) }),
     sections: [
       {
-        properties: { page: { size: paperSizes[paper], margin } },
+        properties: { page: { size: paperTwips[paper], margin } },
         footers: {
           default: new Footer({
             children: [new Paragraph({ style: 'Footer', children: [pageNumber] })],

@@ -1,14 +1,9 @@
 /** What the window and the worker that writes a Word document say to each other. */
-
-export type PaperSize = 'a4' | 'letter'
-
-export interface Size {
-  readonly width: number
-  readonly height: number
-}
+import type { PaperSize } from '../../../../src-shared/files/paper-size.ts'
+import type { Size } from '../pictures.ts'
 
 /** In twentieths of a point, as Word measures. */
-export const paperSizes: Readonly<Record<PaperSize, Size>> = {
+export const paperTwips: Readonly<Record<PaperSize, Size>> = {
   a4: { width: 11_906, height: 16_838 },
   letter: { width: 12_240, height: 15_840 },
 }
@@ -18,7 +13,7 @@ const twipsPerPixel = 15
 /** The room between the margins, in CSS pixels. */
 export function textAreaOf(paper: PaperSize): Size {
   const pixels = (twips: number): number => Math.floor((twips - 2 * marginTwips) / twipsPerPixel)
-  return { width: pixels(paperSizes[paper].width), height: pixels(paperSizes[paper].height) }
+  return { width: pixels(paperTwips[paper].width), height: pixels(paperTwips[paper].height) }
 }
 
 export interface WordRequest {

@@ -1,0 +1,88 @@
+/** A shared page as one Markdown file, which Pandoc reads in its own dialect and as CommonMark. Its pictures stand at its end. */
+import { type HtmlElement, type HtmlNode, replaceByMarkdown } from '../../../src-shared/html/dom.ts'
+import { escapeMarkdown, linkLabel } from '../../../src-shared/html/escape.ts'
+import { noteAttribute, referenceAttribute } from '../../../src-shared/html/footnotes.ts'
+import { elementToMarkdown } from '../../../src-shared/html/to-markdown.ts'
+import { element } from '../../markdown/element.ts'
+import { flattenPage } from './flat-page.ts'
+import type { Writing } from './formats.ts'
+import { addressOf, inlinePictures, leaveOut } from './pictures.ts'
+
+/** They are text in Quire. Pandoc would read TeX, a raised or lowered word, a citation, attributes or a table. */
+const pandocSigns = /[\\^~@${|]/
+
+export async function markdownFile(
+  page: HTMLElement,
+  { shared, remark, job }: Writing,
+): Promise<Blob> {
+  const all = (selector: string) => page.querySelectorAll<HTMLElement>(selector)
+  await flattenPage(page, shared.pictures, remark, job.signal)
+  for (const image of await inlinePictures(page, shared.pictures, job.signal))
+    leaveOut(image, shared.pictures, remark)
+  escapePandocSigns(page)
+
+  const labels = new Map<string, string>()
+  for (const image of all('img')) {
+    const label = labels.get(addressOf(image)) ?? `image-${labels.size + 1}`
+    labels.set(addressOf(image), label)
+    write(image, `![${linkLabel(escapeMarkdown(image.getAttribute('alt') ?? ''))}][${label}]`)
+  }
+  for (const reference of all('[role="doc-noteref"]')) {
+    const mark = reference.closest('sup') ?? reference
+    mark.replaceWith(marked('span', referenceAttribute, reference.getAttribute('href'), ['.']))
+  }
+  for (const text of all('[role="doc-footnote"]'))
+    text.replaceWith(marked('aside', noteAttribute, text.id, [...text.childNodes]))
+  for (const place of [page, ...all('[id]')]) {
+    if (place.id === '') continue
+    const heading = place.matches('div')
+      ? place.querySelector('h1, h2, h3, h4, h5, h6, p, li')
+      : place
+    write((heading ?? place).appendChild(new Text()), `<span id="${place.id}"></span>`)
+  }
+  // Without two spaces, other programs join the lines of a paragraph.
+  for (const lineBreak of all('br')) {
+    const spaces = new Text()
+    lineBreak.before(spaces)
+    write(spaces, '  ')
+  }
+  // The converter takes a `div` for a line, which would run into the next.
+  for (const line of all('div'))
+    if (line.querySelector('div, p, pre, table, ul, ol') === null)
+      line.replaceWith(element('p', '', [...line.childNodes]))
+
+  const pictures = Array.from(labels, ([address, label]) => `\n[${label}]: ${address}\n`)
+  return new Blob([elementToMarkdown(page as unknown as HtmlElement), '\n', ...pictures], {
+    type: 'text/markdown',
+  })
+}
+
+function write(node: Node, markdown: string): void {
+  replaceByMarkdown(node as unknown as HtmlNode, markdown)
+}
+
+/** `id` ends with the footnote's number. */
+function marked(
+  tag: 'span' | 'aside',
+  attribute: string,
+  id: string | null,
+  content: readonly (Node | string)[],
+): HTMLElement {
+  const made = element(tag, '', content)
+  made.setAttribute(attribute, id?.replace(/\D+/, '') ?? '')
+  return made
+}
+
+function escapePandocSigns(page: HTMLElement): void {
+  const texts = page.ownerDocument.createTreeWalker(page, NodeFilter.SHOW_TEXT)
+  while (texts.nextNode() !== null) {
+    const text = texts.currentNode as Text
+    const at = text.data.search(pandocSigns)
+    if (at < 0 || text.parentElement?.closest('code, pre, math')) continue
+    // A table escapes its own bars.
+    const sign = text.splitText(at)
+    sign.splitText(1)
+    const isBarInCell = sign.data === '|' && text.parentElement?.closest('table')
+    write(sign, isBarInCell ? '|' : `\\${sign.data}`)
+  }
+}

@@ -1,0 +1,56 @@
+/** Prints a shared page, or saves it as PDF. */
+
+import { Lock } from '../../../src-shared/basics/lock.ts'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
+import type { Notices } from '../../ui/announce.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
+import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
+import type { Writing } from './formats.ts'
+import { inlinePictures } from './pictures.ts'
+
+export interface PaperPorts {
+  readonly bridge: Pick<WindowBridge, 'savePdf' | 'print'>
+  readonly notices: Notices
+}
+
+/** A window has one sheet, so each request waits until the one before it is done. */
+const lock = new Lock()
+
+/** Null: the system's print dialog has taken over. */
+export function putOnPaper(
+  page: HTMLElement,
+  target: 'print' | 'pdf',
+  { shared, paper, job }: Writing,
+  { bridge: { savePdf, print }, notices }: PaperPorts,
+): Promise<Exported | null> {
+  const { title } = shared
+  return lock.run(async () => {
+    // A PDF takes a JPEG's file as it is. The pictures beyond the limit keep their addresses.
+    await inlinePictures(page, shared.pictures, job.signal)
+    await Promise.allSettled(Array.from(page.querySelectorAll('img'), (image) => image.decode()))
+    page.classList.add(`is-${paper}`)
+    const sheet = await mountSheet(page)
+    if (target === 'pdf' && savePdf !== null)
+      return withTitle(title, () => savePdf(title, paper)).finally(() => sheet.remove())
+    const hint = target === 'pdf' ? t('Choose “Save as PDF” as the destination.') : ''
+    const onPaper = print && ((name: string) => print(name, paper))
+    await withTitle(title, () =>
+      printSheet(sheet, { title, print: onPaper, notify: notices.notify }, hint),
+    )
+    return null
+  })
+}
+
+/** A PDF takes its title from the window. */
+async function withTitle<Result>(title: string, run: () => Promise<Result>): Promise<Result> {
+  const usual = document.title
+  document.title = escapeBidi(title)
+  const lent = document.title
+  try {
+    return await run()
+  } finally {
+    // Another note may have been opened since.
+    if (document.title === lent) document.title = usual
+  }
+}

@@ -1,0 +1,336 @@
+/** Share: each format holds all that the preview shows, and nothing that the reader must not get. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { inflateSync } from 'node:zlib'
+import { expect, type Page } from '@playwright/test'
+import { unzipSync } from 'fflate'
+import { canvasText, card, fileCard } from '../support/canvases.ts'
+import { drawingText, shape, words } from '../support/drawing-samples.ts'
+import { isInstalled } from '../support/skipping.ts'
+import { AxeBuilder, expectAccessibleInBothThemes } from './support/axe.ts'
+import { test } from './support/editor-page.ts'
+import { runCommand } from './support/open-note.ts'
+import {
+  listsOf,
+  saveShared,
+  shareButton,
+  shareDialog,
+  whenPrepared,
+} from './support/share-dialog.ts'
+import { showNote } from './support/shared-window.ts'
+import type { TestDevice } from './support/test-device.ts'
+
+test.beforeEach(({ page }) => {
+  page.setDefaultTimeout(60_000)
+  for (const program of ['pandoc', 'pdftotext'])
+    test.info().skip(!isInstalled(program, '-v'), `${program} is not installed`)
+})
+
+const offer = `---
+rate: SECRETproperty
+tags: [SECRETtagProperty]
+---
+# Offer
+
+Kept first. %%SECRETinline%% <!-- SECREThtml --> See [[Schedule#Spring|the schedule]], [[SECRETtarget|our partner]] and [[SECRETformer|the terms]].[^1]
+
+%%
+SECRETblock
+%%
+
+%% A sentence that was commented out.[^SECRETlabel] %%
+
+Kept second. %% SECRETlongStart
+
+SECRETlongEnd %% Kept third.
+
+- Kept fourth <!-- SECRETitemStart
+- SECRETitemEnd -->
+
+5. April
+12. Mai
+
+- [-] Dropped
+- [x] Finished
+
+Prices in C:\\Users are $5, $x^2 % SECRETtex$ and 10^3^ @home. <span title="SECRETtooltip">Hovered</span>
+
+![[Contract#Public]]
+![[Misspelled]]
+![[Trashed]]
+
+![[SECRETpictureName.jpg]] [[SECRETattachment.txt|the original]] [[Prices.csv]]
+
+![[People.base]]
+
+![[Sketch]]
+
+![[Board.canvas]]
+
+\`\`\`mermaid
+flowchart LR
+  %% SECRETmermaid
+  SECRETnode[Start] --> B[End]
+\`\`\`
+
+[^1]: A real footnote.
+[^SECRETlabel]: SECRETfootnote
+`
+
+const people = `filters: file.hasTag("person")
+views:
+  - {type: table, name: SECRETfirstView, order: [file.name, salary]}
+  - {type: table, name: Team, order: [file.name, role]}
+`
+
+const sketch = drawingText([
+  words('words001', 'Kitchen', { link: '[[SECRETdrawingLink]]' }),
+  words('words002', 'SECRETdeleted', { isDeleted: true, y: 60 }),
+  words('words003', 'SECRETcovered', { y: 120 }),
+  shape('shape001', {
+    y: 100,
+    width: 300,
+    height: 80,
+    backgroundColor: '#000',
+    fillStyle: 'solid',
+  }),
+])
+
+async function addNotes(page: Page, device: TestDevice): Promise<string> {
+  const photo = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 60, height: 40 })
+    return canvas.toDataURL('image/jpeg').split(',')[1]
+  })
+  const jpeg = Buffer.from(photo, 'base64')
+  const caption = Buffer.from('\xff\xfe\0\x0fSECRETcaption', 'latin1')
+  await device.attach(
+    'SECRETpictureName.jpg',
+    Buffer.concat([jpeg.subarray(0, 2), caption, jpeg.subarray(2)]),
+  )
+  await device.attach('SECRETattachment.txt', 'SECRETattachmentText')
+  await device.attach('Prices.csv', 'rye,5')
+  await device.attach('People.base', people)
+  const cards = [
+    card('a', { text: 'Idea[^1]\n\n[^1]: Cardnote', height: 160 }),
+    fileCard('b', 'Long.md', { x: 300 }),
+  ]
+  await device.attach('Board.canvas', canvasText(cards))
+  const [id, , former] = await device.addAll([
+    { title: 'Offer', body: offer, notebook: 'SECRETclients/Acme', tags: ['SECRETtagField'] },
+    {
+      body: 'Schedule\n\n### Spring\n\nSowing, after [[Offer]].[^1]\n\n[^1]: Its own footnote.',
+      notebook: 'SECRETclients/Acme/Plans',
+      age: 1,
+    },
+    { title: 'SECRETformer', body: 'Payable at once.', notebook: 'SECRETclients/Acme', age: 2 },
+    {
+      body: 'Minutes %% SECRETtitle\n\nSECRETbelow %%\n\nAgreed.',
+      notebook: 'SECRETclients/Acme',
+      age: 3,
+    },
+    { title: 'SECRETtarget', body: 'SECRETunshared links to [[Offer]].' },
+    {
+      title: 'Contract',
+      body: '# Private\n\nSECRETrest[^a]\n\n# Public\n\nClause seven.\n\n# More\n\nSECRETafter\n\n[^a]: SECRETotherFootnote',
+    },
+    { title: 'Trashed', body: 'SECRETtrashed', trashed: true },
+    { title: 'Ada', body: '---\ntags: [person]\nrole: Baker\nsalary: SECRETcolumn\n---\n' },
+    { title: 'Sketch', body: sketch },
+    { title: 'Long', body: `Beginning\n\n${'Filler.\n\n'.repeat(20)}SECRETbelowTheCard` },
+  ])
+  await device.call('links/rename', { id: former, name: 'Terms' })
+  return id
+}
+
+async function shareNotebook(page: Page, format: string): Promise<void> {
+  await runCommand(page, 'Share notes in this list')
+  await shareButton(page, format).click()
+  await whenPrepared(page)
+}
+
+/** All bytes, with those of zips, of a PDF's streams and of `data:` addresses. */
+function unpacked(file: Buffer): string {
+  const text = file.toString('latin1')
+  const inflated = (stream: string) => {
+    try {
+      return inflateSync(Buffer.from(stream, 'latin1'))
+    } catch {
+      return Buffer.alloc(0)
+    }
+  }
+  const inner = text.startsWith('PK')
+    ? Object.values(unzipSync(file)).map((bytes) => Buffer.from(bytes))
+    : text.startsWith('%PDF')
+      ? [...text.matchAll(/stream\n(.*?)endstream/gs)].map(([, stream]) => inflated(stream))
+      : [...text.matchAll(/;base64,([\w+/=]+)/g)].map(([, data]) => Buffer.from(data, 'base64'))
+  return [text, text.replaceAll('\0', ''), ...inner.map(unpacked)].join('\n')
+}
+
+const read = (program: string, options: string[], input: Uint8Array) =>
+  execFileSync(program, options, { input, encoding: 'utf8' })
+const plain = (from: string, file: Uint8Array) =>
+  read('pandoc', [`--from=${from}`, '--to=plain', '--wrap=none', '--standalone'], file)
+
+test('no format has a marker word, and each has the words and numbers of the preview', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Words')
+  await showNote(page, device, await addNotes(page, device))
+  await page.setViewportSize({ width: 1_280, height: 3_000 })
+  await editor.content.getByTitle('Views').click()
+  await page.getByRole('dialog', { name: 'Views' }).getByText('Team', { exact: true }).click()
+  await expect(editor.content).toContainText('Baker')
+  await page.setViewportSize({ width: 1_280, height: 800 })
+  await page.getByRole('button', { name: 'SECRETclients 4' }).click()
+
+  const texts: Record<string, string> = {}
+  const files: Record<string, Buffer> = {}
+  for (const format of ['Word', 'Web page', 'Website', 'Markdown', 'PDF']) {
+    await shareNotebook(page, format)
+    await shareDialog(page).getByRole('textbox', { name: 'Title' }).fill('For Acme')
+    const lists = await listsOf(page)
+    expect(lists).toMatchObject({
+      '4 notes': ['Terms', 'Offer', 'Schedule', expect.stringMatching(/^Minutes/)],
+      'Cards that show only a part of their text': [expect.stringMatching(/^Beginning/)],
+    })
+    expect(lists['Not found or can’t be shown, kept as names'].toSorted()).toEqual([
+      'Misspelled',
+      'Trashed',
+    ])
+    expect(lists['Embedded notes that come along'].toSorted()).toEqual([
+      'Board.canvas',
+      'Contract',
+      'Long',
+      'People.base',
+      'Sketch',
+    ])
+    expect(lists['Long comments, left out']).toHaveLength(3)
+    if (format !== 'PDF') files[format] = await saveShared(page)
+  }
+  await expectAccessibleInBothThemes(page, 'dialog')
+  await page.evaluate(() => {
+    window.print = () => document.body.setAttribute('data-printed', document.title)
+  })
+  await shareButton(page, 'US Letter').click()
+  await (await whenPrepared(page)).click()
+  await expect(page.locator('body')).toHaveAttribute('data-printed', 'For Acme')
+  files.PDF = await page.pdf({ preferCSSPageSize: true, tagged: true, outline: true })
+  expect(files.PDF.toString('latin1')).toContain('/MediaBox [0 0 612 792]')
+
+  const site = unzipSync(files.Website)
+  texts.Word = plain('docx', files.Word)
+  texts.Markdown = plain('markdown', files.Markdown)
+  texts.PDF = read('pdftotext', ['-layout', '-', '-'], files.PDF)
+  texts['Web page'] = plain('html', files['Web page'])
+  texts.Website = ['offer', 'schedule', 'terms', 'minutes']
+    .map((name) => plain('html', site[`${name}.html`]))
+    .join('')
+  const shown =
+    'Kept first|the schedule|our partner|the terms|Kept second|Kept third|Kept fourth|Hovered|Clause seven|Baker|Sowing|Payable|Agreed|Its own footnote|A real footnote|C:\\Users are $5|10^3^ @home|[-] Dropped'
+  for (const [format, file] of Object.entries(files)) {
+    expect((unpacked(file) + texts[format]).match(/secret\w*/gi), format).toBeNull()
+    for (const part of shown.split('|'))
+      expect(texts[format].replace(/\s+/g, ' '), format).toContain(part)
+  }
+  for (const format of ['Word', 'Markdown', 'PDF'])
+    expect(texts[format], format).toMatch(/5\. +April[^\d]*12\. +Mai/)
+  expect(String(files['Web page']).match(/ (?:start|value)="\d+"/g)).toEqual([
+    ' start="5"',
+    ' value="12"',
+  ])
+  // The card's footnote stays on the card.
+  for (const format of ['Word', 'Markdown'])
+    expect(texts[format].match(/^\[\d\] .*/gm), format).toEqual([
+      '[1] A real footnote.',
+      '[2] Its own footnote.',
+    ])
+  expect(
+    read('pandoc', ['--from=markdown', '--to=html'], files.Markdown).match(
+      /<img\s+src="data:image/g,
+    ),
+  ).toHaveLength(4)
+})
+
+test('a website works from a disk, with its tree, backlinks and checked attachments', async ({
+  editor,
+  page,
+  device,
+  browser,
+}, info) => {
+  await editor.open('Words')
+  await addNotes(page, device)
+  await page.getByRole('button', { name: 'SECRETclients 4' }).click()
+  await shareNotebook(page, 'Website')
+  await expect(shareDialog(page).getByRole('checkbox', { checked: true })).toHaveCount(0)
+  await shareDialog(page).getByRole('textbox', { name: 'Title' }).fill('For Acme')
+  await shareDialog(page).getByLabel('Prices.csv').check()
+  await shareDialog(page).getByLabel('Include properties').check()
+  await shareButton(page, 'Move Terms down').click()
+  await whenPrepared(page)
+  const preview = shareDialog(page).getByRole('region', { name: 'Preview' })
+  await preview.getByRole('link', { name: 'Offer' }).click()
+  await expect(preview.locator('dd').first()).toHaveText('SECRETproperty')
+  const files = unzipSync(await saveShared(page))
+  expect(
+    Object.keys(files)
+      .filter((path) => !path.startsWith('pictures/'))
+      .toSorted(),
+  ).toEqual([
+    'files/Prices.csv',
+    'index.html',
+    'minutes.html',
+    'offer.html',
+    'schedule.html',
+    'style.css',
+    'terms.html',
+  ])
+  for (const [path, bytes] of Object.entries(files)) {
+    mkdirSync(dirname(info.outputPath(path)), { recursive: true })
+    writeFileSync(info.outputPath(path), bytes)
+  }
+
+  const context = await browser.newContext({ viewport: { width: 375, height: 700 } })
+  const site = await context.newPage()
+  const requested: string[] = []
+  site.on('request', (request) => requested.push(request.url()))
+  await site.goto(pathToFileURL(join(info.outputDir, 'index.html')).href)
+  await expect(site.locator('main :is(a, strong)')).toHaveText([
+    'Offer',
+    'Terms',
+    'Plans',
+    'Schedule',
+    'Minutes',
+  ])
+  for (const link of ['Offer', 'the schedule']) {
+    await site.getByRole('link', { name: link }).click()
+    await site.waitForLoadState()
+    const backgrounds = new Set()
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await site.emulateMedia({ colorScheme })
+      expect((await new AxeBuilder({ page: site }).analyze()).violations).toEqual([])
+      backgrounds.add(await site.evaluate(() => getComputedStyle(document.body).backgroundColor))
+    }
+    expect(backgrounds.size).toBe(2)
+    expect(await site.evaluate(() => document.documentElement.scrollWidth)).toBe(375)
+    expect(
+      await site.evaluate(() => [...document.images].every((each) => each.naturalWidth > 0)),
+    ).toBe(true)
+  }
+  await expect(site.locator(':target')).toHaveText('Spring')
+  await site.locator('.site-backlinks').getByRole('link', { name: 'Offer' }).click()
+  await expect(site.getByRole('link', { name: 'Prices.csv' })).toHaveAttribute(
+    'href',
+    'files/Prices.csv',
+  )
+  await expect(site.getByRole('link', { name: /original|partner/ })).toHaveCount(0)
+  expect(requested.filter((url) => !url.startsWith('file:'))).toEqual([])
+  await context.close()
+
+  await runCommand(page, 'Share…')
+  await expect(shareButton(page, 'Website')).toHaveAttribute('aria-pressed', 'true')
+  await expect(shareDialog(page).getByLabel('Include properties')).toBeChecked()
+})
