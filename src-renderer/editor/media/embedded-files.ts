@@ -17,7 +17,7 @@ import { when } from '../../ui/store.ts'
 import { linkPorts } from '../preview/link-ports.ts'
 import { asNoteLink, linkOf } from '../preview/link-targets.ts'
 import { isRedrawRequested, requestRedraw } from '../preview/revealing.ts'
-import { type FileEmbedder, fragmentOf } from './file-embedder.ts'
+import { fragmentOf } from './file-embedder.ts'
 import { nameOf } from './file-store.ts'
 import { type FilePorts, FileWidget, locationLabel } from './file-widget.ts'
 import { draggedPicture } from './picture-drag.ts'
@@ -162,10 +162,6 @@ export function whenKnown(state: EditorState, isKnown: () => boolean, run: () =>
   const store = state.facet(filePorts)?.store
   if (store === undefined) run()
   else when(store, isKnown, run)
-}
-
-export function embedderOf(state: EditorState, file: FileInfo): FileEmbedder | undefined {
-  return state.facet(filePorts)?.viewerOf(file)
 }
 
 /** Null for an address that cannot be shown. */

@@ -24,7 +24,7 @@ export interface Writing {
   readonly job: Job
 }
 
-export interface SavePorts extends PaperPorts {
+interface SavePorts extends PaperPorts {
   readonly bridge: PaperPorts['bridge'] & Pick<WindowBridge, 'saveDocument'>
 }
 

@@ -1,10 +1,10 @@
 /** The pictures of a shared page as files. */
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
-import { withoutMetadata } from '../../../src-shared/files/picture-metadata.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { base64OfBytes } from '../../bridge/upload.ts'
+import { withoutMetadata } from './picture-metadata.ts'
 import type { SharePorts } from './ports.ts'
 import type { AddRemark } from './remarks.ts'
 

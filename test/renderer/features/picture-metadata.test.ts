@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { withoutMetadata } from '../../../src-renderer/features/share/picture-metadata.ts'
 import { orientationOf } from '../../../src-shared/files/exif.ts'
-import { withoutMetadata } from '../../../src-shared/files/picture-metadata.ts'
 
 const bare = (file: string, type = '') =>
   Buffer.from(withoutMetadata(Buffer.from(file, 'latin1'), type)).toString('latin1')

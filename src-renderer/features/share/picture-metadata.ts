@@ -1,6 +1,6 @@
 /** Removes what a picture's file says beside the picture: where and by whom it was taken, its captions, or the scene that it was drawn from. */
-import { concatBytes, viewOf } from '../basics/bytes.ts'
-import { hasBytes, orientationOf, uprightOrientation } from './exif.ts'
+import { concatBytes, viewOf } from '../../../src-shared/basics/bytes.ts'
+import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
 
 /** The picture looks the same afterwards. Formats other than JPEG, PNG, WebP and SVG stay as they are. */
 export function withoutMetadata(file: Uint8Array, type: string): Uint8Array {
