@@ -184,7 +184,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-shared/i18n': { modules: [], packages: ['intl-messageformat'] },
   'src-shared/files': { modules: [...basics, 'src-shared/markdown'], packages: [] },
   'src-shared/markdown': {
-    modules: [...basics, 'src-shared/drawings/words.ts'],
+    modules: [...basics, 'src-shared/drawings/layout.ts', 'src-shared/drawings/words.ts'],
     packages: ['@lezer/*', 'entities'],
   },
   'src-shared/drawings': { modules: basics, packages: ['lz-string'] },

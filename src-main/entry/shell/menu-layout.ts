@@ -92,13 +92,11 @@ function fileMenu(isMac: boolean): Submenu {
         ['note.clip'],
         ['files.undo-import'],
       ),
-      'note.share',
-      'list.share',
       menu(
         'export',
         tIn('menu', 'Export'),
-        ['note.export', 'note.pdf', 'note.word', 'note.html'],
-        ['list.export', 'files.export'],
+        ['list.share', 'note.pdf', 'note.word', 'note.html'],
+        ['note.export', 'list.export', 'files.export'],
         ['mirror.open'],
       ),
       'note.print',
@@ -153,6 +151,7 @@ function noteMenu(): Submenu {
       'note.merge',
     ],
     [
+      'note.share',
       'note.link',
       menu('open', tIn('menu', 'Open'), ['tab.detach', 'tab.detach-beside', 'note.window']),
       menu(

@@ -1,28 +1,17 @@
 /** One row for each format. A row gets the result of `sharedNotes`, and no way to the collection. */
-import type { PaperSize } from '../../../src-shared/files/paper-size.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { DocumentEnding } from '../../../src-shared/ipc/desktop.ts'
 import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import { htmlFile } from './html-file.ts'
 import { attachmentAttribute } from './page-links.ts'
 import { type PaperPorts, putOnPaper } from './paper.ts'
-import type { AddRemark } from './remarks.ts'
-import type { Attachment, Job, SharedNotes, ShareRequest } from './shared-notes.ts'
+import type { Attachment, Job, SharedNotes, ShareRequest, Writing } from './shared-notes.ts'
 import { checkSize, type SitePage, siteOf, siteZip } from './website.ts'
 import { wordFile } from './word/word-file.ts'
 
 export const formatNames = ['pdf', 'word', 'html', 'website', 'markdown', 'print'] as const
 
 export type FormatName = (typeof formatNames)[number]
-
-export interface Writing {
-  readonly shared: SharedNotes
-  readonly paper: PaperSize
-  readonly checked: ReadonlySet<Attachment>
-  /** Only while the file is prepared, so that all is listed before it is written. */
-  readonly remark: AddRemark
-  readonly job: Job
-}
 
 interface SavePorts extends PaperPorts {
   readonly bridge: PaperPorts['bridge'] & Pick<WindowBridge, 'saveDocument'>

@@ -6,10 +6,10 @@ import markdown from '../../markdown/markdown.css?inline'
 import tokens from '../../styles/tokens.css?inline'
 import { makeAccessible, renamed } from './accessible-page.ts'
 import file from './file.css?inline'
-import type { Writing } from './formats.ts'
 import page from './page.css?inline'
 import views from './page-views.css?inline'
 import { inlinePictures, leaveOut } from './pictures.ts'
+import type { Writing } from './shared-notes.ts'
 
 /** All that a page needs to look as it does in the window. */
 export const pageStyles = tokens + markdown + page + views + canvas

@@ -5,8 +5,8 @@ import { noteAttribute, referenceAttribute } from '../../../src-shared/html/foot
 import { elementToMarkdown } from '../../../src-shared/html/to-markdown.ts'
 import { element } from '../../markdown/element.ts'
 import { flattenPage } from './flat-page.ts'
-import type { Writing } from './formats.ts'
 import { addressOf, inlinePictures, leaveOut } from './pictures.ts'
+import type { Writing } from './shared-notes.ts'
 
 /** They are text in Quire. Pandoc would read TeX, a raised or lowered word, a citation, attributes or a table. */
 const pandocSigns = /[\\^~@${|]/

@@ -6,8 +6,8 @@ import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
-import type { Writing } from './formats.ts'
 import { inlinePictures } from './pictures.ts'
+import type { Writing } from './shared-notes.ts'
 
 export interface PaperPorts {
   readonly bridge: Pick<WindowBridge, 'savePdf' | 'print'>

@@ -1,6 +1,7 @@
 /** Decides what goes out. The preview and every format are made of this result, and of nothing else. */
 
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
+import type { PaperSize } from '../../../src-shared/files/paper-size.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { element } from '../../markdown/element.ts'
@@ -17,7 +18,7 @@ import {
 } from './page-links.ts'
 import { type PictureReader, pictureReader } from './pictures.ts'
 import type { SharePorts } from './ports.ts'
-import { type Remark, remarkOf } from './remarks.ts'
+import { type AddRemark, type Remark, remarkOf } from './remarks.ts'
 
 export interface ShareRequest {
   /** In reading order. */
@@ -60,6 +61,16 @@ export interface SharedNotes {
   readonly pictures: PictureReader
   readonly attachments: readonly Attachment[]
   readonly remarks: readonly Remark[]
+}
+
+/** What a format is written from. */
+export interface Writing {
+  readonly shared: SharedNotes
+  readonly paper: PaperSize
+  readonly checked: ReadonlySet<Attachment>
+  /** Only while the file is prepared, so that all is listed before it is written. */
+  readonly remark: AddRemark
+  readonly job: Job
 }
 
 /** So many notes wait for the device at once. */

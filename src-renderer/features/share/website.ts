@@ -4,11 +4,10 @@ import { numberUntilFree, portableFileName } from '../../../src-shared/files/cho
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { element } from '../../markdown/element.ts'
-import type { Writing } from './formats.ts'
 import { fileStyles, htmlText } from './html-file.ts'
 import { attachmentAttribute } from './page-links.ts'
 import { addressOf } from './pictures.ts'
-import type { Attachment, Job, SharedNotes, SharedPage } from './shared-notes.ts'
+import type { Attachment, Job, SharedNotes, SharedPage, Writing } from './shared-notes.ts'
 import styles from './website.css?inline'
 import './website.css'
 

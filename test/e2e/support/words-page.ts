@@ -6,7 +6,7 @@ import { setMode } from '../../../src-renderer/editor/preview/mode.ts'
 import { renderMarkdown } from '../../../src-renderer/editor/preview/render-markdown.ts'
 import { redraw } from '../../../src-renderer/editor/preview/revealing.ts'
 import { tables } from '../../../src-renderer/editor/tables/tables.ts'
-import { htmlFile } from '../../../src-renderer/features/export/html-file.ts'
+import { htmlText } from '../../../src-renderer/features/share/html-file.ts'
 
 /** Marks of lists and footnotes are drawn by the browser in HTML. A fence's language, properties and a tag's source are not text. */
 const furniture = '.md-number, .md-fence, .md-footnote-label, .md-line-front, .md-html-source'
@@ -24,7 +24,10 @@ document.adoptedStyleSheets = [sheet]
 async function wordsOf(text: string): Promise<{ reading: string; saved: string }> {
   const rendered = renderMarkdown(text, { isDocument: true })
   await rendered.ready
-  const file = new DOMParser().parseFromString(htmlFile('', rendered.element), 'text/html')
+  const content = document.createElement('main')
+  content.append(rendered.element)
+  const html = htmlText('', { sources: 'data:', head: '' }, [content])
+  const file = new DOMParser().parseFromString(html, 'text/html')
   const main = document.body.appendChild(file.querySelector('main')!)
   const saved = wordsIn(main)
   main.remove()

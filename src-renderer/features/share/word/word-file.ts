@@ -1,9 +1,8 @@
 /** Makes a Word document of a shared page, step by step, so that it can show its progress and be canceled. */
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { flattenPage } from '../flat-page.ts'
-import type { Writing } from '../formats.ts'
 import { addressOf, leaveOut, rasterPicture, type Size } from '../pictures.ts'
-import type { Job } from '../shared-notes.ts'
+import type { Job, Writing } from '../shared-notes.ts'
 import { xmlText } from '../xml-text.ts'
 import { adaptPage, protectTexts } from './adapt-page.ts'
 import { textAreaOf, type WordRequest, type WordResponse, type Written } from './request.ts'
