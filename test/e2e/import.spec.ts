@@ -146,7 +146,8 @@ test('shows progress, and Cancel keeps what has arrived until it is undone', asy
   const notes = Array.from({ length: 1_000 }, (_, at) =>
     enexNote(`Scan ${at}`, '', enexResource('f.txt', `${at}`, 'text/plain')),
   )
-  await choose(page, 'Scans.enex', enexOf(...notes))
+  // With the time of an earlier test's note, each could be that note, and would wait for the end.
+  await choose(page, 'Scans.enex', enexOf(...notes).replaceAll('>20200304T', '>20210304T'))
   await press(page, 'Import')
   await expect(page.getByRole('dialog').getByRole('status')).toHaveText(
     /^[\d,]{2,} of 2,000 items$/,

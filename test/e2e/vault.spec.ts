@@ -219,3 +219,23 @@ test('every note shows its own pictures', async ({ page }) => {
     await expect.poll(visible, { message: title }).toEqual(widths)
   }
 })
+
+test('Export as Markdown says what it is, and names the embedded note that it leaves out', async ({
+  page,
+}) => {
+  await request(
+    'POST',
+    '/v1/notes',
+    JSON.stringify({ title: 'Terms of payment', body: 'In 30 days' }),
+  )
+  await request(
+    'POST',
+    '/v1/notes',
+    JSON.stringify({ title: 'Offer for Ann', body: '![[Terms of payment]]' }),
+  )
+  await openNote(page, 'Offer for Ann')
+  await clickCommand(page, 'Export as Markdown…')
+  await expect(page.locator('.notice')).toContainText(
+    '1 embedded note was left out: Terms of payment. The export holds your notes as you wrote them',
+  )
+})

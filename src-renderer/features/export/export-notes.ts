@@ -17,7 +17,7 @@ export async function exportNotes(
   if ('name' in exported) {
     const result = exportedText(exported.kind, exported.name, ids?.length ?? null)
     const advice = t(
-      'It holds your notes as you wrote them, with comments and properties. To give them to someone else, use Share.',
+      'The export holds your notes as you wrote them, with comments and properties. To give them to someone else, use Share.',
     )
     notices.notify([result, ...leftOutText(leftOut), ...(ids === null ? [] : [advice])].join(' '))
   } else if (exported.kind === 'failed') notices.notify(exported.message)

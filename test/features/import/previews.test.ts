@@ -36,7 +36,9 @@ async function expectSameCounts(device, path: string, data) {
 
 const root = thirdParty('import')
 const list = join(root, 'expected.json')
-const samples = existsSync(list) ? JSON.parse(readFileSync(list, 'utf8')) : []
+const samples = existsSync(list)
+  ? [...JSON.parse(readFileSync(list, 'utf8')), { path: 'obsidian/kepano' }]
+  : []
 
 test.for(samples)(
   '$path: preview and report agree, also the second time',
