@@ -5,9 +5,10 @@ import {
   embeddedPixelsMin,
   pictureBytesMax,
 } from '../../src-renderer/features/drawings/library/picture-limits.ts'
-import { drawingText } from '../support/drawing-samples.ts'
+import { drawingText, shape } from '../support/drawing-samples.ts'
 import { test } from './support/device-fixture.ts'
-import { press } from './support/open-note.ts'
+
+test.use({ actionTimeout: 60_000 })
 
 /** A long screenshot whose noise keeps it above 4 MiB. */
 async function screenshot(page: Page): Promise<Buffer> {
@@ -51,8 +52,13 @@ test('a pasted, a dropped and a chosen picture keep their bytes, and one above t
   device,
 }) => {
   test.slow()
-  await device.add({ title: 'Plan', body: drawingText([]) })
+  await device.addAll([
+    { title: 'Plan', body: drawingText([shape('shape001')]), age: 2 },
+    { title: 'House', body: 'Rooms\n\n![[Plan]]\n' },
+  ])
   await page.goto(device.open)
+  const shown = page.locator('.drawing img:visible')
+  await shown.click()
   await expect(page.locator('.excalidraw')).toBeVisible()
   const stored = async () => JSON.stringify(await device.call('files/list', { dataNotes: false }))
   const isStored = (bytes: Buffer) =>
@@ -64,7 +70,7 @@ test('a pasted, a dropped and a chosen picture keep their bytes, and one above t
   expect(long.length).toBeGreaterThan(4 * 2 ** 20)
   await bring(page, 'paste', long, 'image/png')
   await isStored(long)
-  await expect.poll(() => device.text()).toMatch(/: \[\[picture-[\d-]+\.png\]\]$/m)
+  await expect.poll(() => device.text(0)).toMatch(/: \[\[picture-[\d-]+\.png\]\]$/m)
 
   const svg = Buffer.from(
     "<?xml version='1.0'?>\n<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 9 9'><circle r='4'/></svg>\n",
@@ -77,17 +83,18 @@ test('a pasted, a dropped and a chosen picture keep their bytes, and one above t
   await page.locator('label:has([data-testid="toolbar-image"])').click()
   await (await choosing).setFiles({ name: 'long.png', mimeType: 'image/png', buffer: other })
   await isStored(other)
-  await page.mouse.click(700, 400)
+  await page.mouse.click(1100, 600)
 
+  await page.getByRole('button', { name: 'Go back' }).click()
+  const embeddedHeight = async () => {
+    const drawn = Buffer.from((await shown.getAttribute('src'))!.split(',')[1]!, 'base64')
+    const header = /data:image\/png;base64,([^"]{64})/.exec(drawn.toString())?.[1]
+    return header && Buffer.from(header, 'base64').readUInt32BE(20)
+  }
+  await expect.poll(embeddedHeight, { timeout: 60_000 }).toBe(embeddedPixelsMin)
+
+  await shown.click()
+  await expect(page.locator('.excalidraw')).toBeVisible()
   await bring(page, 'paste', long, 'image/png', pictureBytesMax + 1)
   await expect(page.getByText('Maximum allowed size is 64MB')).toBeVisible()
-  await press(page, 'Escape')
-
-  await device.add({ title: 'House', body: 'Rooms\n\n![[Plan]]\n' })
-  await page.getByRole('option', { name: /^House/ }).click()
-  const shown = page.locator('.drawing img:visible')
-  await expect(shown).toBeVisible({ timeout: 60_000 })
-  const drawn = Buffer.from((await shown.getAttribute('src'))!.split(',')[1]!, 'base64').toString()
-  const embedded = Buffer.from(/data:image\/png;base64,([^"]{64})/.exec(drawn)![1]!, 'base64')
-  expect(embedded.readUInt32BE(20)).toBe(embeddedPixelsMin)
 })
