@@ -55,6 +55,16 @@ SECRETlongEnd %% Kept third.
 - [-] Dropped
 - [x] Finished
 
+7. [ ] Numbered
+
+| Sign | Lines |
+|---|---|
+| \`x\\|y\` | upper<br>lower ==marked== |
+
+$$\\phantom{SECRETphantom} ${'x_{100} + '.repeat(30)} \\text{END}$$
+
+1. ראשון
+
 Prices in C:\\Users are $5, $x^2 % SECRETtex$ and 10^3^ @home. <span title="SECRETtooltip">Hovered</span>
 
 ![[Contract#Public]]
@@ -115,6 +125,8 @@ async function addNotes(page: Page, device: TestDevice): Promise<string> {
   const cards = [
     card('a', { text: 'Idea[^1]\n\n[^1]: Cardnote', height: 160 }),
     fileCard('b', 'Long.md', { x: 300 }),
+    card('SECRETunder', { y: 220 }),
+    card('Above', { y: 210, height: 90 }),
   ]
   await device.attach('Board.canvas', canvasText(cards))
   const [id, , former] = await device.addAll([
@@ -195,7 +207,10 @@ test('no format has a marker word, and each has the words and numbers of the pre
     const lists = await listsOf(page)
     expect(lists).toMatchObject({
       '4 notes': ['Terms', 'Offer', 'Schedule', expect.stringMatching(/^Minutes/)],
-      'Cards that show only a part of their text': [expect.stringMatching(/^Beginning/)],
+      'Cards that show only a part of their text': [
+        expect.stringMatching(/^Beginning/),
+        'SECRETunder',
+      ],
     })
     expect(lists['Not found or can’t be shown, kept as names'].toSorted()).toEqual([
       'Misspelled',
@@ -241,7 +256,12 @@ test('no format has a marker word, and each has the words and numbers of the pre
   expect(String(files['Web page']).match(/ (?:start|value)="\d+"/g)).toEqual([
     ' start="5"',
     ' value="12"',
+    ' start="7"',
   ])
+  expect(texts.Word).toMatch(/7\. +☐ Numbered/)
+  expect(texts.Markdown).toMatch(/x\|y +upper lower marked/)
+  expect(texts.PDF).toContain('END')
+  expect(texts.PDF.split('\n').find((line) => /[א-ת]/.test(line))).toContain('1')
   // The card's footnote stays on the card.
   for (const format of ['Word', 'Markdown'])
     expect(texts[format].match(/^\[\d\] .*/gm), format).toEqual([

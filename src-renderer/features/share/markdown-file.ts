@@ -8,8 +8,8 @@ import { flattenPage } from './flat-page.ts'
 import { addressOf, inlinePictures, leaveOut } from './pictures.ts'
 import type { Writing } from './shared-notes.ts'
 
-/** They are text in Quire. Pandoc would read TeX, a raised or lowered word, a citation, attributes or a table. */
-const pandocSigns = /[\\^~@${|]/
+/** They are text in Quire. Pandoc would read TeX, a raised or lowered word, a citation, attributes, a table or a definition. */
+const pandocSigns = /[\\^~@${|]|^:(?= )/
 
 export async function markdownFile(
   page: HTMLElement,
@@ -20,6 +20,22 @@ export async function markdownFile(
   for (const image of await inlinePictures(page, shared.pictures, job.signal))
     leaveOut(image, shared.pictures, remark)
   escapePandocSigns(page)
+  // The dialects disagree on how a bar is escaped in a cell's formula or code, and on highlights.
+  for (const tex of all('table annotation'))
+    tex.textContent = (tex.textContent ?? '')
+      .replaceAll('\\|', '\\Vert ')
+      .replaceAll('|', '\\vert ')
+  for (const code of all('table code')) {
+    const text = code.textContent ?? ''
+    if (!text.includes('|')) continue
+    const escaped = text.replace(/[!-/:-@[-`{-~]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+    write(code, `<code>${escaped}</code>`)
+  }
+  for (const mark of all('mark')) {
+    write(mark.insertBefore(new Text(), mark.firstChild), '<mark>')
+    write(mark.appendChild(new Text()), '</mark>')
+    mark.replaceWith(...mark.childNodes)
+  }
 
   const labels = new Map<string, string>()
   for (const image of all('img')) {
@@ -40,11 +56,11 @@ export async function markdownFile(
       : place
     write((heading ?? place).appendChild(new Text()), `<span id="${place.id}"></span>`)
   }
-  // Without two spaces, other programs join the lines of a paragraph.
+  // Without two spaces, other programs join the lines of a paragraph. In a cell, Pandoc ignores the break.
   for (const lineBreak of all('br')) {
     const spaces = new Text()
     lineBreak.before(spaces)
-    write(spaces, '  ')
+    write(spaces, lineBreak.closest('table') ? '&#32;' : '  ')
   }
   // The converter takes a `div` for a line, which would run into the next.
   for (const line of all('div'))

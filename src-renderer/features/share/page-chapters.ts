@@ -31,12 +31,16 @@ export function titleHeading(page: HTMLElement, title: string): Element {
       .join('')
       .trim() === title
   if (first?.tagName === 'P' && isTitle(linesOf(first)[0] ?? [])) return headingOfLine(first)
-  if (!isHeading(first) || first.textContent?.trim() === '') return element('h1', '', title)
+  if (!isHeading(first) || first.textContent?.trim() === '') return headingOf(title)
   // One of several such headings is a section's, and cannot stand for the title.
   const isOnlyOne = Array.from(page.children).findLast((each) => each.tagName === 'H1') === first
-  if (!isOnlyOne && !isTitle([first])) return element('h1', '', title)
+  if (!isOnlyOne && !isTitle([first])) return headingOf(title)
   first.remove()
-  return Object.assign(element('h1', '', Array.from(first.childNodes)), { dir: 'auto' })
+  return headingOf(...Array.from(first.childNodes))
+}
+
+function headingOf(...content: readonly (Node | string)[]): HTMLElement {
+  return Object.assign(element('h1', '', content), { dir: 'auto' })
 }
 
 /** Call it when the page has its title. `notes` has the embeds of whole notes. */
@@ -99,8 +103,7 @@ function chapterHeading(embed: Element, { text, title }: WholeNote): Element | n
 }
 
 function headingOfName(firstBlock: Element, name: string): HTMLElement {
-  const heading = element('h1', '', name)
-  heading.dir = 'auto'
+  const heading = headingOf(name)
   firstBlock.before(heading)
   return heading
 }
@@ -108,8 +111,7 @@ function headingOfName(firstBlock: Element, name: string): HTMLElement {
 /** Turns the first line of a paragraph into a level-1 heading. */
 function headingOfLine(paragraph: Element): HTMLElement {
   const [line = []] = linesOf(paragraph)
-  const heading = element('h1', '', line)
-  heading.dir = 'auto'
+  const heading = headingOf(...line)
   line.find(isBreak)?.remove()
   paragraph.before(heading)
   if (isBlank(paragraph)) paragraph.remove()

@@ -31,6 +31,7 @@ export function putOnPaper(
     await Promise.allSettled(Array.from(page.querySelectorAll('img'), (image) => image.decode()))
     page.classList.add(`is-${paper}`)
     const sheet = await mountSheet(page)
+    shrinkWideFormulas(sheet)
     if (target === 'pdf' && savePdf !== null)
       return withTitle(title, () => savePdf(title, paper)).finally(() => sheet.remove())
     const hint = target === 'pdf' ? t('Choose “Save as PDF” as the destination.') : ''
@@ -40,6 +41,20 @@ export function putOnPaper(
     )
     return null
   })
+}
+
+/** Paper does not scroll, and would cut a formula off. The sheet is a little wider than the text on A4. */
+function shrinkWideFormulas(sheet: HTMLElement): void {
+  const shareOnPaper = 0.92
+  const formulas = Array.from(
+    sheet.querySelectorAll<HTMLElement>('.rendered-formula'),
+    (formula) => {
+      const parts = Array.from(formula.querySelectorAll<HTMLElement>('.katex-html > *'))
+      const width = parts.reduce((sum, part) => sum + part.offsetWidth, 0)
+      return { formula, scale: (shareOnPaper * formula.clientWidth) / width }
+    },
+  )
+  for (const { formula, scale } of formulas) if (scale < 1) formula.style.fontSize = `${scale}em`
 }
 
 /** A PDF takes its title from the window. */

@@ -28,6 +28,7 @@ export function remarkTitles() {
     absent: t('Not found or can’t be shown, kept as names'),
     limit: t('Too many or too deeply embedded notes, kept as names'),
     picture: t('Images that couldn’t be included'),
+    view: t('Views that show only an error'),
     external: t('On the web, kept as links'),
     comment: t('Long comments, left out'),
     cut: t('Cards that show only a part of their text'),

@@ -18,6 +18,7 @@ export const siteFilesMax = 65_535
 const startName = 'index.html'
 /** A page on a disk has no origin that `'self'` could mean. */
 const head = { sources: "'self' file:", head: '<link rel="stylesheet" href="style.css">' } as const
+const fromUnix = { os: 3, attrs: 0o100644 * 2 ** 16 } as const
 /** The window draws, and takes a click on Cancel, at least this often. */
 const turnMs = 50
 
@@ -191,7 +192,8 @@ export async function siteZip(site: Site, { shared, paper }: Writing, job: Job):
   const add = (path: string, content: string | Uint8Array): void => {
     const entry =
       typeof content === 'string' ? new ZipDeflate(path, { level: 3 }) : new ZipPassThrough(path)
-    zip.add(entry)
+    // The `unzip` command takes the names of a zip from DOS for an older encoding.
+    zip.add(Object.assign(entry, fromUnix))
     entry.push(typeof content === 'string' ? strToU8(content) : content, true)
   }
   // A picture's own name is not in the preview, so it gets a number.

@@ -44,7 +44,8 @@ export async function printView(
   const request = { ...given, this: note === null ? undefined : subjectOf(note) }
   const view = withUsualTitles(await loadPrintedRows(bridge, request))
   if (given.language === 'inline') return printValue(view, given.source, picture)
-  if (view.failure !== null) return element('div', 'page-view', remark(errorText(view.failure)))
+  if (view.failure !== null)
+    return element('div', 'page-view is-failure', remark(errorText(view.failure)))
   const { rows } = view
   const pending: Promise<unknown>[] = []
   const printing: Printing = { view, draw: (cell) => drawCell(cell, picture, pending) }

@@ -147,7 +147,7 @@ describe('the search', () => {
     ['firewall', 'devices.md: Firewalls and networks'],
     ['lost phone', 'phone.md: A lost phone'],
     ['footnote', 'writing.md: Footnotes'],
-    ['print', 'writing.md: Print, PDF and HTML'],
+    ['print', 'writing.md: Print and share'],
   ])('“%s” lists %s first', (typed, first) => {
     expect(found(typed)[0]).toBe(first)
   })

@@ -14,11 +14,14 @@ type Piece = string | readonly [text: string, up: number, size?: number, gap?: n
 
 /** The pieces side by side on one line, which is turned by `angle`. */
 function drawn(pieces: readonly Piece[], angle = 0) {
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)]
+  const cos = Math.cos(angle)
+  const sin = Math.sin(angle)
   let end = 0
   return pieces.map((piece) => {
     const [str, up, size = 0.6, gap = 0] = typeof piece === 'string' ? [piece, 0, 1] : piece
-    const [x, y, height] = [end + 100 * gap, 100 * up, 100 * size]
+    const x = end + 100 * gap
+    const y = 100 * up
+    const height = 100 * size
     const width = (height * str.length) / 2
     end = x + width
     const turn = [cos, sin, -sin, cos].map((each) => each * height)

@@ -110,7 +110,7 @@ li blockquote, blockquote blockquote blockquote, blockquote > :is(ul, ol) { marg
 table { width: 100%; table-layout: fixed }
 th { background-color: #f3f3f3 }
 th:not([align]) { text-align: start }
-.rendered-task { list-style-type: none }
+ul > .rendered-task { list-style-type: none }
 .page-figure, .page-figure > small { display: block; font-size: inherit }
 .page-start { break-before: page }
 .page-figure { break-inside: avoid }
