@@ -34,7 +34,7 @@ import type { ImportedChange } from './import-undo.ts'
 import type { KnownFile, KnownFiles } from './known-files.ts'
 import { detailsRecord, explicitTitleOf, type NoteDetails, updateDetails } from './note-details.ts'
 import { exportMark, type SameNote } from './same-note.ts'
-import { isRenamed } from './twin-places.ts'
+import { isRenamed } from './twins.ts'
 import { unmarkUndone } from './undone-exports.ts'
 import { withoutStart } from './vaults.ts'
 

@@ -8,13 +8,7 @@ import { inNotebook } from '../../../core/note-files/reading/moved-note.ts'
 import { type ChangedPaths, placeKey } from './changed-paths.ts'
 import type { Identity } from './keyed-notes.ts'
 import type { FileName, KnownFiles } from './known-files.ts'
-import { withoutCounter } from './twins.ts'
-
-/** An app with ids may export a part of its tree without the folders above it, so there only the file's name counts. */
-export function isRenamed(before: string, after: string, isKeyGuessed: boolean): boolean {
-  const nameOf = (path: string): string => withoutCounter(isKeyGuessed ? path : fileNameOf(path))
-  return nameOf(before) !== nameOf(after)
-}
+import { isRenamed, withoutCounter } from './twins.ts'
 
 export class TwinPlaces {
   readonly paths: ChangedPaths

@@ -1,4 +1,5 @@
 /** [I20] What keys and numbered file names share: twins are told apart by their texts, and else the report says so. */
+import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import {
   type KnownNote,
@@ -42,4 +43,10 @@ export async function findTwins<F extends TwinFile, N extends Pick<KnownNote, 'i
 /** `Bill (2).md` and `Bill(2).md` give `Bill.md`. */
 export function withoutCounter(path: string): string {
   return path.normalize().replace(/(?: ?\(\d{1,6}\)){1,2}(?=\.\w+$)/, '')
+}
+
+/** An app with ids may export a part of its tree without the folders above it, so there only the file's name counts. */
+export function isRenamed(before: string, after: string, isKeyGuessed: boolean): boolean {
+  const nameOf = (path: string): string => withoutCounter(isKeyGuessed ? path : fileNameOf(path))
+  return nameOf(before) !== nameOf(after)
 }
