@@ -173,6 +173,7 @@ export function createFeatureParts(
     views: lazyViews(() => ({
       ...links,
       attachments,
+      offload,
       now: () => clock.wall(),
       storedLength: (id) => machine.state.notes.get(id)?.body.length ?? 0,
     })),

@@ -6,6 +6,7 @@ import { firstLinksOf } from '../../../src-shared/markdown/links.ts'
 import { quotesIn } from '../../../src-shared/markdown/pdf-quotes.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
+import { deriveUncommented } from '../../core/derived/derive-uncommented.ts'
 import { revertByMerge, revertInTurn } from '../../core/undoing/reverted-texts.ts'
 import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
 import { reinsertInCanvas } from '../../features/history/deleted/canvas-reinsertion.ts'
@@ -36,6 +37,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   receive,
   assemble,
   deriveText,
+  deriveUncommented,
   encodeCommand,
   encodeContents,
   encodeFrames,

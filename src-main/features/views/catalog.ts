@@ -23,10 +23,11 @@ import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { notePaths } from '../../core/link-index/note-paths.ts'
 import { exportFiles } from '../../core/note-files/export-files.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
-import type { Link, Vault, VaultFile } from '../../logic/evaluator/values.ts'
+import { type Link, linkPath, type Vault, type VaultFile } from '../../logic/evaluator/values.ts'
 import { PeriodicNotes } from '../../logic/periodic/periodic-notes.ts'
 import { hasRecords, recordsIn } from '../../logic/periodic/setting-records.ts'
 import { CatalogFile, type LinkScope, targetOf } from './catalog-file.ts'
+import type { UncommentedNotes } from './uncommented-notes.ts'
 
 export interface CatalogPorts extends IndexedNotes {
   readonly attachments: Pick<Attachments, 'names' | 'records' | 'dataFiles'>
@@ -34,6 +35,8 @@ export interface CatalogPorts extends IndexedNotes {
   storedLength(id: NoteId): number
   /** The catalog serves one request, and follows no changes. */
   readonly isTemporary?: boolean
+  /** The catalog has the notes without their comments. */
+  readonly uncommented?: UncommentedNotes
 }
 
 /** How many resolved links are remembered, and how long their names may be. An expression can make up any number. */
@@ -55,6 +58,8 @@ export class Catalog implements Vault {
   /** Null: any note may have. */
   #changed: Set<NoteId> | null = null
   #namesVersion = -1
+  /** The notes whose name has lost a comment, by what a link to them is written with. The index does not know those names. */
+  readonly #renamed = new Map<string, CatalogFile>()
   #fileNames: FileNames | null = null
   #backlinks: ReadonlyMap<VaultFile, readonly VaultFile[]> | null = null
   readonly #lock = new Lock()
@@ -118,7 +123,7 @@ export class Catalog implements Vault {
 
   resolve(link: Link): CatalogFile | null {
     const from = link.from as CatalogFile | null
-    if (link.name === '') return from
+    if (link.name === '' || (from !== null && this.#renamed.get(link.name) === from)) return from
     const linkScope = from?.linkScope ?? this.#linkScopeAt('', '', homeOfNote(null))
     const targets = linkScope.targets[link.form]
     const known = targets.get(link.name)
@@ -134,6 +139,11 @@ export class Catalog implements Vault {
     return this.#backlinks?.get(file) ?? []
   }
 
+  /** Both counters only grow. */
+  get #currentNamesVersion(): number {
+    return this.#ports.index.namesVersion + (this.#ports.uncommented?.namesVersion ?? 0)
+  }
+
   async #update(): Promise<void> {
     const { index, attachments, slices } = this.#ports
     const changed = this.#changed
@@ -145,7 +155,7 @@ export class Catalog implements Vault {
       changed ??
       new Set([...this.#notes.keys(), ...this.#settings.keys(), ...this.#ports.notes.ids()])
     const hasNewRows = await this.#readNotes(ids, slice)
-    const isRenamed = hasNewRows || this.#namesVersion !== index.namesVersion
+    const isRenamed = hasNewRows || this.#namesVersion !== this.#currentNamesVersion
     const areFilesNew = this.#fileNames !== attachments.names
     if (isRenamed || areFilesNew) this.version++
     if (isRenamed) await this.#nameNotes(slice)
@@ -158,12 +168,13 @@ export class Catalog implements Vault {
 
   /** Returns whether notes came or went. */
   async #readNotes(ids: Iterable<NoteId>, slice: Slice): Promise<boolean> {
-    const { notes, index } = this.#ports
+    const { notes, index, uncommented } = this.#ports
     let hasNewRows = false
     for (const id of ids) {
       const names = index.names.get(id)
       const asked = names === undefined || names.dataKind !== undefined ? null : notes.facts(id)
       const facts = asked instanceof Promise ? await asked : asked
+      const clean = names && facts && uncommented ? await uncommented.read(names) : null
       const note = notes.note(id)
       this.#readSettings(id, note?.fields ?? {})
       const known = this.#notes.get(id)
@@ -175,8 +186,8 @@ export class Catalog implements Vault {
       const file = known ?? new CatalogFile({ kind: 'note', id })
       this.#notes.set(id, file)
       hasNewRows ||= known === undefined
-      const length = note.text?.length ?? this.#ports.storedLength(id)
-      const change = file.setContent(note, facts, length)
+      const length = clean?.length ?? note.text?.length ?? this.#ports.storedLength(id)
+      const change = file.setContent(note, clean?.facts ?? facts, length)
       if (change === 'links') this.#backlinks = null
       const { source = '', folder = '' } = index.names.get(id) ?? {}
       const linkScope = this.#linkScopeAt(source, folder, homeOfNote(note.origin))
@@ -198,12 +209,18 @@ export class Catalog implements Vault {
 
   async #nameNotes(slice: Slice): Promise<void> {
     const { index } = this.#ports
-    this.#namesVersion = index.namesVersion
+    this.#namesVersion = this.#currentNamesVersion
     const paths = notePaths(this.#ports)
+    const renamed = this.#ports.uncommented?.renamed()
+    this.#renamed.clear()
     for (const [id, file] of this.#notes) {
       const names = index.names.get(id)
       const path = paths.get(id)
-      if (names !== undefined && path !== undefined) file.setNames(names, path)
+      const other = renamed?.get(id)
+      if (names !== undefined && other !== undefined) {
+        file.setNames({ ...names, name: other.name }, other.path)
+        this.#renamed.set(linkPath(file), file)
+      } else if (names !== undefined && path !== undefined) file.setNames(names, path)
       const pause = slice()
       if (pause !== null) await pause
     }
@@ -260,7 +277,8 @@ export class Catalog implements Vault {
     if (name.length > linkLengthMax) return null
     const { index, attachments } = this.#ports
     const id = index.names.resolve({ id: '', source, folder }, { form, name })?.note.id
-    const note = id === undefined ? null : this.note(id)
+    const note =
+      id === undefined ? (this.#renamed.get(splitNoteEnding(name).stem) ?? null) : this.note(id)
     if (note !== null && splitNoteEnding(name).ending !== '') return note
     const record = attachments.names.find(form === 'wiki' ? `[[${name}]]` : linkTo(name), home)
     return (record && this.#attachments.get(fileKey(record))) ?? note

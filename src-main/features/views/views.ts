@@ -31,9 +31,12 @@ import { type OpenView, openView, pageOf } from '../../logic/evaluator/result.ts
 import type { Work } from '../../logic/evaluator/run.ts'
 import type { Environment } from '../../logic/evaluator/scope.ts'
 import type { DateValue, Value } from '../../logic/evaluator/values.ts'
+import type { Offload } from '../../logic/scheduling/offload.ts'
 import { Catalog, type CatalogPorts } from './catalog.ts'
+import { UncommentedNotes } from './uncommented-notes.ts'
 
 export interface ViewsPorts extends CatalogPorts {
+  readonly offload: Offload
   /** ISO 8601. */
   now(): string
 }
@@ -62,6 +65,7 @@ export class Views {
   readonly #open: Kept<OpenView> = new Map()
   readonly #queries: Kept<ShownQuery> = new Map()
   #version = -1
+  #uncommented: Views | null = null
 
   constructor(ports: ViewsPorts) {
     this.#ports = ports
@@ -72,6 +76,13 @@ export class Views {
   within(notebooks: NotebookLimit): Pick<Views, 'plain'> {
     if (notebooks === undefined) return this
     return new Views({ ...this.#ports, ...limitPorts(this.#ports, notebooks) })
+  }
+
+  /** The views as if no note had a comment. They have a catalog of their own, which is made at the first call. */
+  withoutComments(): Pick<Views, 'page'> {
+    const ports = this.#ports
+    this.#uncommented ??= new Views({ ...ports, uncommented: new UncommentedNotes(ports) })
+    return this.#uncommented
   }
 
   /** `locate`: the id of a note, or the key of a query's row, whose position is wanted. */

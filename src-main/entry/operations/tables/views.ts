@@ -31,6 +31,8 @@ const page = request.extend({
   offset: count,
   limit: count.max(rowsPerRequestMax),
   locate: string.optional(),
+  // For a view that is printed or shared.
+  withoutComments: z.boolean().optional(),
 })
 const rows = request.extend({ ids: z.array(noteIdSchema).max(rowsPerRequestMax) })
 const prefill = request.extend({
@@ -63,9 +65,11 @@ const plainView = object(() => {
 const viewsOf = async (device: NotesDevice) => (await device.member()).views()
 
 export const viewOperations = [
-  guest.call('views/query', page, async (request, device) =>
-    (await viewsOf(device)).page(request, request.offset, request.limit, request.locate),
-  ),
+  guest.call('views/query', page, async (request, device) => {
+    const all = await viewsOf(device)
+    const views = request.withoutComments ? all.withoutComments() : all
+    return views.page(request, request.offset, request.limit, request.locate)
+  }),
   guest.call('views/rows', rows, async (request, device) =>
     (await viewsOf(device)).rows(request, request.ids),
   ),
