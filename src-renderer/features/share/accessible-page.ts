@@ -10,7 +10,10 @@ export function makeAccessible(root: Element): void {
   for (const link of all('a[href]:not(:has(img))')) if (isEmpty(link)) link.remove()
   for (const cell of all('th')) if (isEmpty(cell)) cell.replaceWith(renamed(cell, 'td'))
   for (const item of all('li[role]')) item.removeAttribute('role')
-  for (const box of all('.rendered-table, .page-view-rows, .rendered-formula')) box.tabIndex = 0
+  for (const box of all(
+    '.rendered-table, .page-view-rows, .rendered-formula, .rendered-html:has(table)',
+  ))
+    box.tabIndex = 0
   let above = 0
   for (const heading of all('h1, h2, h3, h4, h5, h6')) {
     const level = Number(heading.tagName.slice(1))

@@ -91,9 +91,9 @@ export function markAttachments(links: readonly ResolvedLink[]): readonly FileIn
   return attachments
 }
 
-/** Call it last. */
+/** Call it last. The address of a picture on the web, within another link, becomes text too: links cannot be nested. */
 export function unlinkOthers(page: HTMLElement): void {
-  for (const anchor of Array.from(page.querySelectorAll('a:not([href])'))) {
+  for (const anchor of Array.from(page.querySelectorAll('a:not([href]), a[href] a.is-external'))) {
     const text = element('span', '', Array.from(anchor.childNodes))
     const index = anchor.getAttribute(attachmentAttribute)
     if (index !== null) text.setAttribute(attachmentAttribute, index)

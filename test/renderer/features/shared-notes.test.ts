@@ -61,6 +61,14 @@ test('several notes are chapters in the given order, with one table of contents'
   expect(textsOf('nav li li li > a')).toEqual(['Rest'])
 })
 
+test('a picture on the web within a link leaves one link', async () => {
+  const texts = { Rye: 'Rye\n\n[![Badge](https://example.org/a.png)](https://example.org/)' }
+  const links = (await share(texts, ['Rye'])).pages[0].element.querySelectorAll('a')
+  expect(Array.from(links, (each) => [each.getAttribute('href'), each.textContent])).toEqual([
+    ['https://example.org/', 'Badge'],
+  ])
+})
+
 test('a note that is gone is listed, and the others are shared', async () => {
   const { pages, remarks } = await share({ Rye: 'Rye' }, ['Gone', 'Rye'], { layout: 'pages' })
   expect(pages.map(({ title }) => title)).toEqual(['Rye'])
