@@ -95,7 +95,8 @@ function fileMenu(isMac: boolean): Submenu {
       menu(
         'export',
         tIn('menu', 'Export'),
-        ['list.share', 'note.pdf', 'note.word', 'note.html'],
+        ['note.share', 'list.share'],
+        ['note.pdf', 'note.word', 'note.html'],
         ['note.export', 'list.export', 'files.export'],
         ['mirror.open'],
       ),
@@ -151,7 +152,6 @@ function noteMenu(): Submenu {
       'note.merge',
     ],
     [
-      'note.share',
       'note.link',
       menu('open', tIn('menu', 'Open'), ['tab.detach', 'tab.detach-beside', 'note.window']),
       menu(
