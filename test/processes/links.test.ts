@@ -183,7 +183,7 @@ test('moving a note repairs links to it and from it, also where its name is take
   expect((await linksOf(device, ids['Work/Log.md'])).links[0].noteId).toBe(ids['Work/Plan.md'])
 })
 
-test('a repeated import recognizes a renamed note, and an export carries its names', async () => {
+test('a repeated import recognizes a renamed note, and an export drops its unused former name', async () => {
   const vault = { 'Home.md': '[[Garden]]\n', 'Garden.md': 'Beds of peas and beans.\n' }
   const ids = await given(vault)
   await rename(ids['Garden.md'], 'Yard')
@@ -195,7 +195,8 @@ test('a repeated import recognizes a renamed note, and an export carries its nam
   await removeNotes()
   await importVault(device, zip, 'Export')
   expect(await exportVault(device)).toEqual(renamed)
-  expect(await targets(await createNote(device, { body: 'x\n[[Garden]]' }))).toEqual(['Yard.md'])
+  const linker = await createNote(device, { body: 'x\n[[Garden]] [[Yard]]' })
+  expect(await targets(linker)).toEqual([null, 'Yard.md'])
 })
 
 test('an import that brings a taken name keeps both notes, and links keep their target', async () => {
