@@ -172,7 +172,7 @@ test('an import that was canceled goes on in its notebook, also after a reload',
   await choose(page, 'Office.zip', vault)
   await notebook.fill('Old office')
   await press(page, 'Import')
-  await expect(dialog.getByRole('status')).toHaveText(/^\d+ of 800 items$/)
+  await expect(dialog.getByRole('status')).toHaveText(/^\d{2,} of 800 items$/)
   await press(page, 'Cancel')
   await expect(page.getByRole('heading', { name: 'Import canceled' })).toBeVisible()
 
