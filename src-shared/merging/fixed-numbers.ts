@@ -18,10 +18,11 @@ export interface KnownList {
 
 /** Lists are versions of each other if they share the words of an item, or the line above them. */
 export function knownListsIn(texts: Three<string>): Three<readonly KnownList[]> {
-  const all = mapThree(texts, (text) =>
+  const named = mapThree(texts, (text) =>
     numberedListsIn(text).map((items) => ({ items, names: namesOf(text, items) })),
   )
-  if (all.every((lists) => lists.length === 0)) return [[], [], []]
+  if (named.every((lists) => lists.length === 0)) return [[], [], []]
+  const all = mapThree(named, (lists) => withFormerNames(lists, named[0]))
   // A side may have made a numbered list of other lines.
   const oldLines = texts[0].split('\n').map((line) => line.replace(bullet, '').trim())
   const old = new Set([...oldLines, ...all[0].flatMap(({ names }) => names)])
@@ -42,6 +43,29 @@ export function knownListsIn(texts: Three<string>): Three<readonly KnownList[]> 
       isNew: isNew(names),
     })),
   )
+}
+
+interface NamedList {
+  readonly items: NumberedList
+  readonly names: readonly string[]
+}
+
+/** A side may reword a short list and the line above it. It is then known by its numbers: those of a list that the side has lost. */
+function withFormerNames(
+  lists: readonly NamedList[],
+  base: readonly NamedList[],
+): readonly NamedList[] {
+  const numbersOf = ({ items }: NamedList): string => items.map(({ digits }) => digits).join()
+  const withoutVersionIn = (some: readonly NamedList[], others: readonly NamedList[]) => {
+    const known = new Set(others.flatMap(({ names }) => names))
+    return some.filter(({ names }) => !names.some((name) => known.has(name)))
+  }
+  const lost = new Map(withoutVersionIn(base, lists).map((list) => [numbersOf(list), list.names]))
+  const unknown = new Set(withoutVersionIn(lists, base))
+  return lists.map((list) => {
+    const former = unknown.has(list) ? lost.get(numbersOf(list)) : undefined
+    return former === undefined ? list : { ...list, names: [...list.names, ...former] }
+  })
 }
 
 const bullet = /^\s*[-*+]\s+(?:\[.\]\s)?/

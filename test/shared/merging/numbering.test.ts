@@ -127,3 +127,10 @@ test('[W4] in a list that did not count up, every word keeps a number that a sid
     cases(1000),
   )
 })
+
+test('a list that is reworded together with the line above it is still the same list', () => {
+  const base = 'Garden\n\nCall the mill.\n\n1. When dry.\n'
+  const reworded = 'Garden\n\n1. When very dry.\n'
+  const changed = 'Garden\n\nCall the mill.\n\n[^2]: When dry.\n'
+  expect(merge(base, reworded, changed, null).text).toBe('Garden\n\n[^2]: When very dry.\n')
+})
