@@ -169,10 +169,15 @@ test('an import that was canceled goes on in its notebook, also after a reload',
     [`Bills/${at}.bin`, `${at}`],
   ])
   const vault = zipOf(Object.fromEntries(files.flat()))
+  const { origin, hash } = new URL(device.open)
+  const headers = { authorization: `Bearer ${hash.replace('#token=', '')}` }
+  const bills = async () =>
+    (await (await fetch(`${origin}/v1/notes?query=receipt&limit=1000`, { headers })).json()).notes
   await choose(page, 'Office.zip', vault)
   await notebook.fill('Old office')
   await press(page, 'Import')
-  await expect(dialog.getByRole('status')).toHaveText(/^\d{2,} of 800 items$/)
+  // The attachments may all come first, and only notes have a notebook.
+  await expect.poll(bills, { intervals: [20] }).not.toEqual([])
   await press(page, 'Cancel')
   await expect(page.getByRole('heading', { name: 'Import canceled' })).toBeVisible()
 
@@ -186,10 +191,6 @@ test('an import that was canceled goes on in its notebook, also after a reload',
   await choose(page, 'Office.zip', vault)
   await expect(dialog).toContainText(`${count} notes are already in Quire`)
   await press(page, 'Cancel')
-  const { origin, hash } = new URL(device.open)
-  const headers = { authorization: `Bearer ${hash.replace('#token=', '')}` }
-  const { notes } = await (
-    await fetch(`${origin}/v1/notes?query=receipt&limit=1000`, { headers })
-  ).json()
+  const notes = await bills()
   expect(notes.map((note) => note.notebook)).toEqual(Array(count).fill('Old office/Bills'))
 })
