@@ -35,11 +35,15 @@ function isSkippedFolder(name: string): boolean {
   return foldersOfPrograms.has(name.toLowerCase()) || isSystemFolder(name)
 }
 
-/** Other folders and notes whose names start with a dot belong to the user and are imported. */
+/** Notion, Evernote and Google Keep name these files by a title, which may begin with a dot, like `.NET`. */
+const titledFile =
+  / [0-9a-f]{32}(?:_all)?\.\w+$|\.enex$|(?:^|\/)(?:Keep|Takeout\/[^/]+)\/[^/]+\.json$/
+
+/** A note whose name starts with a dot is imported. The import itself decides about other hidden folders, and reports them. */
 export function isLeftOut(path: string): boolean {
   const names = path.split('/')
   const name = names.pop() ?? ''
-  const isHidden = name.startsWith('.') && !isNoteFile(name)
+  const isHidden = name.startsWith('.') && !isNoteFile(name) && !titledFile.test(path)
   return names.some(isSkippedFolder) || ofSystems.test(name) || isHidden
 }
 

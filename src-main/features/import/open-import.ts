@@ -14,6 +14,7 @@ import type { Scratch } from './containers/scratch.ts'
 import { Unpacking, type UnpackOptions } from './containers/unpacking.ts'
 import { unrecognizedExport } from './formats/markdown.ts'
 import { isOfficeDocument, unopenedOfficeReason, wordImporter } from './formats/office.ts'
+import { withoutHiddenFolders } from './hidden-folders.ts'
 import type { ImportInput, ImportItem, InputEntry } from './importer.ts'
 import { type Detected, detect } from './importers.ts'
 import { documentBytesMax } from './limits.ts'
@@ -83,8 +84,11 @@ async function open(
     decoder,
     scratch,
   })
-  const find = (entries: readonly InputEntry[], isSingleFile: boolean) => {
-    const { rest, lines } = withoutBackups(entries)
+  let hidden: readonly ImportItem[] = []
+  const find = async (entries: readonly InputEntry[], isSingleFile: boolean) => {
+    const visible = await withoutHiddenFolders(inputOf(entries, isSingleFile), unpacking.top)
+    hidden = visible.lines
+    const { rest, lines } = withoutBackups(visible.rest)
     unpacking.rejected.push(...lines)
     return detect(inputOf(rest, isSingleFile))
   }
@@ -144,7 +148,7 @@ async function open(
     nameExcerpts,
     decoder,
     listing: isWhole ? { top: unpacking.top, isVault: unpacking.isVault } : null,
-    items: () => itemsOf([...notices, ...warnings, ...rejected], detected),
+    items: () => itemsOf([...notices, ...warnings, ...hidden, ...rejected], detected),
   }
 }
 

@@ -154,3 +154,32 @@ test('an edit that came through the mirror is not merged again by an import', as
   })
   expect(await noteOn(device, 'Soup')).toMatchObject({ text: mine, reviews: 0 })
 })
+
+test('a folder with hidden and temporary files is imported and then mirrored', async (context) => {
+  const house = household(context)
+  const device = await house.start('Laptop')
+  const folder = await house.newDir()
+  const files = {
+    'Plan.md': 'Plan\n',
+    '.NET.md': 'Generics\n',
+    'Old/Plan.bak': 'Old plan\n',
+    '.github/FUNDING.yml': 'github: ann\n',
+    'Work/.drafts/Letter.md': 'Dear Bob\n',
+  }
+  for (const [path, text] of Object.entries(files)) {
+    fs.mkdirSync(dirname(join(folder, path)), { recursive: true })
+    fs.writeFileSync(join(folder, path), text)
+  }
+  const report = await importVault(device, files)
+  expect([report.files.created.toSorted(), report.files.attached]).toEqual([
+    ['.NET.md', 'Plan.md'],
+    ['Old/Plan.bak'],
+  ])
+  value(await device.mirror.choose(folder))
+  await upToDate(device)
+  const after = Object.entries(filesIn(folder)).filter(([path]) => !path.startsWith('.quire-'))
+  expect(
+    Object.fromEntries(after.map(([path, data]) => [path.replaceAll('\\', '/'), `${data}`])),
+  ).toEqual(files)
+  expect(await device.notes.all()).toHaveLength(2)
+})

@@ -6,7 +6,7 @@ import type { KnownNote, NoteTexts } from '../../../core/note-files/reading/know
 import type { HeldFile } from './file-matcher.ts'
 import { KeyedIds } from './keyed-ids.ts'
 import type { KnownFiles } from './known-files.ts'
-import { nameOf, RenamedNotes } from './renamed-notes.ts'
+import { hasTitleOf, hasVersionAmong, nameOf, RenamedNotes } from './renamed-notes.ts'
 import { findTwins, withoutCounter } from './twins.ts'
 
 interface Ports extends NoteTexts {
@@ -101,7 +101,9 @@ export class KeyedNotes {
     releaseFormerKeys(rest)
     const byFamily = new Map<Family, F[]>()
     for (const file of rest) {
-      const identity = this.#withoutTwins(file.claim)
+      const [note] = file.claim.family.notes
+      const isSole = note !== undefined && file.claim.family.paths.length === 1
+      const identity = this.#withoutTwins(file.claim, isSole && (await this.#mayBe(file, note)))
       if (identity === null) pushTo(byFamily, file.claim.family, file)
       else identities.set(file, identity)
     }
@@ -114,10 +116,12 @@ export class KeyedNotes {
       }
       const notes = [...family.notes, ...family.vacated.map(withoutOrigin)]
       const found = await findTwins(left(), notes, (note) => this.#isFree(note), this.#ports)
-      for (const [file, note] of found.matches) identities.set(file, this.#take(file.claim, note))
+      for (const [file, note] of found.matches)
+        if (await this.#mayBe(file, note)) identities.set(file, this.#take(file.claim, note))
       for (const file of await this.#findDeletedHere(left(), family))
         identities.set(file, { kind: 'deleted' })
-      for (const file of left()) identities.set(file, this.#create(file.claim.ids, found.isUnsure))
+      const isUnsure = found.isUnsure && (notes.length > 1 || family.paths.length > 1)
+      for (const file of left()) identities.set(file, this.#create(file.claim.ids, isUnsure))
     }
     return identities
   }
@@ -137,14 +141,22 @@ export class KeyedNotes {
     return this.#renamed.register({ source, path: note.path }, note.createdAt)
   }
 
-  /** Null if the export or Quire has several notes with the key. */
-  #withoutTwins(claim: Claim): Identity | null {
+  /** [I70] Two notes may have one time, so a guessed key also needs the same title, or mostly the same words. */
+  async #mayBe(file: ClaimedFile, { id }: Pick<KnownNote, 'id'>): Promise<boolean> {
+    const note = this.#known.get(id)
+    if (note === undefined) return false
+    return isNamed(file.claim, note) || hasVersionAmong(note, [file], this.#ports)
+  }
+
+  /** Null if the export or Quire has several notes with the key, or if only the time speaks for the note. */
+  #withoutTwins(claim: Claim, hasItsWords = false): Identity | null {
     const { notes, vacated, paths } = claim.family
     if (paths.length > 1 || notes.size + vacated.length > 1) return null
     const [note] = notes
     if (note === undefined)
       return claim.isTrashed && vacated.length > 0 ? { kind: 'deleted' } : null
-    return this.#isFree(note) ? this.#take(claim, note) : null
+    const isSame = hasItsWords || isNamed(claim, note)
+    return isSame && this.#isFree(note) ? this.#take(claim, note) : null
   }
 
   /** Those in the other app's trash that are deleted here too. A purged note has no text, and may be any of them. */
@@ -205,6 +217,10 @@ export class KeyedNotes {
     families.set(namesakes, family)
     return family
   }
+}
+
+function isNamed({ isKeyGuessed, path }: Claim, note: KnownNote): boolean {
+  return !isKeyGuessed || hasTitleOf(note, path)
 }
 
 /** A renamed note keeps the id of its first key. It leaves that key's family if a file has its present name. */

@@ -3,7 +3,7 @@
  * its creation time, by its words. Where they do not tell, the file becomes a new note, because a wrong match would replace a text.
  */
 import { countsOf, pushTo } from '../../../../src-shared/basics/collections.ts'
-import { folderOf } from '../../../../src-shared/basics/paths.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import type { VaultPath } from '../../../../src-shared/markdown/paths.ts'
 import {
   type KnownNote,
@@ -79,8 +79,8 @@ export class RenamedNotes {
       if (fileCounts.get(file.hash) !== 1 || noteCounts.get(note.origin?.imported.text) !== 1)
         continue
       // If the note is still there under its name, the file is a copy of it.
-      const isCopy = await this.#hasVersionAmong(note, unmatched.get(nameOf(note)) ?? [])
-      if (!isCopy && (await this.#hasVersionAmong(note, [file]))) matches.push([file, note])
+      const isCopy = await hasVersionAmong(note, unmatched.get(nameOf(note)) ?? [], this.#texts)
+      if (!isCopy && (await hasVersionAmong(note, [file], this.#texts))) matches.push([file, note])
     }
     return matches
   }
@@ -101,16 +101,21 @@ export class RenamedNotes {
     const [note, otherNote] = notesLeft.filter((each) => !fileNames.has(nameOf(each)))
     return file && note && !otherFile && !otherNote ? new Map([...matches, [file, note]]) : matches
   }
+}
 
-  async #hasVersionAmong(note: KnownNote, files: readonly File[]): Promise<boolean> {
-    if (files.length === 0) return false
-    const versions = (await versionsOf(note, this.#texts)).map(wordsIn)
-    for (const file of files) {
-      const words = wordsIn(await file.text())
-      if (versions.some((version) => sharesMostWords(version, words))) return true
-    }
-    return false
+/** Whether one of the files has mostly the words of a version of the note. */
+export async function hasVersionAmong(
+  note: KnownNote,
+  files: readonly File[],
+  texts: NoteTexts,
+): Promise<boolean> {
+  if (files.length === 0) return false
+  const versions = (await versionsOf(note, texts)).map(wordsIn)
+  for (const file of files) {
+    const words = wordsIn(await file.text())
+    if (versions.some((version) => sharesMostWords(version, words))) return true
   }
+  return false
 }
 
 function sharesMostWords(before: WordCounts, after: WordCounts): boolean {
@@ -133,6 +138,11 @@ function placeOf({ origin, path }: KnownNote): VaultPath {
 /** The path that the note had in the other app, without a twin's number. */
 export function nameOf(note: KnownNote): string {
   return withoutCounter(placeOf(note).path)
+}
+
+/** In whichever notebook. */
+export function hasTitleOf(note: KnownNote, path: string): boolean {
+  return fileNameOf(nameOf(note)) === fileNameOf(withoutCounter(path))
 }
 
 function notebookKey({ source, path }: VaultPath): string {

@@ -299,3 +299,37 @@ test.each(['Evernote', 'Standard Notes'])(
     await fc.assert(fc.asyncProperty(story, check), cases(40))
   },
 )
+
+test.each(['Keep', 'Evernote'])(
+  '%s: a note that shares only its time with an imported one is a second note',
+  async (app) => {
+    const bench = await benchWith([soup], app)
+    const { id, body } = bench.note('Soup')
+    expect(await importNotes(bench, [rome], app)).toMatchObject({ imported: 1 })
+    expect([bench.note('Soup'), bench.notes().length]).toMatchObject([{ id, body }, 2])
+    for (const notes of [[soup], [rome], [rome, soup]])
+      expect(await importNotes(bench, notes, app)).toMatchObject({ imported: 0 })
+  },
+)
+
+test.each(['Keep', 'Evernote'])(
+  '%s: the time and the title, or the time and most words, find a note',
+  async (app) => {
+    const bench = await benchWith([soup], app)
+    const { id } = bench.note('Soup')
+    await importNotes(bench, [{ ...soup, lines: rome.lines }], app)
+    await importNotes(bench, [{ ...rome, lines: [...rome.lines, 'Pack a hat'] }], app)
+    expect(bench.notes()).toMatchObject([{ id, body: expect.stringContaining('Pack a hat') }])
+  },
+)
+
+test.each(['Keep', 'Evernote'])(
+  '%s: another note with the first title and the time of a renamed one does not replace it',
+  async (app) => {
+    const bench = await benchWith([soup], app)
+    await importNotes(bench, [{ ...soup, title: 'Leeks' }], app)
+    await importNotes(bench, [{ ...rome, title: 'Soup' }], app)
+    expect(bench.note('Leeks').body).toContain('four potatoes')
+    expect(bench.notes()).toHaveLength(2)
+  },
+)
