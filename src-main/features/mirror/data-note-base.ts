@@ -4,6 +4,7 @@ import { isFields, isSameValue } from '../../../src-shared/basics/json.ts'
 import { readCanvas, textOf } from '../../../src-shared/canvas/canvas.ts'
 import { parseYaml } from '../../../src-shared/merging/view-specs/yaml-parts.ts'
 import { countWords } from '../../logic/matching/words.ts'
+import { takesBack } from './line-traces.ts'
 import type { ChosenBase, SeenText } from './merge-base.ts'
 
 /** One thing that a text says: that a card or an edge exists, one of its words, or another value, such as its place. */
@@ -17,6 +18,8 @@ interface Fact {
 interface Version extends SeenText {
   readonly data: unknown
   readonly facts: ReadonlyMap<string, Fact>
+  /** The text of each card, by its id. */
+  readonly cards: ReadonlyMap<string, string>
 }
 
 interface Choice {
@@ -97,7 +100,17 @@ function choiceIfSeen(
   if (news.filter(isItem).some(isSaved)) return sure
   // An older copy with a card of its own.
   const isFork = lacking.some(isItem) && save.own.some(isItem)
-  const hasNews = news.filter(isSaved).length > news.length / 2
+  // A card may have a new word in another line, and still the old wording where that word belongs.
+  const isUndone = (owner: string) => {
+    const [before = '', after = '', saved = ''] = [choice.version, next, save.version].map(
+      ({ cards }) => cards.get(owner),
+    )
+    return takesBack(before, after, saved)
+  }
+  const owners = new Set(news.filter(isSaved).map(({ owner }) => owner))
+  const undone = new Set([...owners].filter(isUndone))
+  const proofs = news.filter((fact) => isSaved(fact) && !undone.has(fact.owner))
+  const hasNews = proofs.length > news.length / 2
   if (hasNews && next.isRead && !returning.some(isItem)) return isFork ? unsure : sure
   if (isFork) return null
   // A program knows its own saves, and may undo them.
@@ -105,8 +118,9 @@ function choiceIfSeen(
     return isCorrection(lacking, save) ? { ...unsure, doubted: choice.doubted } : unsure
   if (returning.some(isItem)) return null
   // Both sides may have made the same change.
-  if (hasNews) return unsure
-  if (lacking.length > 0 || added.length + removed.length === 0) return null
+  if (hasNews)
+    return undone.size > 0 ? { ...unsure, stale: choice.stale ?? choice.version } : unsure
+  if (lacking.length > 0 || undone.size > 0 || added.length + removed.length === 0) return null
   if (returning.length === 0) return { ...choice, version: next }
   const mayBeTypedAgain = save.mayUndo && returning.every(({ kind }) => kind === 'word')
   return mayBeTypedAgain ? { ...unsure, stale: choice.stale ?? choice.version } : null
@@ -138,12 +152,21 @@ function factsOnlyIn({ facts }: Version, ...others: readonly Version[]): readonl
 }
 
 function versionOf(kind: DataKind, seen: SeenText): Version {
-  const { data, facts } =
-    kind === 'canvas' ? readCanvasFacts(seen.text) : readViewSpecFacts(seen.text)
-  return { ...seen, data, facts: new Map(facts.map((fact) => [fact.key, fact])) }
+  const {
+    data,
+    facts,
+    cards = new Map(),
+  } = kind === 'canvas' ? readCanvasFacts(seen.text) : readViewSpecFacts(seen.text)
+  return { ...seen, data, cards, facts: new Map(facts.map((fact) => [fact.key, fact])) }
 }
 
-function readCanvasFacts(text: string): { data: unknown; facts: readonly Fact[] } {
+interface Facts {
+  readonly data: unknown
+  readonly facts: readonly Fact[]
+  readonly cards?: Version['cards']
+}
+
+function readCanvasFacts(text: string): Facts {
   const { nodes = [], edges = [] } = readCanvas(text) ?? {}
   const facts = [...nodes, ...edges].flatMap((item) =>
     Object.entries(item).flatMap(([name, value]): readonly Fact[] => {
@@ -152,10 +175,11 @@ function readCanvasFacts(text: string): { data: unknown; facts: readonly Fact[] 
       return [{ key, kind: name === 'id' ? 'item' : 'value', owner: item.id }]
     }),
   )
-  return { data: [nodes, edges], facts }
+  const cards = new Map(nodes.map((node) => [node.id, textOf(node, 'text')]))
+  return { data: [nodes, edges], facts, cards }
 }
 
-function readViewSpecFacts(text: string): { data: unknown; facts: readonly Fact[] } {
+function readViewSpecFacts(text: string): Facts {
   const lines = text.replace(/^\ufeff/, '').split(/\r?\n/)
   const comments = lines.flatMap((line) => /(?<!\S)#.*/.exec(line)?.[0] ?? [])
   const data = [parseYaml(lines)?.data, comments]

@@ -4,6 +4,7 @@ import { isDrawing, layoutOf } from '../../../src-shared/drawings/layout.ts'
 import { parseDrawing } from '../../../src-shared/drawings/stored.ts'
 import { withoutDrawingData } from '../../../src-shared/drawings/words.ts'
 import { wordsOf } from '../../logic/matching/words.ts'
+import { takesBack } from './line-traces.ts'
 import { type ChosenBase, chooseBase, type SeenText } from './merge-base.ts'
 
 /** What a save has only if its writer saw this version, or an earlier one with the same. */
@@ -13,9 +14,11 @@ interface Traces {
   readonly versions: readonly string[]
   /** Of each text. Two people may have typed the same word. */
   readonly words: readonly string[]
+  /** The texts themselves, in lines. */
+  readonly typed: string
 }
 
-const noTraces: Traces = { ids: [], versions: [], words: [] }
+const noTraces: Traces = { ids: [], versions: [], words: [], typed: '' }
 
 /** Like `chooseBase`. Null unless the save is a readable drawing. */
 export function chooseDrawingBase(
@@ -32,11 +35,14 @@ export function chooseDrawingBase(
     traces.filter((trace) => !known.has(trace) && known.add(trace))
   let seen = 0
   let lacksElements = false
+  let typed = ''
   for (const [at, { text }] of texts.entries()) {
     const traces = tracesOf(text) ?? noTraces
     const ids = newIn(traces.ids)
     const isSure = [...ids, ...newIn(traces.versions)].some(isSaved) || at === 0
-    const hasWords = newIn(traces.words).some(isSaved)
+    const hasWords =
+      newIn(traces.words).some(isSaved) && !takesBack(typed, traces.typed, save.typed)
+    typed = traces.typed
     lacksElements = !isSure && (lacksElements || ids.length > 0)
     if (isSure || (hasWords && !lacksElements)) seen = at
   }
@@ -70,6 +76,7 @@ function tracesOf(text: string): Traces | null {
   return {
     ids: elements.map(({ id }) => id),
     versions: elements.map(({ id, version, versionNonce }) => `${id} ${version} ${versionNonce}`),
+    typed: elements.filter(isLive).map(typedTextOf).join('\n'),
     words: elements.filter(isLive).flatMap((element) => {
       const words = wordsOf(`${typedTextOf(element)} ${stringIn(element, 'link')}`)
       return words.map((word) => `${element.id} ${word}`)

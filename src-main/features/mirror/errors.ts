@@ -48,6 +48,8 @@ export const onlyInCloud = message(
   'The file is only in the cloud. Download it to mirror it.',
 )
 
+export const nameTaken = message('mirror.name-taken', 'A folder or a link already has this name.')
+
 /** The system refuses this file or its name. */
 const refusals = new Set([
   'EACCES',

@@ -1,12 +1,18 @@
 /** [I16] Rules out the matches of a file and a note that rest only on a reused name, or on a text that nobody wrote. */
 
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
+import { withOriginalLinks } from '../../core/note-files/export-links.ts'
+import { splitEnding } from '../../core/note-files/export-paths.ts'
 import { beginningOf } from '../../logic/matching/common-version.ts'
 import type { NoteToMatch } from '../../logic/matching/match-files.ts'
 import { continues, type Writing, writingOf } from '../../logic/matching/writing.ts'
+import { gainsWords, hasBlank, onlyAdds } from './additions.ts'
+import { partsOf } from './folder.ts'
 import type { NoteFile } from './note-files.ts'
+import type { Entry } from './record-codec.ts'
 import type { Difference } from './scanner.ts'
 import type { Session } from './session.ts'
 
@@ -25,12 +31,17 @@ export interface Suspect extends NoteToMatch {
 /** In the languages that Quire speaks. */
 const defaultName = /^(?:Untitled|Unbenannt|未命名)(?: \(?\d+\)?)?\./i
 
+/** What editors and sync tools put into the name of a file that they replace. */
+const backupMark = /\b(?:bak|backup|orig|conflict(?:ed)?)\b/i
+
 /** For the files of one scan. */
 export class Evidence {
   readonly #session: Session
   readonly #pathsByInode: ReadonlyMap<string | null | undefined, string>
   /** The files that have a written content which their path has not had. */
   readonly #pathsByHash: ReadonlyMap<string, string>
+  /** The files at paths without a record, and their names without the ending. */
+  readonly #newFiles: readonly { readonly file: NoteFile; readonly stem: string }[]
   readonly #writings = new Map<NoteFile, Writing>()
   #templates: Promise<readonly Writing[]> | null = null
   #sharedHashes: ReadonlySet<string> | null = null
@@ -46,6 +57,9 @@ export class Evidence {
         .filter(({ path, hash, isDefault }) => !isDefault && contents.get(path)?.hash !== hash)
         .map(({ path, hash }) => [hash, path]),
     )
+    this.#newFiles = files
+      .filter(({ path }) => !contents.has(path))
+      .map((file) => ({ file, stem: stemOf(file.path) }))
   }
 
   /** Whether the file has taken the place of its path's recorded one, which is seen under another name. */
@@ -54,11 +68,28 @@ export class Evidence {
     if (!recorded?.noteId || (file.inode !== null && file.inode === recorded.inode)) return false
     const copiedTo = file.hash === recorded.hash ? undefined : this.#pathsByHash.get(recorded.hash)
     // Every new file from a template has the text that an unwritten one had.
-    const isCopied = copiedTo !== undefined && !(await this.#isUnwritten(file.path))
-    const movedTo = this.#pathsByInode.get(recorded.inode) ?? (isCopied ? copiedTo : undefined)
+    const isCopied = copiedTo !== undefined && !(await this.isUnwritten(file.path))
+    const movedTo =
+      this.#pathsByInode.get(recorded.inode) ??
+      (isCopied ? copiedTo : await this.#findContinued(file, recorded.noteId))
     if (movedTo === undefined || movedTo === file.path) return false
     // Some programs keep the former file as a backup when they save.
-    return !(await this.#continues(file, recorded.noteId, []))
+    if (backupMark.test(stemOf(movedTo).replace(stemOf(file.path), '')))
+      return !(await this.#continues(file, recorded.noteId, []))
+    const { now } = await this.#session.records.read(file.path)
+    return !(await this.#addsTo(file, recorded.noteId, now))
+  }
+
+  /** Where the file that `successor` has replaced is now, if it has got a longer name and further lines. */
+  async #findContinued(successor: NoteFile, id: NoteId): Promise<string | undefined> {
+    if (successor.hash === this.#session.records.contents.get(successor.path)?.hash)
+      return undefined
+    const stem = stemOf(successor.path)
+    for (const { file } of this.#newFiles.filter((each) => each.stem.includes(stem))) {
+      const { now } = await this.#session.records.read(successor.path)
+      if (await this.#addsTo(file, id, now)) return file.path
+    }
+    return undefined
   }
 
   /** For a pair that the matcher finds alike. */
@@ -68,10 +99,12 @@ export class Evidence {
     const isLatest = file.hashes.some((hash) => note.latestHashes.includes(hash))
     const isLastFile = isLatest && file.stamp === note.stamp
     const [from = ''] = note.paths
-    if (note.file === 'present') {
+    const isSeenElsewhere =
+      this.#pathsByInode.has(note.inode) ||
+      (!isLatest && note.latestHashes.some((hash) => this.#pathsByHash.has(hash)))
+    if (note.file === 'present' || isSeenElsewhere) {
       if (isLastFile && !layout.notePaths.has(note.id)) return true
-      if (await this.#isOwnersSave(file)) return false
-      return this.#continues(file, note.id, await note.versions())
+      return !(await this.#isOwnersSave(file)) && this.#isOldBuffer(file, note)
     }
     if (note.isFromOtherMirror && !this.#session.isShared(file.path)) {
       if (isLatest && from.normalize() === file.path.normalize()) return true
@@ -89,15 +122,53 @@ export class Evidence {
     return this.#continues(file, note.id, [...new Set([...versions, ...moved])])
   }
 
+  /** [I22] Whether the file is surely what the note's file was at that path, before the note left it. */
+  async #isOldBuffer(file: NoteFile, { id, stamp }: Suspect): Promise<boolean> {
+    const { records } = this.#session
+    const paths = records.pathsOf(id).filter((path) => foldCase(path) === foldCase(file.path))
+    const entries = (await Promise.all(paths.map((path) => records.read(path))))
+      .flatMap(({ past }) => past.filter(({ noteId }) => noteId === id))
+      .sort((a, b) => a.at - b.at)
+    const same = entries.findLast(({ hash }) => hash === file.hash)
+    if (same === undefined) return this.#addsTo(file, id, entries.at(-1) ?? null)
+    // A file that was written later is a new one, and one with the time of the note's own is a copy of that.
+    const isPutBack = partsOf(file.stamp).modifiedMs < same.until && file.stamp !== stamp
+    const text = same.base?.text ?? ''
+    return (
+      isPutBack && !(await this.#isForm(id, text, hasBlank(text))) && this.#continues(file, id, [])
+    )
+  }
+
+  /** [I22] Whether the file is the entry's text with additions. */
+  async #addsTo(file: NoteFile, id: NoteId, entry: Entry | null): Promise<boolean> {
+    if (!entry?.base || entry.hash === file.hash || this.#session.layout.isTemplate(id))
+      return false
+    const { text, links } = entry.base
+    const saved = withOriginalLinks(await file.text(), links)
+    return (
+      onlyAdds(dataKindOfPath(file.path), text, saved) &&
+      !(await this.#isForm(id, text, false)) &&
+      this.#continues(file, id, [])
+    )
+  }
+
+  /** Whether the note began with this text, which has been filled in since or is still `isBlank`. */
+  async #isForm(id: NoteId, text: string, isBlank: boolean): Promise<boolean> {
+    const versions = await this.#session.notes.recentTexts(id)
+    return (
+      !gainsWords(beginningOf(versions), text) && (isBlank || gainsWords(text, versions[0] ?? ''))
+    )
+  }
+
   /** Whether the path's own note may well have got this text: it is still unwritten, or a view spec, which has few words. */
   async #isOwnersSave(file: NoteFile): Promise<boolean> {
     const kind = dataKindOfPath(file.path)
     const { now } = await this.#session.records.read(file.path)
     if (!now?.base || (await this.isSuccessor(file))) return false
-    return kind === 'base' || this.#isUnwritten(file.path)
+    return kind === 'base' || this.isUnwritten(file.path)
   }
 
-  async #isUnwritten(path: string): Promise<boolean> {
+  async isUnwritten(path: string): Promise<boolean> {
     const { now } = await this.#session.records.read(path)
     return writingOf(dataKindOfPath(path), now?.base?.text ?? '').parts.size === 0
   }
@@ -162,6 +233,10 @@ function sharedHashesIn({ records }: Session): ReadonlySet<string> {
     owners.set(hash, noteId)
   }
   return shared
+}
+
+function stemOf(path: string): string {
+  return splitEnding(fileNameOf(path)).stem.normalize()
 }
 
 export function hasSameName(one: string, other: string): boolean {

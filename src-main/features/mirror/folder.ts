@@ -98,16 +98,24 @@ export class MirrorFolder {
       const stubbed = stubName.exec(entry.name)?.[1]
       const name = stubbed === undefined || names.has(stubbed) ? entry.name : stubbed
       const path = posix.join(dir, name)
-      if (name.startsWith('.') || backupSetName.test(name) || isSystemFolder(name)) continue
+      if (isIgnoredName(name)) continue
       // Windows lists a cloud placeholder as a link.
       const type = entry.isSymbolicLink() ? await this.#lstat(path).catch(leaveOut) : entry
       if (type?.isDirectory()) yield* this.paths(onLeftOut, path)
-      else if (isLeftOut(path) || path === manifestName || temporaryName.test(name)) continue
+      else if (isIgnored(path)) continue
       else if (name !== entry.name) onLeftOut(path, onlyInCloud, true)
       else if (type?.isFile()) yield path
       else if (type !== null)
         onLeftOut(path, message('mirror.not-file', 'It is a link or a special file.'), false)
     }
+  }
+
+  /** [I3] Whether no folder around the path is a link. */
+  async isReachable(path: string): Promise<boolean> {
+    const dir = posix.dirname(path)
+    return (
+      dir === '.' || ((await this.#lstat(dir))?.isDirectory() === true && this.isReachable(dir))
+    )
   }
 
   async names(dir: string): Promise<readonly string[]> {
@@ -254,6 +262,18 @@ export class MirrorFolder {
   #lstat(path: string): Promise<FileStats | null> {
     return reading(path, this.#files.lstat(join(this.root, path)))
   }
+}
+
+/** Whether a listing passes over a file at this path. */
+export function isIgnored(path: string): boolean {
+  const isTemporary = temporaryName.test(posix.basename(path))
+  return (
+    isTemporary || path === manifestName || isLeftOut(path) || path.split('/').some(isIgnoredName)
+  )
+}
+
+function isIgnoredName(name: string): boolean {
+  return name.startsWith('.') || backupSetName.test(name) || isSystemFolder(name)
 }
 
 /** Null: nothing is at the path. */

@@ -30,6 +30,8 @@ export async function identify(
 ): Promise<readonly Identified[]> {
   const { records } = session
   const ownerOf = (path: string) => records.contents.get(path)?.noteId ?? null
+  // Whoever has renamed or trashed the note in Quire may take its name for free already.
+  const isLeft = ({ path }: NoteFile) => session.layout.noteAt(path) !== ownerOf(path)
   const inodes = new Map(differences.map(({ path }) => [path, records.contents.get(path)?.inode]))
   const gone = new Set(differences.flatMap(({ path, file }) => (file === null ? [path] : [])))
   // After `mv a b`, what is being written to `a` decides whether `b` is a backup or the note.
@@ -49,6 +51,8 @@ export async function identify(
   const evidence = new Evidence(session, files, differences)
   const edited: Identified[] = []
   const unknown: NoteFile[] = []
+  /** Files that are most like a former note of their path, and whether they resemble its present one at all. */
+  const likeFormer = new Map<NoteFile, boolean>()
   for (const file of files) {
     const { path, inode, hash } = file
     if (inode !== null && undecided.has(inode)) continue
@@ -56,14 +60,19 @@ export async function identify(
     const isKnownContent = records.contents.get(path)?.hash === hash
     const isFromElsewhere = (recordedInodes.get(inode ?? path) ?? path) !== path
     const isEmptied = file.size === 0 && inode !== null && inodes.get(path) === inode
-    if (
-      noteId !== null &&
-      !isFromElsewhere &&
-      !(await evidence.isSuccessor(file)) &&
-      (isKnownContent || isEmptied || (await closestAtPath(session, file, formerOwners)) === noteId)
-    )
-      edited.push({ file, noteId, movedFrom: null, isKnownContent })
-    else unknown.push(file)
+    if (noteId === null || isFromElsewhere || (await evidence.isSuccessor(file))) {
+      unknown.push(file)
+      continue
+    }
+    const similar =
+      isKnownContent || isEmptied ? [noteId] : await similarAtPath(session, file, formerOwners)
+    if (similar[0] === noteId)
+      edited.push({ file, noteId, movedFrom: null, isKnownContent, isGuessed: isLeft(file) })
+    else {
+      unknown.push(file)
+      if (similar.length > 0 && !(await evidence.isUnwritten(path)))
+        likeFormer.set(file, similar.includes(noteId))
+    }
   }
   if (unknown.length === 0) return edited
   for (const { path } of unknown) gone.add(path)
@@ -80,7 +89,10 @@ export async function identify(
       const movedFrom = placed.has(note.id) ? null : movedFromOf(session, file, note)
       placed.add(note.id)
       const isKnownContent = file.hashes.some((hash) => note.hashes.includes(hash))
-      return { file, noteId: note.id, movedFrom, isKnownContent }
+      const isSure =
+        isKnownContent || (file.inode !== null && file.inode === note.inode) || !note.stamp
+      const isGuessed = ownerOf(file.path) === note.id ? likeFormer.has(file) : !isSure
+      return { file, noteId: note.id, movedFrom, isKnownContent, isGuessed }
     })
   }
   // [I10] A file stays with its own note, also if another mirror's note of it has arrived. Those two are then folded.
@@ -88,12 +100,15 @@ export async function identify(
   const moved = new Set(
     matched.flatMap(({ noteId, movedFrom }) => (movedFrom === null ? [] : noteId)),
   )
-  const lastingOwnerOf = ({ path }: NoteFile) => (moved.has(ownerOf(path)) ? null : ownerOf(path))
+  const lastingOwnerOf = (file: NoteFile) =>
+    moved.has(ownerOf(file.path)) || likeFormer.get(file) === false ? null : ownerOf(file.path)
   const ownerless = without(unknown, matched).filter((file) => lastingOwnerOf(file) === null)
   const found = [...matched, ...(await match(ownerless, true))]
   const others = without(unknown, found).map((file) => {
     const noteId = lastingOwnerOf(file)
-    return { file, noteId, movedFrom: null, isKnownContent: false, isRewritten: noteId !== null }
+    const isRewritten = noteId !== null
+    const isGuessed = likeFormer.has(file) || isLeft(file)
+    return { file, noteId, movedFrom: null, isKnownContent: false, isRewritten, isGuessed }
   })
   return [...edited, ...found, ...others]
 }
@@ -131,30 +146,26 @@ function formerOwnersOf({ pasts }: Records, files: readonly NoteFile[]): FormerO
   return new Map(files.map(({ path }) => [path, byKey.get(foldCase(path)) ?? new Set()]))
 }
 
-/** Of the notes that have or had the file's path, the one with the closest version. */
-async function closestAtPath(
+/** The notes that have or had the file's path, and a version that it resembles. The closest comes first. */
+async function similarAtPath(
   { records }: Session,
   file: NoteFile,
   formerOwners: FormerOwners,
-): Promise<NoteId | null> {
+): Promise<readonly NoteId[]> {
   const words = comparedWords(await file.text())
   const ids = new Set(
     [records.contents.get(file.path)?.noteId ?? [], ...(formerOwners.get(file.path) ?? [])].flat(),
   )
-  let closest: NoteId | null = null
-  let least: number = Number.POSITIVE_INFINITY
+  const distances = new Map<NoteId, number>()
   for (const id of ids) {
     for (const { base } of (await records.entriesOf(id)).toReversed()) {
       const version = comparedWords(base?.text ?? '')
       if (!isVersion(version, words)) continue
-      if (ids.size === 1) return id
-      if (differsBy(version, words) < least) {
-        closest = id
-        least = differsBy(version, words)
-      }
+      if (ids.size === 1) return [id]
+      distances.set(id, Math.min(distances.get(id) ?? 1, differsBy(version, words)))
     }
   }
-  return closest
+  return [...distances].sort(([, a], [, b]) => a - b).map(([id]) => id)
 }
 
 /** The notes whose file is gone, that have none yet, or that had one of these paths. */

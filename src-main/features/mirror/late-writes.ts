@@ -61,7 +61,7 @@ export class LateWrites {
     const path = known ?? `${recoveredName}.${notes.dataKindOf(noteId) ?? 'md'}`
     const saved = await readSaved(session, kept.path, file, path)
     if (saved === null) return null
-    const entry = await mergeSaved(session, path, saved, noteId, false)
+    const entry = await mergeSaved(session, path, saved, noteId, { isLatest: false })
     await records.addPast(path, entry)
     if (entry.noteId !== null) layout.noteChanged(entry.noteId)
     return kept.kind === 'note' ? entry.noteId : entry.hash

@@ -15,6 +15,7 @@ import {
   type WordCounts,
   wordsOf,
 } from '../../logic/matching/words.ts'
+import { takesBack, traceChange } from './line-traces.ts'
 
 export interface SeenText {
   readonly text: string
@@ -30,6 +31,8 @@ export interface ChosenBase {
   readonly isUnsure: boolean
   /** [I12] An earlier text that the save may have started from instead. */
   readonly staleIndex?: number
+  /** The text before a change that the save undoes, although it has that change's words. A conflict shows the difference. */
+  readonly undoneIndex?: number | undefined
 }
 
 /** A text was seen if the save has more than this share of what was new in it. */
@@ -58,11 +61,13 @@ export function chooseBase(
   const partial = texts.findLastIndex((text) => text.isRead && isBegun(text))
   if (partial >= floor.index) return { index: partial, isUnsure: false }
   const isEqual = parts.map((part) => part === savedPart)
-  const index = closestSafe(counts, save, floor.index, isEqual)
+  const isUndone = (at: number) => takesBack(parts[floor.index] ?? '', parts[at] ?? '', savedPart)
+  const index = closestSafe(counts, save, floor.index, isEqual, isUndone)
   const appendedTo = texts.findLastIndex(isBegun)
   if (appendedTo >= floor.index && surplus(counts[index]?.words ?? save.words, save.words) > 0)
     return { index: appendedTo, isUnsure: false, staleIndex: Math.min(index, appendedTo) }
   const isUnsure = floor.isUnsure && texts[index]?.text !== saved
+  const undoneIndex = isUnsure ? floor.undoneIndex : undefined
   if (index === last && texts[last]?.isRead && !isUnsure) {
     // A second editor may have made the same small change as the first, without seeing the rest.
     const [before = save, now = save] = counts.slice(-2)
@@ -72,17 +77,26 @@ export function chooseBase(
     const [seen = '', latest = ''] = parts.slice(-2)
     return { index, isUnsure: lacksMost && dropsLines(seen, latest, savedPart) }
   }
-  if (index === last || !mayUndo) return { index, isUnsure }
+  if (index === last || !mayUndo) return { index, isUnsure, undoneIndex }
   // A merge from the older text could only put repeated lines in another order.
   if (onlyAddsNewLines(parts[index] ?? '', parts[last] ?? '', savedPart))
     return { index: last, isUnsure: false }
-  if (texts.slice(index + 1).every(({ isRead }) => isRead))
+  if (texts.slice(index + 1).every(({ isRead }) => isRead)) {
+    const seen = parts[index] ?? ''
+    const latest = parts[last] ?? ''
+    const isSecond =
+      dropsLines(seen, latest, savedPart) ||
+      (restoresReplaced(seen, latest, savedPart) && isUndone(last))
+    const isReverted = isSecond && isUndone(last)
     return {
       index: last,
-      isUnsure: isUnsure || dropsLines(parts[index] ?? '', parts[last] ?? '', savedPart),
+      isUnsure: isUnsure || isSecond,
+      undoneIndex: isReverted ? index : undoneIndex,
     }
+  }
   // Either a deletion or an untouched stale buffer. If it were ignored, nobody could delete the words in the file.
-  return texts[index]?.text === saved ? { index: last, isUnsure: true } : { index, isUnsure }
+  if (texts[index]?.text === saved) return { index: last, isUnsure: true }
+  return { index, isUnsure, undoneIndex }
 }
 
 /**
@@ -99,7 +113,10 @@ export function baseIfTypedAgain(
   const [save = new Map(), old = save, ...later] = parts.map(countWords)
   const exceeds = (words: WordCounts) =>
     [...words].some(([word, count]) => count > Math.max(old.get(word) ?? 0, save.get(word) ?? 0))
-  const at = later.findLastIndex((words) => !exceeds(words))
+  const [savedPart = '', oldPart = '', ...laterParts] = parts
+  const at = later.findLastIndex(
+    (words, each) => !exceeds(words) && !takesBack(oldPart, laterParts[each] ?? '', savedPart),
+  )
   const newest = later[at]
   if (newest === undefined) return null
   return bringsBack(old, newest, save) ? index + 1 + at : null
@@ -141,8 +158,14 @@ function newestSeen(
   let lacking: readonly string[] = []
   counts.forEach(({ words, pairs }, index) => {
     const isNew = ([key, count]: [string, number]) => count > (most.get(key) ?? 0)
+    const { text = '', isRead = false, hasGap = false } = texts[index] ?? {}
+    const before = texts[index - 1]?.text ?? text
+    const beside =
+      !isRead && addsChecks(before, text) ? chooseBaseBesideChecks(before, text, saved) : null
+    const trace = index > 0 && beside === null ? traceChange(before, text, saved) : null
     const isSaved = (key: string) =>
-      (save.words.get(key) ?? save.pairs.get(key) ?? 0) > (most.get(key) ?? 0)
+      (save.words.get(key) ?? save.pairs.get(key) ?? 0) > (most.get(key) ?? 0) &&
+      !key.split(' ').some((word) => trace?.missed.has(word))
     const newWords = new Set([...words].filter(isNew).map(([word]) => word))
     const newPairs = [...pairs].filter(isNew).map(([pair]) => pair)
     const added = [
@@ -150,18 +173,20 @@ function newestSeen(
       ...newPairs.filter((pair) => pair.split(' ').some((word) => newWords.has(word))),
     ]
     const share = added.filter(isSaved).length / added.length
-    const { text = '', isRead = false, hasGap = false } = texts[index] ?? {}
-    const before = texts[index - 1]?.text ?? text
-    const beside =
-      !isRead && addsChecks(before, text) ? chooseBaseBesideChecks(before, text, saved) : null
     const isMaybeSeen =
       beside?.index !== 0 && share >= maybeSeenShare && [...newWords].some(isSaved)
     if (index > 0 && isMaybeSeen) {
       const isSure = hasGap ? [...newWords].every(isSaved) : isRead || share > seenShare
       // Both sides may have made the same change, if the save has it but not the one before.
-      const mayBeChance = !isRead && lacking.some((word) => words.has(word))
+      const lacksEarlier = lacking.some((word) => words.has(word))
+      const isOutOfPlace = trace !== null && (trace.share <= seenShare || trace.isTakenBack)
+      const mayBeChance = !isRead && (lacksEarlier || isOutOfPlace)
       if (isSure || !hasGap)
-        seen = { index, isUnsure: !isSure || mayBeChance || beside?.isUnsure === true }
+        seen = {
+          index,
+          isUnsure: !isSure || mayBeChance || beside?.isUnsure === true,
+          undoneIndex: !isRead && isOutOfPlace ? index - 1 : undefined,
+        }
     }
     if (index > 0 && newWords.size > 0) lacking = isMaybeSeen ? [] : [...newWords]
     for (const [key, count] of [...words, ...pairs]) if (isNew([key, count])) most.set(key, count)
@@ -182,18 +207,19 @@ function chooseBaseBesideChecks(before: string, after: string, saved: string): C
   )
 }
 
-/** The closest text that has no word which came after `floor` and is not in the save. In doubt the older one. */
+/** The closest text that has no word which came after `floor` and is not in the save, or `isUndone` there. In doubt the older one. */
 function closestSafe(
   counts: readonly Features[],
   save: Features,
   floor: number,
   isEqual: readonly boolean[],
+  isUndone: (index: number) => boolean,
 ): number {
   if (isEqual.lastIndexOf(true) >= floor) return isEqual.lastIndexOf(true)
   const known = new Map(counts[floor]?.words)
   for (const [word, count] of save.words) known.set(word, Math.max(count, known.get(word) ?? 0))
   const distances = counts.map(({ words, pairs, marks }, index) =>
-    index < floor || surplus(words, known) > 0
+    index < floor || surplus(words, known) > 0 || isUndone(index)
       ? Number.POSITIVE_INFINITY
       : distance(words, save.words) + distance(pairs, save.pairs) + distance(marks, save.marks),
   )
@@ -228,6 +254,16 @@ function dropsLines(seen: string, last: string, saved: string): boolean {
     // A line that returns to its former words beside other changes comes from a second editor.
     (!before.has(edited) || added.length === 1)
   return dropped.some((line) => !added.some((edited) => isEditOf(line, edited)))
+}
+
+/** Whether the save has a word of `seen` again, and lacks one that has replaced it. A word that was being typed is no replacement. */
+function restoresReplaced(seen: string, last: string, saved: string): boolean {
+  const old = countWords(seen)
+  const now = countWords(last)
+  const save = countWords(saved)
+  const isBegun = (word: string) => [...save.keys()].some((each) => each.startsWith(word))
+  const isLost = (word: string) => !old.has(word) && !save.has(word) && !isBegun(word)
+  return bringsBack(old, now, save) && [...now.keys()].some(isLost)
 }
 
 /** Without the first and last lines that all texts share, but for one on each side. */

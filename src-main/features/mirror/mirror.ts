@@ -26,6 +26,7 @@ import { loadRecords } from './interrupted-writes.ts'
 import { KeptFiles } from './kept-files.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { writeChanges } from './outgoing.ts'
+import { OverdueFiles } from './overdue-files.ts'
 import { Records } from './records.ts'
 import { Session } from './session.ts'
 import type { MirrorSettings } from './settings.ts'
@@ -70,6 +71,7 @@ export interface MirrorPorts {
 interface Open {
   readonly session: Session
   readonly incoming: Incoming
+  readonly overdue: OverdueFiles
   readonly since: number
 }
 
@@ -109,7 +111,11 @@ export class Mirror {
 
   get status(): MirrorStatus {
     const leftOut = [...(this.#open?.incoming.scanner.leftOut ?? [])]
-    const failed = [...(this.#open?.session.skipped.all ?? []), ...this.#pending]
+    const failed = [
+      ...(this.#open?.overdue.listed ?? []),
+      ...(this.#open?.session.skipped.all ?? []),
+      ...this.#pending,
+    ]
     const isComplete = failed.length === 0 && !leftOut.some(([, { isError }]) => isError)
     const held = this.#isConfirmed ? null : (this.#open?.incoming.held ?? null)
     const excerpts = this.#open?.session.skipped.excerpts() ?? []
@@ -284,6 +290,7 @@ export class Mirror {
     const isInDoubt = (path: string) => scanner.doubts.has(path) || scanner.isUnreadable(path)
     const hasMore = !isWaiting && (await writeChanges(session, isInDoubt, changing))
     await this.#removeDeleted(session)
+    if (!isWaiting && !hasMore) await open.overdue.update(scanner)
     const { layout, records, notes } = session
     const attachments = [...layout.files]
     this.#pending = attachments.flatMap(([path, file]) => {
@@ -353,7 +360,8 @@ export class Mirror {
       signal,
       encoding,
     })
-    this.#open = { session, incoming: new Incoming(session, clock), since: clock.now() }
+    const overdue = new OverdueFiles(session, clock)
+    this.#open = { session, incoming: new Incoming(session, clock), overdue, since: clock.now() }
     this.#scanAt = 0
     return this.#open
   }

@@ -49,6 +49,8 @@ export interface Identified {
   readonly isKnownContent: boolean
   /** Only its record speaks for the note. */
   readonly isRewritten?: boolean
+  /** [I22] It may be another note's, so a conflict holds the words that it removes. */
+  readonly isGuessed?: boolean
 }
 
 export interface Saved extends FoundFile, MarkdownText {
@@ -113,7 +115,7 @@ export async function readNoteFile(
  */
 export async function takeNoteFile(
   session: Session,
-  { file, noteId, movedFrom }: Identified,
+  { file, noteId, movedFrom, isGuessed }: Identified,
 ): Promise<boolean> {
   const { records, layout, notes } = session
   const { path, hash, stamp, inode } = file
@@ -133,7 +135,8 @@ export async function takeNoteFile(
     record.past.findLast((entry) => entry.noteId === noteId)?.isRemoved
   )
     await notes.restore(noteId)
-  const entry = await mergeSaved(session, path, saved, noteId, isOwn || movedFrom !== null)
+  const isLatest = isOwn || movedFrom !== null
+  const entry = await mergeSaved(session, path, saved, noteId, { isLatest, isGuessed })
   await records.advance(path, entry)
   for (const id of [entry.noteId, record.now?.noteId]) if (id) layout.noteChanged(id)
   if (!isOwn || entry.noteId !== noteId) layout.filesChanged()
@@ -159,13 +162,14 @@ export async function mergeSaved(
   path: string,
   saved: Saved,
   id: NoteId | null,
-  isLatest: boolean,
+  { isLatest, isGuessed }: { readonly isLatest: boolean; readonly isGuessed?: boolean | undefined },
 ): Promise<NewEntry> {
   const { notes, records } = session
   const seen =
     id === null || !notes.exists(id) ? null : await findSaveBase(session, path, saved, id, isLatest)
   const { text, links } = noteTextOf(session, path, saved.text, id, seen)
-  const isMerged = id !== null && seen !== null && (await notes.merge(id, seen, text))
+  const base = seen !== null && isGuessed ? { ...seen, isUnsure: true } : seen
+  const isMerged = id !== null && base !== null && (await notes.merge(id, base, text))
   const hadFile = (each: NoteId) => records.pathsOf(each).length > 0
   const { hash, stamp, inode, bom, modifiedAt } = saved
   const noteId = isMerged
@@ -237,7 +241,7 @@ async function findSaveBase(
   const older = same !== undefined && chosen.isUnsure ? entries.indexOf(same) : staleIndex
   const newer = mayUndo && !ofDrawing ? baseIfTypedAgain(entries, older, text) : null
   const base = entries[Math.max(newer ?? 0, chosen.index)] ?? last
-  const staleText = newer === null ? undefined : entries[older]?.text
+  const staleText = entries[newer === null ? (chosen.undoneIndex ?? -1) : older]?.text
   // One text may have been written twice, with other paths in its links.
   const { links } = entries.findLast((entry) => entry.text === base.text) ?? base
   const isUnsure = chosen.isUnsure || isOlderThan(base)

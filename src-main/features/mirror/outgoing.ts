@@ -1,9 +1,8 @@
 /** Brings the mirror's files up to date with the notes. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
 import { encodeMarkdown } from '../../core/note-files/markdown-file.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
-import { MirrorError } from './errors.ts'
+import { MirrorError, nameTaken } from './errors.ts'
 import { nullIfMissing } from './file-system.ts'
 import { metaDir } from './folder.ts'
 import type { NewEntry } from './records.ts'
@@ -127,7 +126,7 @@ async function replace(
     }
   }
   if (!isPlaced && before === undefined && (await folder.find(path)) === null)
-    throw new MirrorError(message('mirror.name-taken', 'A folder or a link already has this name.'))
+    throw new MirrorError(nameTaken)
   return isPlaced
 }
 

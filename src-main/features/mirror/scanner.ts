@@ -3,8 +3,8 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { foldCase } from '../../../src-shared/basics/fold.ts'
 import { folderOf } from '../../../src-shared/basics/paths.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
-import { onlyInCloud } from './errors.ts'
-import { type FoundFile, type OnLeftOut, partsOf } from './folder.ts'
+import { ignoreFileProblem, onlyInCloud } from './errors.ts'
+import { type FoundFile, isIgnored, type OnLeftOut, partsOf } from './folder.ts'
 import type { Session } from './session.ts'
 
 /** A program may create or empty a file long before it writes to it. */
@@ -73,7 +73,7 @@ export class Scanner {
 
   /** Files that are new or changed, and recorded files that are missing (null). */
   async #differences(): Promise<ReadonlyMap<string, FoundFile | null>> {
-    const { folder, records } = this.#session
+    const { folder, records, layout } = this.#session
     const found = new Map<string, FoundFile | null>()
     const present = new Set<string | null>()
     const leftOut: typeof this.leftOut = new Map()
@@ -109,6 +109,11 @@ export class Scanner {
         present.add(file.inode)
       }
       if (!listed.has(path)) respelled.add(spellingKey(path))
+    }
+    // [I23] A file that Quire has under a hidden or temporary name can only be written once the one that is there is taken in.
+    for (const path of [...layout.notePaths.values(), ...layout.files.keys()]) {
+      if (records.contents.has(path) || !isIgnored(path)) continue
+      if (await folder.isReachable(path).catch(ignoreFileProblem)) listed.add(path)
     }
     for (const path of listed) {
       if (records.contents.has(path) || respelled.has(spellingKey(path))) continue

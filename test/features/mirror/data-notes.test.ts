@@ -205,3 +205,14 @@ describe('cards', () => {
     expect([text(), conflicts()]).toEqual([cards('Dose 5 mg', 'Buy milk soon'), listed])
   })
 })
+
+test('[I7] an old card with a new line that shares a word keeps Quire’s change', async () => {
+  const trip = (words: string) => canvasText([card('trip', { text: words })])
+  await start('Trip.canvas', trip('The flight is on Monday\n\nNotes'))
+  await put(trip('The flight is on Tuesday\n\nNotes'))
+  await save(trip('The flight is on Monday\n\nNotes\nTaxi on Tuesday'))
+  expect([nodeValues(text(), 'text'), conflicts()]).toEqual([
+    ['The flight is on Tuesday\n\nNotes\nTaxi on Tuesday'],
+    0,
+  ])
+})

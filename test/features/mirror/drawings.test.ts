@@ -91,3 +91,10 @@ test('a file that breaks off while Quire draws takes no element away', async () 
   await save(saved)
   expect(namesIn(text()).sort()).toEqual(['box', 'day', 'one', 'quire'])
 })
+
+test('an old text with a new line that shares a word keeps Quire’s change', async () => {
+  await put(retyping(text(), 'day', 'We leave on Sunday'))
+  const old = label('day', 'We leave on Monday\nTaxi on Sunday', { version: 5 })
+  await save(pluginFile([start[0], old]))
+  expect(textsIn(text()).join()).toContain('We leave on Sunday')
+})

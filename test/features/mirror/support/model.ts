@@ -59,6 +59,8 @@ export class Model {
   #hasReplacedMove = false
   /** Notes whose file was replaced since the mirror last settled, and whether it has moved after that. */
   readonly #replaced = new Map<string, boolean>()
+  /** [I22] How often a note's old text was saved where its file no longer was. Each such save may become a note of its own. */
+  readonly #strays = new Map<string, number>()
   #crashIn = 0
   #race: { calls: number; run(): void } | null = null
 
@@ -117,12 +119,14 @@ export class Model {
       return { noteId, history, id: history.map(idIn).findLast(Boolean), ...device.note(noteId) }
     })
     const expected = Array.from({ length: this.#notes }, (_, n) => `id${n + 1}z`)
-    expect(notes.map(({ id }) => id).sort(), 'the notes').toEqual(expected.sort())
+    const byId = Map.groupBy(notes, ({ id }) => id)
+    expect([...byId.keys()].sort(), 'the notes').toEqual(expected.sort())
+    for (const [id, { length }] of byId)
+      expect(length, `the notes of ${id}`).toBeLessThanOrEqual(1 + (this.#strays.get(id) ?? 0))
     for (const [word, { id, fate }] of this.#words) {
-      const { noteId, text, history } = notes.find((note) => note.id === id)
       const places = {
-        saved: [text, ...device.conflicts(noteId)],
-        deleted: history,
+        saved: byId.get(id).flatMap(({ noteId, text }) => [text, ...device.conflicts(noteId)]),
+        deleted: byId.get(id).flatMap(({ history }) => history),
         maybe: [word],
       }[fate]
       expect(wordsIn(places.join(' ')), `${word} of ${id}, ${fate}`).toContain(word)
@@ -334,6 +338,8 @@ export class Model {
       `  ${path}: ${JSON.stringify(text)}${mtimeMs === undefined ? '' : ' with its old time'}`,
     )
     if (other !== idIn(text)) this.#unseen.add(idIn(text))
+    if (other !== idIn(text) && from !== '')
+      this.#strays.set(idIn(text), (this.#strays.get(idIn(text)) ?? 0) + 1)
     this.#overwrite(path, text)
     this.#saved(text, from)
     if (byRename && other !== undefined)

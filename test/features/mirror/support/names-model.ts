@@ -2,6 +2,7 @@
 import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { dataKindField } from '../../../../src-shared/basics/data-kind.ts'
+import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { MirroredDesk, root } from './mirrored-desk.ts'
 import type { TextWith } from './new-files.ts'
 
@@ -18,8 +19,25 @@ const step = fc.record({
 })
 export const stepsApart = fc.array(step, { maxLength: 5, size: 'max' })
 export const nameSteps = fc.array(step, { minLength: 4, maxLength: 16, size: 'max' })
+/** Forms are also copied, filed in a folder, and moved by programs that copy and delete. */
+export const formSteps = fc.array(
+  fc.record({
+    op: fc.constantFrom(...inFolder, ...inQuire, 'rename', 'copy', 'transfer', 'stop', 'crash'),
+    name: fc.constantFrom('Plan', 'Plan', 'Books', 'Paid/Plan'),
+    pick: fc.nat(5),
+    isSeen: fc.boolean(),
+  }),
+  { minLength: 8, maxLength: 20, size: 'max' },
+)
 
 export const wordsIn = (text: string): string[] => text.match(/w\d+z/g) ?? []
+
+function placeOf(name: string) {
+  return { notebook: folderOf(name) || null, naming: { title: fileNameOf(name) } }
+}
+
+/** `transferred`: it was copied and deleted. */
+type Change = 'moved' | 'replaced' | 'transferred'
 
 interface Thing {
   words: string[]
@@ -30,7 +48,7 @@ interface Thing {
   /** Null until the mirror has seen it. */
   id: string | null
   /** What has happened to its file since the mirror last looked. */
-  readonly unseen: Set<'moved' | 'replaced'>
+  readonly unseen: Set<Change>
   /** Its path when the mirror last looked. */
   seenAt?: string | null
   /** Somebody works on it at another device, so it is left alone here. */
@@ -98,13 +116,19 @@ export class NamesModel {
       this.#save(this.#add(path, null), pick % 2 === 0 ? [] : [this.#newWord()])
     } else if (thing === undefined) return
     else if (op === 'clear') {
+      if (thing.unseen.has('transferred')) await this.#settle()
       // [I7] After Quire has written the file, or together with new words, the save could be an older copy.
       if (!this.#writtenByQuire.has(thing)) this.#save(thing, [])
       await this.#settle()
     } else if (op === 'write' || op === 'replace') {
+      if (thing.unseen.has('transferred')) await this.#settle()
       if (op === 'replace') await this.#mark(thing, 'replaced')
       if (op === 'replace') device.files.remove(`${root}/${thing.path}`)
       this.#save(thing, [...thing.words, this.#newWord()])
+    } else if (op === 'copy') {
+      if (there === undefined) await this.#copyAndEdit(thing, path)
+    } else if (op === 'transfer') {
+      if (there === undefined && thing.words.length > 0) await this.#transfer(thing, path)
     } else if (there === undefined) await this.#move([thing, path])
     else if (op === 'swap' && there !== thing) await this.#move([thing, path], [there, thing.path])
     if (op === 'stop' || op === 'crash') await device.pass(1)
@@ -117,12 +141,12 @@ export class NamesModel {
     if (op === 'create') {
       const fields = this.#ending === 'md' ? {} : { [dataKindField]: this.#ending }
       const id = await device.create(this.#textWith(), fields)
-      await device.rename({ id, naming: { title: name } })
+      await device.rename({ id, ...placeOf(name) })
       this.#add('', id)
     } else if (thing === undefined) return
     else if (op === 'rename') {
       this.#writtenByQuire.add(thing)
-      await device.rename({ id: thing.id, naming: { title: name } })
+      await device.rename({ id: thing.id, ...placeOf(name) })
     } else if (op === 'type') {
       this.#writtenByQuire.add(thing)
       this.#fill(thing, [...thing.words, this.#newWord()])
@@ -140,6 +164,23 @@ export class NamesModel {
     this.#check()
   }
 
+  async #copyAndEdit(original: Thing, path: string): Promise<void> {
+    await this.#settle()
+    const copy = this.#add(path, null)
+    this.#save(copy, original.words)
+    await this.#settle()
+    this.#save(copy, [this.#newWord()])
+  }
+
+  /** Only its text is left to know the file by. */
+  async #transfer(thing: Thing, path: string): Promise<void> {
+    await this.#settle()
+    await this.#mark(thing, 'transferred')
+    this.#device.files.remove(`${root}/${thing.path}`)
+    thing.path = path
+    this.#save(thing, thing.words)
+  }
+
   async #moveAway(thing: Thing): Promise<boolean> {
     const free = names
       .map((name) => `${name}.${this.#ending}`)
@@ -154,13 +195,14 @@ export class NamesModel {
     for (const [at, [thing]] of moves.entries())
       files.rename(`${root}/${thing.path}`, `${root}/.${at}`)
     for (const [at, [thing, path]] of moves.entries()) {
+      files.makeFolder(folderOf(`${root}/${path}`))
       files.rename(`${root}/.${at}`, `${root}/${path}`)
       thing.path = path
     }
   }
 
   /** Nothing is left to know a file by if it gets another name, inode and text at once. */
-  async #mark(thing: Thing, change: 'moved' | 'replaced'): Promise<void> {
+  async #mark(thing: Thing, change: Change): Promise<void> {
     if ([...thing.unseen].some((each) => each !== change)) await this.#settle()
     thing.unseen.add(change)
   }

@@ -34,3 +34,27 @@ export const newFiles = [
   ['blank note', 'md', blankNote],
   ['note from a template', 'md', formNote],
 ] as const
+
+const terms =
+  'Please pay within two weeks to the account below, and name the number of this invoice.'
+
+export const invoice: TextWith = (customer = '', ...items) =>
+  `Invoice\n\nCustomer: ${customer}\n\n${terms}\n\nItems:\n${blankNote(...items)}`
+
+const letter: TextWith = (name = 'NAME', ...wishes) =>
+  `Dear ${name},\n\nThank you for your order of ${wishes.join(' and ') || 'GOODS'}.\n\n${terms}\n`
+
+const minutes: TextWith = (...words) =>
+  `Read these minutes before we meet again.\n\n## Decisions\n\n${blankNote(...words)}\n## Notes\n\n${terms}\n`
+
+const timeSheet: TextWith = (...words) =>
+  `${terms}\n\n| Client | Hours |\n|---|---|\n${linesOf(words, (word) => `| ${word} | 8 |\n`)}`
+
+/** Most of their words are given, and they are no templates in Quire. */
+export const forms = [
+  ['an invoice', invoice],
+  ['a letter', letter],
+  ['minutes', minutes],
+  ['a time sheet', timeSheet],
+  ['a diary', diary],
+] as const
