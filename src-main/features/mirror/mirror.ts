@@ -111,12 +111,11 @@ export class Mirror {
 
   get status(): MirrorStatus {
     const leftOut = [...(this.#open?.incoming.scanner.leftOut ?? [])]
-    const failed = [
-      ...(this.#open?.overdue.listed ?? []),
-      ...(this.#open?.session.skipped.all ?? []),
-      ...this.#pending,
-    ]
-    const isComplete = failed.length === 0 && !leftOut.some(([, { isError }]) => isError)
+    const failed = [...(this.#open?.session.skipped.all ?? []), ...this.#pending]
+    const hasErrors = failed.length > 0 || leftOut.some(([, { isError }]) => isError)
+    // Other files may only wait for one that has failed.
+    const overdue = hasErrors ? [] : (this.#open?.overdue.listed ?? [])
+    const isComplete = !hasErrors && overdue.length === 0
     const held = this.#isConfirmed ? null : (this.#open?.incoming.held ?? null)
     const excerpts = this.#open?.session.skipped.excerpts() ?? []
     const offer = offerEncodings('texts', excerpts, systemLanguage(), this.#encoding)
@@ -127,7 +126,7 @@ export class Mirror {
       ...(this.#warning === null ? {} : textField('warning', this.#warning)),
       ...(held === null ? {} : { unconfirmed: held.notes }),
       ...(offer.choices.length === 0 ? {} : { encoding: offer }),
-      skipped: [...new Map([...failed, ...leftOut])]
+      skipped: [...new Map([...failed, ...overdue, ...leftOut])]
         .slice(0, skippedListedMax)
         .map(([path, { reason }]) => ({ path, ...textField('reason', reason) })),
     }

@@ -17,7 +17,8 @@ function realFiles(): InputFile[] {
     if (!each.isFile() || !isNoteFile(each.name)) continue
     const full = join(each.parentPath, each.name)
     const path = relative(root, full)
-    if (!isLeftOut(path)) files.push({ path, bytes: readFileSync(full) })
+    const isInHiddenFolder = /(?:^|[\\/])\.[^\\/]+[\\/]/.test(path)
+    if (!isLeftOut(path) && !isInHiddenFolder) files.push({ path, bytes: readFileSync(full) })
   }
   const more: [string, string][] = [
     ['bom.md', '\ufeff# With a mark\r\n'],
