@@ -1,10 +1,10 @@
 /** [I41] What is in a hidden folder, such as `.github`, is not imported. */
+import { jsonIn } from '../../../src-shared/basics/json.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { foldersOf } from '../../core/note-files/export-paths.ts'
-import { readManifest } from '../../core/note-files/manifest.ts'
 import { warning } from '../../core/note-files/reading/report-lines.ts'
 import { quire } from './formats/markdown.ts'
-import { type ImportInput, type ImportItem, type InputEntry, Unreadable } from './importer.ts'
+import type { ImportInput, ImportItem, InputEntry } from './importer.ts'
+import { asObject, asObjects, asText, headOf } from './text/reading.ts'
 
 /** A page of Notion or a text bundle, whose title may begin with a dot, like `.NET`. */
 const titledFolder = / [0-9a-f]{32}$|\.textbundle$/i
@@ -23,11 +23,10 @@ export async function withoutHiddenFolders(
   // Notion may also name the folder of a page's subpages by its title alone.
   const pages = new Set(entries.map(({ path }) => path.replace(/ [0-9a-f]{32}\.\w+$/, '/')))
   const isHidden = (folder: string) =>
-    /(?:^|\/)\.[^/]+$/.test(folder) &&
-    folder !== top &&
-    !titledFolder.test(folder) &&
-    !pages.has(`${folder}/`)
-  const folders = new Map(entries.map((entry) => [entry, foldersOf(entry.path).find(isHidden)]))
+    folder !== top && !titledFolder.test(folder) && !pages.has(`${folder}/`)
+  const folders = new Map(
+    entries.map((entry) => [entry, dottedFoldersOf(entry.path).find(isHidden)]),
+  )
   const hidden = new Set([...folders.values()].filter((folder) => folder !== undefined))
   if (hidden.size === 0) return { rest: entries, lines: [] }
   const exported = await exportedPaths(input)
@@ -39,9 +38,13 @@ export async function withoutHiddenFolders(
 /** Quire's own export may have notes and attachments in a hidden folder, which its manifest lists. */
 async function exportedPaths(input: ImportInput): Promise<ReadonlySet<string>> {
   const [manifest] = await quire.detect(input)
-  const bytes = await manifest?.bytes().catch((cause: unknown) => {
-    if (!(cause instanceof Unreadable)) throw cause
-  })
-  const read = bytes && readManifest(bytes)
-  return new Set(read?.ok ? [...read.value.notes.keys(), ...read.value.files.keys()] : [])
+  if (manifest === undefined) return new Set()
+  const { notes, files } = asObject(jsonIn(await headOf(manifest, manifest.size)))
+  return new Set([notes, files].flatMap(asObjects).map(({ path }) => asText(path)))
+}
+
+/** Outermost first. */
+function dottedFoldersOf(path: string): readonly string[] {
+  const names = path.split('/').slice(0, -1)
+  return names.flatMap((name, at) => (name.startsWith('.') ? names.slice(0, at + 1).join('/') : []))
 }
