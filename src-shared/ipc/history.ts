@@ -160,6 +160,17 @@ export interface DeletedSearchProgress {
   readonly isComplete: boolean
 }
 
+/** What some devices wrote in a conflict. */
+export type ConflictVersion = Public<typeof conflictVersion>
+const conflictVersion = object(() => ({
+  /** For the choice `{ version }`. */
+  id: string,
+  deviceIds: strings,
+  text: string,
+  /** What replaces `now` if this version is chosen. Absent if it equals `text`. */
+  keeping: string.optional(),
+}))
+
 /** One conflict in a merge. `before` and `after` are the surrounding text on the same lines. */
 export type ReviewConflict = Public<typeof conflict>
 const conflict = object(() => ({
@@ -176,6 +187,10 @@ const conflict = object(() => ({
   /** The range of `now` in the note's text with this device's pending edits, in UTF-16 units. In a canvas, that of its node or edge. */
   from: int,
   to: int,
+  /** Oldest first. Given if `mine` by `deviceId` and `theirs` by `others` do not tell all, as after several merges. */
+  versions: z.array(conflictVersion).optional(),
+  /** Its other passages, if those of another conflict lie in between. A choice leaves only one of them and `now`. */
+  elsewhere: z.array(object(() => ({ now: string, from: int, to: int }))).optional(),
 }))
 
 /** Where a conflict stands, without its sides. The fields are those of `ReviewConflict`. */
@@ -189,7 +204,14 @@ export const conflictExcerpt = object(() => ({
 }))
 
 /** The user's choice for one conflict; `both` keeps the merged text. */
-export type ConflictChoice = 'mine' | 'theirs' | 'both' | { readonly text: string }
+export type ConflictChoice = SideChoice | { readonly version: string }
+export type SideChoice = 'mine' | 'theirs' | 'both' | { readonly text: string }
+
+/** The note's text just before and after a choice, for its undo. */
+export interface ChoiceEdit {
+  readonly before: string
+  readonly after: string
+}
 
 const merge = {
   /** The id for `notes/resolve`: the revision, or "title". */
@@ -221,6 +243,8 @@ export const mergeReview = z.union([
     isRemoval: z.literal(true).optional(),
     /** Such a save brought deleted words back. The text has them, and `theirs` lacks them. */
     isReturn: z.literal(true).optional(),
+    /** It stands for the conflicts that newer ones have displaced, from `rev` on. Only the history has their versions. */
+    isDisplaced: z.literal(true).optional(),
   })),
   object(() => ({
     ...merge,

@@ -51,7 +51,7 @@ test('a choice keeps an undisputed item, and its notice undoes it', async ({ pag
   applied(await device.api.notes.putText(id, { body, baseRev: 1 }, wait))
   await page.goto(device.open)
   await page.getByRole('button', { name: 'Review', exact: true }).click()
-  await expect(page.getByRole('radio', { name: /^Desktop.*300 g\s+2\. butter/ })).toBeVisible()
+  await expect(page.getByRole('radio', { name: /^Desktop.*300 g$/ })).toBeVisible()
   await page.getByRole('button', { name: 'Keep version from Desktop' }).click()
   await expect.poll(device.text).toBe(cake('flour 300 g', 'butter'))
   await expect(page.locator('.cm-content')).not.toContainText('250')

@@ -34,6 +34,10 @@ export function derivedViews(member: FeatureParts): NoteObserver {
       changed: (id) => member.forgetter.check(machine.state.notes.get(id)),
       replaced: () => member.forgetter.checkAll(),
     }),
+    cacheObserver({
+      changed: (id) => member.displacementMarker.check(machine.state.notes.get(id)),
+      replaced: () => member.displacementMarker.checkAll(),
+    }),
     member.derived,
     member.links.index,
     member.links.keeper,

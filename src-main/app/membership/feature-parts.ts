@@ -14,6 +14,7 @@ import { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { AttachmentTexts } from '../../features/attachment-text/attachment-texts.ts'
 import { DeletedSearches } from '../../features/history/deleted/searches.ts'
+import { DisplacementMarker } from '../../features/history/displacement-marker.ts'
 import { Forgetter } from '../../features/history/forgetter.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
 import { HistoryView } from '../../features/history/history-view.ts'
@@ -62,6 +63,12 @@ export function createFeatureParts(
     memberIds: () => roster.memberIds(),
     notes: () => machine.state.notes.values(),
     note: (id) => texts.note(id),
+    writes: () => parts.writes(),
+  })
+  const displacementMarker = new DisplacementMarker({
+    historyView,
+    log,
+    notes: () => machine.state.notes.values(),
     writes: () => parts.writes(),
   })
   const deletedSearches = new DeletedSearches({
@@ -163,6 +170,7 @@ export function createFeatureParts(
     fetcher,
     historyView,
     forgetter,
+    displacementMarker,
     deletedSearches,
     attachments,
     pdfs,

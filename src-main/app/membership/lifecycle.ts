@@ -47,6 +47,7 @@ export class Lifecycle {
     parts.ticker.start()
     parts.fetcher.begin()
     parts.forgetter.checkAll()
+    parts.displacementMarker.checkAll()
     attachments.onPeerConnected()
     for (const id of parts.others()) {
       if (files.peerRecords.get(id)?.isFenced) void parts.outdatedMembers.resume(id)

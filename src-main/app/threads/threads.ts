@@ -3,6 +3,8 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { sleep } from '../../../src-shared/basics/time-slices.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
+import { groupConflicts } from '../../features/history/choices/grouping.ts'
+import { retraceTheirs } from '../../features/history/choices/retracing.ts'
 import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
 import { remerge } from '../../features/history/remerge.ts'
 import { advance } from '../../logic/edits/advance.ts'
@@ -17,7 +19,16 @@ export const offloadLengthMin = 512 * 1024
 /** A thread waits this long for more work before it ends, in ms: one long edit is several jobs in a row. */
 const lingerMs = 2_000
 
-const merging: readonly unknown[] = [advance, receive, rebaseEdit, rebaseFile, remerge, remergeData]
+const merging: readonly unknown[] = [
+  advance,
+  receive,
+  rebaseEdit,
+  rebaseFile,
+  remerge,
+  remergeData,
+  groupConflicts,
+  retraceTheirs,
+]
 
 type ThreadLog = Pick<Log, 'debug' | 'warn'>
 

@@ -8,6 +8,8 @@ import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
 import { deriveUncommented } from '../../core/derived/derive-uncommented.ts'
 import { revertByMerge, revertInTurn } from '../../core/undoing/reverted-texts.ts'
+import { groupConflicts } from '../../features/history/choices/grouping.ts'
+import { retraceTheirs } from '../../features/history/choices/retracing.ts'
 import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
 import { reinsertInCanvas } from '../../features/history/deleted/canvas-reinsertion.ts'
 import { reinsertPassage } from '../../features/history/deleted/reinsertion.ts'
@@ -52,6 +54,8 @@ export const works: readonly ((...args: never) => unknown)[] = [
   reinsertPassage,
   remerge,
   remergeData,
+  groupConflicts,
+  retraceTheirs,
   reinsertInCanvas,
   replayAll,
   returnedPassages,

@@ -11,11 +11,12 @@ import { replayConflicts, sealedConflictRecords } from '../../logic/edits/carrie
 import { type Document, dataKindOfDocument, rewritesOf } from '../../logic/edits/document.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { type NoteHistory, textAt } from '../../storage/history-files/note-history.ts'
+import { excerptOf } from './choices/shown-places.ts'
 import { cardExcerpts } from './data-notes/card-review.ts'
 import { remergeData } from './data-notes/remerge-data.ts'
 import type { ReviewedHistory } from './recorded-merges.ts'
 import { remerge } from './remerge.ts'
-import { dataPlaces, excerptOf, reviewsOf } from './reviews.ts'
+import { dataPlaces, reviewsOf } from './reviews.ts'
 
 /**
  * Returns the conflicts in the order of the text, except those that overlap a committed conflict. `history` is null if the note's
@@ -68,7 +69,8 @@ async function spansOf(
 }
 
 function conflictSpansOf(review: Review): readonly Span[] {
-  return review.kind === 'text' ? (review.places ?? []) : []
+  const places = review.kind === 'text' ? (review.places ?? []) : []
+  return places.flatMap((place) => [place, ...(place.elsewhere ?? [])])
 }
 
 /** Neighboring lines do not overlap. An empty span overlaps one that it touches. */

@@ -25,6 +25,7 @@ import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
 import { hasCarriedConflicts } from '../../logic/edits/carried-conflicts.ts'
+import { displacedIn } from '../../logic/edits/displaced-conflicts.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import { forgetRequestSetting } from '../../logic/edits/forget-requests.ts'
 import type { MetadataEdit } from '../../logic/edits/metadata-edits.ts'
@@ -314,7 +315,7 @@ export class HistoryView {
     const { documents } = this.#ports
     const note = await this.#ports.note(id)
     if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])
-    if (note.conflicts.length === 0) return ok([])
+    if (note.conflicts.length === 0 && displacedIn(note.fields) === null) return ok([])
     const history = await this.forReview(note)
     const document = await this.document(id)
     return document === null ? fail(noSuchNote) : ok(reviewsOf(history, document))

@@ -4,6 +4,7 @@
  */
 
 import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import { conflictRecordsMax } from '../../../src-shared/notes/replicated/limits.ts'
 import type { TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import { misfit, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import {
@@ -15,8 +16,11 @@ import {
 import { rewritesIn } from '../../logic/edits/rewrites/records.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { type NoteHistory, textAt } from '../../storage/history-files/note-history.ts'
+import { authorsOfSides } from './choices/authors.ts'
+import { type GroupedMerges, groupConflicts, groupedAlone, type Merge } from './choices/grouping.ts'
+import { retraceTheirs } from './choices/retracing.ts'
 import { type DataConflicts, type RecordKind, remergeData } from './data-notes/remerge-data.ts'
-import { type Remerged, remerge } from './remerge.ts'
+import { type Conflict, type Remerged, remerge } from './remerge.ts'
 
 export interface ReviewedHistory extends NoteHistory {
   /**
@@ -24,15 +28,77 @@ export interface ReviewedHistory extends NoteHistory {
    * too long to be recorded.
    */
   readonly merges: ReadonlyMap<number, Remerged | DataConflicts>
+  /** The conflicts of a Markdown text, grouped by passage. Each save by another app has an entry of its own. */
+  readonly grouped: readonly GroupedMerges[]
 }
 
 export async function withMerges(history: NoteHistory, offload: Offload): Promise<ReviewedHistory> {
   const merges = new Map<number, Remerged | DataConflicts>()
-  for (const record of history.note.conflicts) {
-    const merged = record.kind === 'text' ? await mergeOf(record, history, offload) : null
-    if (merged !== null) merges.set(record.index, merged)
+  const grouped: GroupedMerges[] = []
+  const open: TextConflictRecord[] = []
+  for (const record of history.note.conflicts.filter((each) => each.kind === 'text')) {
+    const merged = await mergeOf(record, history, offload)
+    if (merged === null) continue
+    merges.set(record.index, merged)
+    if ('kind' in merged) continue
+    if (isRemoval(record)) grouped.push(groupedAlone(merged, record.rev))
+    else open.push(record)
   }
-  return { ...history, merges }
+  if (open.length > 0) grouped.push(await groupedOf(open, history, offload))
+  return { ...history, merges, grouped }
+}
+
+/** By the newest record. */
+const groupCache = new WeakMap<
+  TextConflictRecord,
+  { readonly key: string; readonly grouped: Promise<GroupedMerges> }
+>()
+
+/** Merges that were reviewed meanwhile take part too: they tell which lines beside a side are versions of the same passage. */
+function groupedOf(
+  open: readonly TextConflictRecord[],
+  history: NoteHistory,
+  offload: Offload,
+): Promise<GroupedMerges> {
+  const since = Math.min(...open.map(({ base }) => base))
+  const closed = (history.pastRecords ?? [])
+    .map(({ record }) => record)
+    .filter((each) => each.rev > since && !isRemoval(each))
+    .filter(({ index }) => !open.some((each) => each.index === index))
+  const records = [...open, ...closed.slice(-conflictRecordsMax)].sort((a, b) => a.rev - b.rev)
+  const key = `${records.map(({ index }) => index)} ${history.isComplete}`
+  const newest = open.at(-1) as TextConflictRecord
+  const cached = groupCache.get(newest)
+  if (cached?.key === key) return cached.grouped
+  const grouped = groupRecords(records, history, offload)
+  groupCache.set(newest, { key, grouped })
+  return grouped
+}
+
+async function groupRecords(
+  records: readonly TextConflictRecord[],
+  history: NoteHistory,
+  offload: Offload,
+): Promise<GroupedMerges> {
+  const merges: Merge[] = []
+  for (const record of records) {
+    const found = await mergeOf(record, history, offload)
+    if (found === null || 'kind' in found) continue
+    const { rev, base, over } = record
+    const between = merges.filter((each) => each.rev > base && each.rev <= over[1])
+    const thread = offloadFor(offload, found.result.length * between.length)
+    const merged =
+      between.length > 0
+        ? await thread.run(retraceTheirs, found, textAt(history, base) ?? '', between)
+        : found
+    merges.push({ ...merged, rev, base, authors: authorsOfSides(history, record, merged) })
+  }
+  const length = merges.reduce((sum, { result }) => sum + result.length, 0)
+  const groups =
+    merges.length > 1
+      ? await offloadFor(offload, length).run(groupConflicts, merges)
+      : groupConflicts(merges)
+  return { groups, texts: new Map(merges.map(({ rev, result }) => [rev, result])) }
 }
 
 /**
@@ -92,10 +158,11 @@ function mergeOf(
 
 /** Presents the passages as conflicts: "mine" leaves what the other app saved, and "theirs" reverses it. */
 function removalOf(passages: readonly RemovedPassage[], after: string): Remerged {
-  const conflicts = passages.map((passage) => {
-    const { from, to, theirs } = passage
-    const rejected = { from, to, text: after.slice(from, to) }
-    return { ...passage, swaps: { mine: [], theirs: [{ rejected, chosen: theirs }] } }
+  const conflicts = passages.map((passage): Conflict => {
+    const { from, to, mine, theirs } = passage
+    const slot = { from, to, text: mine }
+    const placements = { mine: { slot, result: mine }, theirs: { slot, result: theirs } }
+    return { ...passage, inBase: slot, inTheirs: slot, placements, form: 'text' }
   })
-  return { result: after, conflicts }
+  return { result: after, theirs: after, conflicts }
 }

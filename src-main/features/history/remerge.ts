@@ -15,24 +15,20 @@ import { type Changes, splice } from '../../../src-shared/notes/replicated/splic
 import { mapRange } from '../../logic/edits/map-range.ts'
 import { mergeInputs } from '../../logic/edits/merge-edit.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
-import { passagesIn, splitText } from './choices/passages.ts'
-import { type Swap, swapsFor } from './choices/swaps.ts'
+import { type Dispute, disputesIn } from './choices/disputes.ts'
+import { hullOf, passagesIn, splitText } from './choices/passages.ts'
 
-/** A conflict's range, and what each side wrote there. */
-export interface Conflict extends Span {
-  readonly mine: string
-  readonly theirs: string
-  /** The text before both edits. Absent if the conflict is about another app's save, which is a single edit. */
-  readonly original?: string
+/** A dispute, with the range that covers its slots. */
+export interface Conflict extends Dispute, Span {
   /** It lies in a list whose numbers are content, even if the merge has made them count up. */
   readonly keepsNumbers?: boolean
-  /** What choosing each side changes. */
-  readonly swaps: Readonly<Record<'mine' | 'theirs', readonly Swap[]>>
 }
 
 export interface Remerged {
-  /** The text that the merge produced, which the ranges are in. */
+  /** The text that the merge produced, which the slots are in. */
   readonly result: string
+  /** The text that was committed first, as it was merged. */
+  readonly theirs: string
   readonly conflicts: readonly Conflict[]
 }
 
@@ -66,25 +62,19 @@ export function remerge(
       from: conflicts.at(-1)?.to ?? 0,
       to: ranges[at + 1]?.from ?? result.length,
     }
-    const parts = { base: { whole: before, range: old }, merged: { whole: after, range } }
-    const myPart = { whole: myText, range: ours }
-    const theirPart = { whole: theirText, range: committed }
-    const swaps = {
-      mine: swapsFor({ ...parts, chosen: myPart, rejected: theirPart }, searchRange),
-      theirs: swapsFor({ ...parts, chosen: theirPart, rejected: myPart }, searchRange),
+    const parts = {
+      base: { whole: before, range: old },
+      merged: { whole: after, range },
+      mine: { whole: myText, range: ours },
+      theirs: { whole: theirText, range: committed },
     }
-    const touched = [...swaps.mine, ...swaps.theirs].map(({ rejected }) => rejected)
-    conflicts.push({
-      from: touched.reduce((least, { from }) => Math.min(least, from), range.from),
-      to: touched.reduce((most, { to }) => Math.max(most, to), range.to),
-      mine: mine.slice(ours.from, ours.to),
-      theirs: theirs.slice(committed.from, committed.to),
-      original: original.slice(old.from, old.to),
-      keepsNumbers: passagesIn(after, range).some(({ hasFixedNumber }) => hasFixedNumber),
-      swaps,
-    })
+    for (const dispute of disputesIn(parts, searchRange)) {
+      const span = hullOf([dispute.placements.mine.slot, dispute.placements.theirs.slot])
+      const keepsNumbers = passagesIn(after, span).some(({ hasFixedNumber }) => hasFixedNumber)
+      conflicts.push({ ...dispute, ...span, keepsNumbers })
+    }
   }
-  return { result, conflicts }
+  return { result, theirs, conflicts }
 }
 
 /** With their repeating tasks settled, unless that would hide a conflict which only the originals show. */

@@ -8,7 +8,7 @@ import type { ChangeNote, NoteCommand } from '../../../src-shared/notes/replicat
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { type EditMethod, needsMerge } from '../../../src-shared/rebasing/decision.ts'
-import { type MergedBatch, withConflictRecord } from './conflict-records.ts'
+import { type MergedBatch, trimConflictRecord, withConflictRecord } from './conflict-records.ts'
 import {
   type EarlierMerge,
   type Inputs,
@@ -19,8 +19,8 @@ import {
 } from './earlier-merge.ts'
 import { recentRevisionOf } from './file-creation.ts'
 import { collide } from './mapping.ts'
-import { mergeInputs } from './merge-edit.ts'
-import { type MergedVersion, mergeVersions } from './merge-versions.ts'
+import { mergeEdit, mergeInputs } from './merge-edit.ts'
+import { type MergedVersion, mergeVersions, sharesLines } from './merge-versions.ts'
 import { boundedDiff, mapOver, textAfter } from './queue.ts'
 import { concurrentWith, restorationOf, restorationsIn } from './restorations/records.ts'
 import type { Texts } from './rewrites/follow.ts'
@@ -77,7 +77,8 @@ export function rebaseOnRemote(
       batch.length > 0 ? mergeBatch(batch, { ...remote, text, foreign, isGuess }, known) : null
     const mapped = merged
       ? { ...merged, commands: withConflictRecord(merged, sentCount - at, remote.over) }
-      : mapOver(current, foreign, text, dataKindOf(remote.note.fields))
+      : (mergeChoice(current[0], { ...remote, text, foreign, isGuess }) ??
+        mapOver(current, foreign, text, dataKindOf(remote.note.fields)))
     if (merged) offlineMerges.push(merged.offlineMerge)
     isGuess ||= current.some(({ kind }) => kind === 'note.change')
     text = textAfter(text, current)
@@ -86,6 +87,27 @@ export function rebaseOnRemote(
     at += current.length
   }
   return { commands: rebased, foreign, offlineMerges }
+}
+
+/**
+ * A review's choice replaces or removes whole passages. Mapped by characters over an edit of the same lines, it would join two values, or
+ * leave a part of a line. Null: the command is no such choice.
+ */
+function mergeChoice(
+  command: NoteCommand | undefined,
+  { text, foreign, base, over, isGuess, rewrites, note }: RemoteChange,
+): Pick<RebasedQueue, 'commands' | 'foreign'> | null {
+  if (command?.kind !== 'note.change' || command.resolves === undefined) return null
+  if (dataKindOf(note.fields) !== null || !sharesLines(text, command.changes, foreign)) return null
+  const theirs = splice(text, foreign)
+  const chosen = splice(text, command.changes)
+  const merged = mergeEdit([text, theirs, chosen], { kind: null, rewrites })
+  const record = trimConflictRecord({ base, changes: isGuess ? null : command.changes, over })
+  const receipt = merged.conflicts.length > 0 ? { receipt: record } : {}
+  return {
+    commands: [{ ...command, changes: boundedDiff(theirs, merged.text), ...receipt }],
+    foreign: boundedDiff(chosen, merged.text),
+  }
 }
 
 /**

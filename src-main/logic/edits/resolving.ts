@@ -83,12 +83,17 @@ export function unreviewedOf(
   return note.conflicts.filter(({ index }) => !reviewed.has(index))
 }
 
-/** Another device resolved the conflict record first. Undoes the choice at the head of the queue and keeps later edits. */
+/**
+ * Another device resolved the conflict record first. Undoes the choice at the head of the queue and keeps later edits. The records that
+ * were reviewed together with it stay open, because that device may not have known them.
+ */
 export function undoChoice(document: Document, first: ChangeNote): Document {
   const { pending, client } = document
+  const isPartOfChoice = (command: NoteCommand): boolean =>
+    command.kind === 'note.resolve' && command.as === 'done' && command.at === first.at
   const back = invert(first.changes, removedTextOf(pending.baseText, first.changes))
   const { commands, foreign } = mapOver(
-    pending.commands.slice(1),
+    pending.commands.slice(1).filter((each) => !isPartOfChoice(each)),
     back,
     splice(pending.baseText, first.changes),
     dataKindOfDocument(document),

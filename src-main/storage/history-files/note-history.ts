@@ -2,7 +2,7 @@
 
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
-import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import type { Note, TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import {
   type Changes,
   invert,
@@ -13,6 +13,7 @@ import {
 import { readForgetRequest } from '../../logic/edits/forget-requests.ts'
 import type { AuthorOf } from '../../logic/edits/parcels/authors.ts'
 import { raisesRev } from '../../logic/edits/queue.ts'
+import { resolvedConflictOf } from '../../logic/edits/resolving.ts'
 import { spliceAll } from '../../logic/edits/text.ts'
 import { type Author, Authors } from './authors.ts'
 import type { HistoryFrame } from './frames.ts'
@@ -43,6 +44,11 @@ interface Known {
   readonly removed: string
 }
 
+export interface PastRecord {
+  readonly record: TextConflictRecord
+  readonly isReviewed: boolean
+}
+
 /** Everything that is known of one note's revisions, from its file and from the ring in its record. */
 export interface NoteHistory {
   readonly note: Note
@@ -59,6 +65,8 @@ export interface NoteHistory {
   readonly renames?: ReadonlyMap<number, readonly Rename[]>
   /** The revision that the note had at each request to delete older versions, by the request's value. */
   readonly forgetRequests?: ReadonlyMap<string, number>
+  /** The conflict records of all merges in the file, oldest first, also those that the note no longer has. */
+  readonly pastRecords?: readonly PastRecord[]
   /** Present if pending versions are included. Those up to this revision are committed. */
   readonly committedRev?: number
 }
@@ -78,6 +86,8 @@ export function historyOf(
   const texts = new Map<number, string>([[note.rev, note.body]])
   const records: Records = { renames: new Map(), forgetRequests: new Map() }
   const authors = new Authors(authorOf)
+  const merges: TextConflictRecord[] = []
+  const reviewed = new Set<number | null>()
   let rev = 0
   let isImported = false
   /** The revisions behind which commands may be missing. */
@@ -90,6 +100,7 @@ export function historyOf(
     else {
       const author = authors.of(frame.command)
       addRecord(records, frame.command, { rev, index: frame.index, deviceId: author.deviceId })
+      if (frame.index <= note.index) reviewed.add(resolvedConflictOf(frame.command))
       if (!raisesRev(frame.command)) continue
       rev++
       if (rev > note.rev) break
@@ -104,13 +115,18 @@ export function historyOf(
         shrank: shrinkOf(changes ?? []),
       }
       known.set(rev, { version, changes, removed })
+      if (command.kind === 'note.change' && command.receipt !== undefined) {
+        const { client, at, receipt } = command
+        merges.push({ kind: 'text', rev, index, client, at, ...receipt })
+      }
       if (command.kind !== 'note.create') continue
       texts.set(rev, command.body)
       isImported = command.origin !== null
     }
   }
   const history = { note, known, texts, isComplete: false, isImported, ...records, authorOf }
-  return withTextsAt(historyWith(history, note), [...ends, rev])
+  const pastRecords = merges.map((record) => ({ record, isReviewed: reviewed.has(record.index) }))
+  return withTextsAt(historyWith({ ...history, pastRecords }, note), [...ends, rev])
 }
 
 /** A version before a gap cannot be undone from a later text, so it is built up from the last earlier one. */

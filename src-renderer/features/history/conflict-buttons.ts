@@ -8,7 +8,7 @@ import { type EditorView, ViewPlugin } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { icon } from '../../editor/preview/icons.ts'
 import { editorButton } from '../../editor/preview/widgets.ts'
-import { markStateOf } from './conflict-marks.ts'
+import { firstMarksOf, markStateOf } from './conflict-marks.ts'
 import './conflict-marks.css'
 
 /** Anything higher is a block, not a line of text. In CSS pixels. */
@@ -30,16 +30,15 @@ export const conflictButtons: Extension = ViewPlugin.define((view) => {
     }
     if (count > 0) view.requestMeasure(measure)
   }
-  show(markStateOf(view.state).marks.length)
-  return { update: ({ state }) => show(markStateOf(state).marks.length), destroy: () => show(0) }
+  show(firstMarksOf(view.state).length)
+  return { update: ({ state }) => show(firstMarksOf(state).length), destroy: () => show(0) }
 })
 
 function buttonFor(view: EditorView, at: number): HTMLElement {
   const label = t('Review conflict {number}', { number: at + 1 })
   const button = editorButton('conflict-button', label, () => {
-    const { marks, open } = markStateOf(view.state)
-    const mark = marks[at]
-    if (mark !== undefined) open(mark)
+    const mark = firstMarksOf(view.state)[at]
+    if (mark !== undefined) markStateOf(view.state).open(mark)
   })
   button.append(icon('merge'))
   return button
@@ -48,7 +47,7 @@ function buttonFor(view: EditorView, at: number): HTMLElement {
 /** The top of each button, relative to the scrolled content. Buttons that would overlap are stacked. */
 function topsIn(view: EditorView, size: number): readonly number[] {
   const origin = view.scrollDOM.getBoundingClientRect().top - view.scrollDOM.scrollTop
-  const preferred = markStateOf(view.state).marks.map(({ from }, at) => {
+  const preferred = firstMarksOf(view.state).map(({ from }, at) => {
     const line = view.coordsAtPos(from)
     const isText = line !== null && line.bottom - line.top < lineHeightMax
     const y = isText

@@ -54,6 +54,14 @@ export function markStateOf(state: EditorState): MarkState {
   return state.field(field, false) ?? noMarks
 }
 
+/** The first mark of each conflict. A conflict has several if its versions lie apart. */
+export function firstMarksOf(state: EditorState): readonly ConflictMark[] {
+  const { marks } = markStateOf(state)
+  return marks.filter(
+    ({ review, place }, at) => review !== marks[at - 1]?.review || place !== marks[at - 1]?.place,
+  )
+}
+
 const highlight = Decoration.mark({ class: 'conflict-text' })
 
 /** The marked part of each line that `range` touches, without the line's indentation. */
@@ -94,21 +102,21 @@ export function marksFor(
   reviews: readonly Review[],
   carried: readonly ConflictExcerpt[] = [],
 ): readonly ConflictMark[] {
-  const known = markStateOf(state).marks
   const committed = reviews.flatMap((each) =>
-    (each.kind === 'text' ? (each.places ?? []) : []).map((conflict, place) => ({
-      review: each.id,
-      place,
-      conflict,
-    })),
+    (each.kind === 'text' ? (each.places ?? []) : []).flatMap((conflict, place) => {
+      const others = (conflict.elsewhere ?? []).map((part) => ({ ...part, before: '', after: '' }))
+      return [conflict, ...others].map((part) => ({ review: each.id, place, conflict: part }))
+    }),
   )
   const waiting = carried.map((conflict, place) => ({ review: carriedReview, place, conflict }))
   const conflicts = [...committed, ...waiting]
+  const unused = new Set(markStateOf(state).marks)
   return conflicts.slice(0, conflictMarksMax).flatMap(({ review, place, conflict }) => {
+    const old = [...unused].find((mark) => mark.review === review && mark.place === place)
+    if (old !== undefined) unused.delete(old)
     const span = isInPlace(state.doc, conflict)
       ? conflict
-      : (known.find((mark) => mark.review === review && mark.place === place) ??
-        findNearest(state.doc, conflict))
+      : (old ?? findNearest(state.doc, conflict))
     return span === null ? [] : { review, place, from: span.from, to: span.to }
   })
 }

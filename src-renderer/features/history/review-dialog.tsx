@@ -1,18 +1,18 @@
-import { useId, useMemo, useState } from 'react'
+import { useState } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
-import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
+import type { ConflictChoice, Review } from '../../../src-shared/ipc/history.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { type SaveResult, useFieldDraft } from '../../session/drafts/field-draft.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
-import { Button, classes } from '../../ui/button.tsx'
+import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { exactTime, useNow } from '../../ui/time.ts'
-import { textOfChoice } from './resolved-text.ts'
+import { ConflictChooser } from './conflict-chooser.tsx'
+import { currentTextOf } from './conflict-versions.ts'
 import { labelsOf, type ReviewLabels } from './review-labels.ts'
-import { highlightSides, Side } from './review-side.tsx'
-import { sideInUse } from './reviews.ts'
+import { highlightVersions, Side } from './review-side.tsx'
 import './review.css'
 
 export type ResolvedAs = Calls['notes/resolve']['params']['as']
@@ -28,11 +28,12 @@ export interface ReviewDialogProps extends DialogProps {
   readonly left: number
   readonly onChoose: (as: ResolvedAs, choices?: readonly ConflictChoice[]) => SaveResult
   readonly onEdit: () => void
+  readonly onHistory: () => void
 }
 
 /** Shows what each device wrote in each conflict, and the merged text. The user chooses for each conflict or for all. */
 export function ReviewDialog(props: ReviewDialogProps) {
-  const { note, review, place, left, onEdit, onClose } = props
+  const { note, review, place, left, onEdit, onHistory, onClose } = props
   const blocked = useReadOnlyReason()
   const now = useNow()
   const labels = labelsOf(review, useNameOf(), now, props.mayBeLive)
@@ -53,9 +54,11 @@ export function ReviewDialog(props: ReviewDialogProps) {
   const choose = (at: number, choice: ConflictChoice): void => {
     const next = choices.with(at, choice)
     setChoices(next)
-    const typed = next.flatMap((each, index) =>
-      typeof each === 'object' && each.text !== conflicts?.[index]?.now ? each.text : [],
-    )
+    const typed = (conflicts ?? []).flatMap((conflict, index) => {
+      const each = next[index]
+      const isTyped = typeof each === 'object' && 'text' in each
+      return isTyped && each.text !== currentTextOf(conflict) ? each.text : []
+    })
     draft.type(typed.join('\n\n'))
   }
   const onChoose: ReviewDialogProps['onChoose'] = (...choice) => {
@@ -85,7 +88,15 @@ export function ReviewDialog(props: ReviewDialogProps) {
         <Button variant="quiet" blocked={blocked} onClick={onEdit}>
           {t('Edit in the note')}
         </Button>
-        {canCompare ? (
+        {review.kind === 'text' && review.isDisplaced ? (
+          <Button onClick={onHistory}>{t('Version history…')}</Button>
+        ) : null}
+        {labels.authors?.map(({ action, choices: own }) => (
+          <Button key={action} blocked={blocked} onClick={() => onChoose('done', own)}>
+            {action}
+          </Button>
+        ))}
+        {canCompare && labels.authors === undefined ? (
           <>
             {labels.mine === null || mainSide === 'mine' ? null : (
               <Button blocked={blocked} onClick={() => onChoose('mine')}>
@@ -126,19 +137,24 @@ function Sides({ review, place, labels, choices, choose }: SidesProps) {
   if (review.kind === 'title') {
     const mine = escapeBidi(review.title ?? '')
     const theirs = escapeBidi(review.lost)
-    const sides = highlightSides({ mine, theirs, now: mine })
+    const [myParts = [], theirParts = []] = highlightVersions(
+      undefined,
+      [mine, theirs],
+      '',
+    ).versions
     return (
       <div className="review-conflict is-title is-pair">
         <p className="review-original">{t('The title before both changes isn’t available.')}</p>
         <div className="review-option">
-          <Side name={t('{name} (in use)', { name: labels.mine?.name ?? '' })} parts={sides.mine} />
+          <Side name={t('{name} (in use)', { name: labels.mine?.name ?? '' })} parts={myParts} />
         </div>
         <div className="review-option">
-          <Side name={labels.theirs.name} parts={sides.theirs} />
+          <Side name={labels.theirs.name} parts={theirParts} />
         </div>
       </div>
     )
   }
+  if (review.isDisplaced) return null
   if (review.places === null) {
     return (
       <p>
@@ -166,96 +182,5 @@ function Sides({ review, place, labels, choices, choose }: SidesProps) {
         </li>
       ))}
     </ol>
-  )
-}
-
-interface ConflictChooserProps {
-  readonly labels: ReviewLabels
-  readonly conflict: ReviewConflict
-  readonly number: number
-  readonly isRequested: boolean
-  readonly choice: ConflictChoice
-  readonly onChoose: (choice: ConflictChoice) => void
-}
-
-function focusAtEnd(field: HTMLTextAreaElement | null): void {
-  field?.focus()
-  field?.setSelectionRange(field.value.length, field.value.length)
-}
-
-/** Offers either side's text, the merged text if it differs from both, or a text that the user types. */
-function ConflictChooser(props: ConflictChooserProps) {
-  const { conflict, number, isRequested, labels, choice, onChoose } = props
-  const name = useId()
-  const isEdited = typeof choice === 'object'
-  const sides = useMemo(() => {
-    const mine = textOfChoice(conflict, 'mine')
-    const theirs = textOfChoice(conflict, 'theirs')
-    return highlightSides({ ...conflict, mine, theirs })
-  }, [conflict])
-  const { before, after } = conflict
-  const inUse = labels.mine === null ? null : sideInUse(conflict)
-  const option = (side: 'mine' | 'theirs' | 'both', label: string) => {
-    const as = side === inUse ? 'both' : side
-    return (
-      <label className="review-option">
-        <input
-          type="radio"
-          name={name}
-          checked={choice === as}
-          onChange={() => onChoose(as)}
-          {...(isRequested && as === 'both' && first)}
-        />
-        <Side
-          name={side === inUse ? t('{name} (in use)', { name: label }) : label}
-          parts={sides[side]}
-          before={before}
-          after={after}
-        />
-      </label>
-    )
-  }
-  return (
-    <fieldset
-      className={classes(
-        'review-conflict',
-        (labels.mine === null || inUse !== null) && 'is-pair',
-        isRequested && 'is-requested',
-      )}
-    >
-      <legend className="visually-hidden">{t('Conflict {number}', { number })}</legend>
-      {sides.original === null ? null : (
-        <div className="review-original">
-          <Side
-            name={t('Original, before both edits')}
-            parts={sides.original}
-            before={before}
-            after={after}
-          />
-        </div>
-      )}
-      {labels.mine === null ? null : option('mine', labels.mine.name)}
-      {option('theirs', labels.theirs.name)}
-      {inUse === null ? option('both', labels.current.name) : null}
-      <label className="review-option is-edit">
-        <input
-          type="radio"
-          name={name}
-          checked={isEdited}
-          onChange={() => onChoose({ text: conflict.now })}
-        />
-        <span className="review-name">{t('Edit here')}</span>
-      </label>
-      {isEdited ? (
-        <textarea
-          ref={focusAtEnd}
-          className="review-edit"
-          aria-label={t('Text for conflict {number}', { number })}
-          rows={Math.min(8, choice.text.split('\n').length + 1)}
-          value={choice.text}
-          onChange={(event) => onChoose({ text: event.target.value })}
-        />
-      ) : null}
-    </fieldset>
   )
 }

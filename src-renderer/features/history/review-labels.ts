@@ -4,12 +4,12 @@
  */
 
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { Review } from '../../../src-shared/ipc/history.ts'
+import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import type { NameOf } from '../../bridge/status.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { relativeTimePhrase } from '../../ui/time.ts'
+import { choiceInUse, choicesOfDevice, devicesIn } from './conflict-versions.ts'
 import { isEarlier, shortTime, timePhrase } from './merge-times.ts'
-import { sideInUse } from './reviews.ts'
 
 interface SideLabels {
   readonly name: string
@@ -25,6 +25,15 @@ export interface ReviewLabels {
   readonly current: SideLabels
   /** The side that the note has at every conflict, if there is one. */
   readonly inUse: 'mine' | 'theirs' | null
+  /** If the conflicts list their versions: in place of the sides, a button for each device that has one in all of them. */
+  readonly authors?: readonly {
+    readonly action: string
+    readonly choices: readonly ConflictChoice[]
+  }[]
+}
+
+export function nameOfDevices(ids: readonly string[], nameOf: NameOf): string {
+  return formatList(ids.map((id) => nameOf(id) ?? t('Removed device')))
 }
 
 export function labelsOf(
@@ -58,15 +67,47 @@ export function labelsOf(
     }
   }
   const { summary, mine, theirs } = sidesOf(review, nameOf)
-  const used = review.kind === 'text' ? (review.places ?? []).map(sideInUse) : []
-  const action = used.some((side) => side !== null) ? t('Keep current text') : t('Keep both')
-  return {
-    summary: `${summary} ${timingSentence(review, nameOf, now, mayBeLive)}`,
-    mine,
-    theirs,
-    current: { name: t('Both (current text)'), action },
-    inUse: new Set(used).size === 1 ? (used[0] ?? null) : null,
+  const conflicts = review.kind === 'text' ? (review.places ?? []) : []
+  const used = conflicts.map(choiceInUse)
+  const hasMany = conflicts.some(({ versions = [] }) => versions.length > 2)
+  const keepAll = hasMany ? t('Keep all') : t('Keep both')
+  const action = used.some((side) => side !== null) ? t('Keep current text') : keepAll
+  const labels = { mine, theirs, current: { name: t('Both (current text)'), action } }
+  if (review.kind === 'text' && review.isDisplaced) {
+    const current = { ...labels.current, action: t('Mark as reviewed') }
+    return { ...labels, current, summary: displacedSentence(review, now), inUse: null }
   }
+  if (devicesIn(conflicts).length > 0)
+    return { ...labels, ...byAuthor(conflicts, nameOf), inUse: null }
+  const inUse = (['mine', 'theirs'] as const).find(
+    (side) => used.length > 0 && used.every((each) => each === side),
+  )
+  return {
+    ...labels,
+    summary: `${summary} ${timingSentence(review, nameOf, now, mayBeLive)}`,
+    inUse: inUse ?? null,
+  }
+}
+
+function displacedSentence({ at }: Review, now: number): string {
+  return t(
+    'This note had more conflicts than Quire can list, so the oldest are no longer marked. They begin with an edit written {time}. Every version is in Version history.',
+    { time: timePhrase(at, now) },
+  )
+}
+
+function byAuthor(
+  conflicts: readonly ReviewConflict[],
+  nameOf: NameOf,
+): Pick<ReviewLabels, 'summary' | 'authors'> {
+  const ids = devicesIn(conflicts)
+  const authors = ids.flatMap((id) => {
+    const choices = choicesOfDevice(conflicts, id)
+    const action = t('Keep version from {device}', { device: nameOfDevices([id], nameOf) })
+    return choices === null ? [] : { action, choices }
+  })
+  const summary = t('This text was edited on {devices}.', { devices: nameOfDevices(ids, nameOf) })
+  return { summary, authors }
 }
 
 /**
@@ -103,7 +144,7 @@ export function timingSentence(
 
 function sidesOf(review: Review, nameOf: NameOf): Omit<ReviewLabels, 'current' | 'inUse'> {
   const sideOf = (devices: readonly string[]): SideLabels => {
-    const device = formatList(devices.map((id) => nameOf(id) ?? t('Removed device')))
+    const device = nameOfDevices(devices, nameOf)
     return { name: device, action: t('Keep version from {device}', { device }) }
   }
   const mine = sideOf([review.deviceId])

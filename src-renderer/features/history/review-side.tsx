@@ -1,7 +1,6 @@
 /** Shows one side of a conflict in the review dialog, with the words that differ highlighted. */
 
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { isInsidePair } from '../../../src-shared/notes/replicated/splice.ts'
 import { differingWords, newWordsOfMerge, type TextPart } from './differing-words.ts'
 
@@ -13,25 +12,26 @@ function truncate(label: string): string {
   return `${label.slice(0, visibleLengthMax - Number(isInsidePair(label, visibleLengthMax)))}…`
 }
 
-export interface HighlightedSides {
+interface HighlightedVersions {
   readonly original: readonly TextPart[] | null
-  readonly mine: readonly TextPart[]
-  readonly theirs: readonly TextPart[]
-  readonly both: readonly TextPart[]
+  readonly versions: readonly (readonly TextPart[])[]
+  readonly current: readonly TextPart[]
 }
 
-/** Each version is compared with the original, or with the other version if there is none. */
-export function highlightSides(
-  conflict: Pick<ReviewConflict, 'original' | 'mine' | 'theirs' | 'now'>,
-): HighlightedSides {
-  const mine = truncate(conflict.mine)
-  const theirs = truncate(conflict.theirs)
-  const original = conflict.original === undefined ? null : truncate(conflict.original)
+/** Each version is compared with the original, or with the other versions if there is none. */
+export function highlightVersions(
+  originalText: string | undefined,
+  texts: readonly string[],
+  now: string,
+): HighlightedVersions {
+  const versions = texts.map(truncate)
+  const original = originalText === undefined ? null : truncate(originalText)
   return {
-    original: original === null ? null : differingWords(original, [mine, theirs]),
-    mine: differingWords(mine, [original ?? theirs]),
-    theirs: differingWords(theirs, [original ?? mine]),
-    both: newWordsOfMerge(truncate(conflict.now), original ?? theirs, [mine, theirs]),
+    original: original === null ? null : differingWords(original, versions),
+    versions: versions.map((text, at) =>
+      differingWords(text, original === null ? versions.toSpliced(at, 1) : [original]),
+    ),
+    current: newWordsOfMerge(truncate(now), original ?? versions.at(-1) ?? '', versions),
   }
 }
 

@@ -7,9 +7,16 @@ import { useCallback, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { ConflictChoice, ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
-import { type ErrorMessage, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
+import type {
+  ChoiceEdit,
+  ConflictChoice,
+  ConflictExcerpt,
+  Review,
+} from '../../../src-shared/ipc/history.ts'
+import { attempt, type ErrorMessage, useBridge } from '../../bridge/bridge.ts'
 import { useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
+import { textOf } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { type NoticeAction, useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
@@ -28,7 +35,6 @@ import {
   noMarks,
   setMarks,
 } from './conflict-marks.ts'
-import { applyChoices } from './resolved-text.ts'
 import type { ResolvedAs, ReviewDialogProps } from './review-dialog.tsx'
 import { timingSentence } from './review-labels.ts'
 import { carriedSentence, reviewSentence, useCarriedConflicts, useReviews } from './reviews.ts'
@@ -55,6 +61,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   const now = useNow()
   const pane = usePane()
   const { sessions } = useWorkspace()
+  const commands = useCommands()
   const paneSession = useStore(pane.session)
   const session = paneSession?.id === note.id ? paneSession : null
   /** The conflict at which the dialog is open, `first` for none in particular, or null while it is closed. */
@@ -94,7 +101,8 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
   if (review === undefined || reviews === null) return null
   const place = requested?.review === review.id ? requested.place : null
   const isByHand = edited === review.id
-  const isMerge = review.kind === 'text' && !review.isRemoval && !review.isReturn
+  const isMerge =
+    review.kind === 'text' && !review.isRemoval && !review.isReturn && !review.isDisplaced
   const editByHand = (): void => {
     // Close first: the dialog restores the previous focus, and only then can the editor take it.
     flushSync(close)
@@ -107,18 +115,18 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     })
     router.focusText()
   }
-  /** Creates the Undo button for a choice that is about to be sent. Undo reverts the edit, but the conflict stays resolved. */
-  const undoOf = (as: ResolvedAs, choices?: readonly ConflictChoice[]): NoticeAction | null => {
+  /** Creates the Undo button for a choice. Undo reverts the edit, but the conflict stays resolved. */
+  const undoOf = (as: ResolvedAs, edit: ChoiceEdit | null): NoticeAction | null => {
     if (session === null) return null
     if (review.kind === 'title') {
       const run = (): void => void session.retitle(review.title ?? '')
       return as === 'theirs' ? { label: t('Undo'), run } : null
     }
-    if (note.dataKind !== undefined) return null
-    const before = session.state.doc
-    const all = as === 'done' ? 'both' : as
-    const after = applyChoices(before, review.places ?? [], (at) => choices?.[at] ?? all)
-    return after && undoTextAction(sessions, session, before, after)
+    return edit && undoTextAction(sessions, session, textOf(edit.before), textOf(edit.after))
+  }
+  const showHistory = (): void => {
+    flushSync(close)
+    commands.run('note.history')
   }
   /** Without `choices`, which has a choice for each conflict, `as` applies to all. */
   const resolve = async (
@@ -126,20 +134,16 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
     choices?: readonly ConflictChoice[],
   ): Promise<ErrorMessage> => {
     const request = { id: note.id, review: review.id, as, ...(choices && { places: choices }) }
-    const before = session?.state.doc
-    let undo = undoOf(as, choices)
     if (reviews.length === 1 || opened === null) {
       flushSync(close)
       router.focusText()
     }
-    const failure = await errorMessageOf(bridge.call('notes/resolve', request))
-    // The window cannot predict the result for a canvas or a view spec. The device's edit arrives before the response, so it is known now.
-    if (note.dataKind !== undefined && session && before && !session.state.doc.eq(before))
-      undo = undoTextAction(sessions, session, before, session.state.doc)
+    const response = await attempt(bridge.call('notes/resolve', request))
+    const failure = response.ok ? null : response.error
     const count = review.kind === 'text' ? Math.max(1, review.places?.length ?? 1) : 1
     notices.notify(
       failure ?? t('{count, plural, one {Conflict} other {# conflicts}} resolved.', { count }),
-      failure === null ? undo : null,
+      response.ok ? undoOf(as, response.value) : null,
       [note.id],
     )
     setEdited(null)
@@ -178,6 +182,7 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
           note={note.id}
           onChoose={resolve}
           onEdit={editByHand}
+          onHistory={showHistory}
         />
       ) : null}
     </>

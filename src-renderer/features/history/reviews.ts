@@ -6,9 +6,9 @@
 import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import type { ConflictExcerpt, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
+import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import { useCall } from '../../bridge/use-call.ts'
-import { textOfChoice } from './resolved-text.ts'
+import { choiceInUse, devicesIn } from './conflict-versions.ts'
 
 /** The note's pending reviews, fetched again whenever the note changes or a review opens; null until the first reply. */
 export function useReviews(
@@ -45,14 +45,15 @@ export function carriedSentence(count: number, isBesideOthers = false): string {
       )
 }
 
-/** The side whose version equals the current text of a conflict, as happens with a property. Null if neither does. */
-export function sideInUse(conflict: ReviewConflict): 'mine' | 'theirs' | null {
-  const sides = ['mine', 'theirs'] as const
-  return sides.find((side) => textOfChoice(conflict, side) === conflict.now) ?? null
-}
-
 /** "2 conflicts between two devices. Both edits were kept." */
 export function reviewSentence(reviews: readonly Review[]): string {
+  const listed = reviews.filter((review) => review.kind === 'title' || !review.isDisplaced)
+  if (listed.length === reviews.length) return listedSentence(listed)
+  const older = t('Older conflicts are only in Version history.')
+  return listed.length === 0 ? older : `${listedSentence(listed)} ${older}`
+}
+
+function listedSentence(reviews: readonly Review[]): string {
   const texts = reviews.filter((review) => review.kind === 'text')
   if (texts.length === 0) return t('This note was renamed on two devices.')
   if (texts.some(({ isRemoval }) => isRemoval))
@@ -61,9 +62,12 @@ export function reviewSentence(reviews: readonly Review[]): string {
     return t('A save from another app brought back deleted text.')
   const titles = reviews.length - texts.length
   const count = texts.reduce((sum, { places }) => sum + Math.max(1, places?.length ?? 1), titles)
-  const oneSided = titles + texts.flatMap(({ places }) => places ?? []).filter(sideInUse).length
-  const devices = new Set(texts.flatMap(({ deviceId, others }) => [deviceId, ...others])).size
-  return `${countSentence(count, devices)} ${keptSentence(count, oneSided, devices)}`
+  const conflicts = texts.flatMap(({ places }) => places ?? [])
+  const oneSided = titles + conflicts.filter(choiceInUse).length
+  const sides = texts.flatMap(({ deviceId, others }) => [deviceId, ...others])
+  const devices = new Set([...sides, ...devicesIn(conflicts)]).size
+  const hasMany = devices > 2 || conflicts.some(({ versions = [] }) => versions.length > 2)
+  return `${countSentence(count, devices)} ${keptSentence(count, oneSided, hasMany)}`
 }
 
 function countSentence(count: number, devices: number): string {
@@ -76,9 +80,11 @@ function countSentence(count: number, devices: number): string {
     : t('{count, plural, one {# conflict} other {# conflicts}} between two devices.', { count })
 }
 
-function keptSentence(count: number, oneSided: number, devices: number): string {
-  if (oneSided === 0) return devices > 2 ? t('All edits were kept.') : t('Both edits were kept.')
-  return oneSided === count
-    ? t('One version is in use. You can choose the other.')
-    : t('In {count, number} of them, only one version is in use.', { count: oneSided })
+function keptSentence(count: number, oneSided: number, hasMany: boolean): string {
+  if (oneSided === 0) return hasMany ? t('All edits were kept.') : t('Both edits were kept.')
+  if (oneSided < count)
+    return t('In {count, number} of them, only one version is in use.', { count: oneSided })
+  return hasMany
+    ? t('One version is in use. You can choose another.')
+    : t('One version is in use. You can choose the other.')
 }

@@ -45,9 +45,9 @@ test('choosing one version of a moved line removes the other', () => {
   const { text } = merge(base, theirs, mine)
   expect(remerge(base, theirs, diff(base, mine), text, []).conflicts).toMatchObject([
     {
-      swaps: {
-        mine: [{ rejected: { text: '- take 15 mg' }, chosen: { text: '- take 50 mg' } }],
-        theirs: [{ rejected: { text: '- take 50 mg' }, chosen: { text: '- take 15 mg' } }],
+      placements: {
+        mine: { slot: { from: text.indexOf('- take 50 mg'), text: '- take 50 mg' } },
+        theirs: { slot: { from: text.indexOf('- take 15 mg'), text: '- take 15 mg' } },
       },
     },
   ])

@@ -398,15 +398,9 @@ describe('generated edits', () => {
       const { text } = merge(...texts)
       expect(text.match(/```/g)).toHaveLength(2)
       read(text)
-      for (const { swaps } of remerge(texts[0], texts[1], diff(texts[0], texts[2]), text, [])
-        .conflicts)
-        for (const choice of [swaps.mine, swaps.theirs])
-          read(
-            applyEdits(
-              text,
-              choice.map(({ rejected, chosen }) => ({ ...rejected, insert: chosen })),
-            ),
-          )
+      const { conflicts } = remerge(texts[0], texts[1], diff(texts[0], texts[2]), text, [])
+      for (const { slot, result } of conflicts.flatMap((each) => Object.values(each.placements)))
+        read(applyEdits(text, [{ ...slot, insert: result }]))
     })
     await fc.assert(property, cases(200, 51))
   })

@@ -34,6 +34,7 @@ import { hasTag, isInNotebook, tagsOf, tagUnion } from '../../../../src-shared/n
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { headOf } from '../../../../src-shared/notes/title.ts'
 import { hasCarriedConflicts } from '../../../logic/edits/carried-conflicts.ts'
+import { unseenDisplaced } from '../../../logic/edits/displaced-conflicts.ts'
 import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/edits/document.ts'
 import { unreviewedOf } from '../../../logic/edits/resolving.ts'
 import type { ShownNote } from '../../../logic/edits/shown-note.ts'
@@ -313,7 +314,7 @@ export class NotesView {
       ...(note.origin?.path ? { hasFileName: true } : {}),
       ...(isHeldEditedInTrash(note) && { editedInTrash: true }),
       pending: 0,
-      reviews: note.conflicts.length,
+      reviews: reviewCount(note, null),
     }
   }
 
@@ -377,7 +378,8 @@ export class NotesView {
 /** Conflicts between parcels count as one, and only while the note has no conflict record, which might describe the same conflict. */
 function reviewCount(note: HeldNote | null, document: Document | null): number {
   const records = note === null ? 0 : unreviewedOf(note, document).length
-  return records || Number(document !== null && hasCarriedConflicts(document))
+  const displaced = Number(note !== null && unseenDisplaced(note, document) !== null)
+  return records + displaced || Number(document !== null && hasCarriedConflicts(document))
 }
 
 /** The fields that a page is filtered and sorted by. */

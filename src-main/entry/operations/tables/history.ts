@@ -29,8 +29,8 @@ import { noSuchNote } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import { forgetOlderVersions, previewForgetting } from '../../../features/history/forgetting.ts'
 import { historyPageVersions, type VersionOption } from '../../../features/history/history-view.ts'
+import { type ResolveReview, resolveReview } from '../../../features/history/resolve-review.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
-import { type ResolveReview, resolveReview } from '../../../features/history/reviews.ts'
 import { fallible, guest, route, write } from '../operation.ts'
 import {
   flag,
@@ -49,9 +49,10 @@ import { oneNote, pendingField, saved, written } from '../shared-schemas.ts'
 const reviewId = string.regex(/^([0-9]{1,15}|title)$/)
 const choice = z.enum(['mine', 'theirs', 'both', 'done'])
 const ownText = z.strictObject({ text: string.max(bodyBytesMax) })
+const oneVersion = z.strictObject({ version: string.max(64) })
 /** One choice for each conflict, in order; absent: the one choice holds for all. */
 const places = z
-  .array(z.union([z.enum(['mine', 'theirs', 'both']), ownText]))
+  .array(z.union([z.enum(['mine', 'theirs', 'both']), ownText, oneVersion]))
   .max(sectionsMax)
   .optional()
 const resolution = oneNote.extend({ review: reviewId, as: choice, places })
@@ -192,8 +193,11 @@ export const historyOperations = [
       return ok({ receipts: receipts.value, ...(carried !== null && { carried }) })
     },
   }),
-  guest.write('notes/resolve', resolution, ({ id, ...request }, device, { wait, window }) =>
-    resolveIn(device, id, request, wait, window),
+  guest.write(
+    'notes/resolve',
+    resolution,
+    ({ id, ...request }, device, { wait, window }) => resolveIn(device, id, request, wait, window),
+    ({ edit }) => edit,
   ),
   route('POST /v1/notes/{id}/receipts/{review}', 'Resolve a conflict', {
     params: { id: note, review, wait },

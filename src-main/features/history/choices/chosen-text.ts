@@ -1,134 +1,200 @@
 /**
- * Computes a conflict's text after the user has chosen one side [H10]. The swaps from `swaps.ts` say which passages to replace in the
- * text as it was merged. The user may have edited it since, so this file finds those passages again and keeps the later edits.
+ * Computes the edit that the user's choices make [H10]. The chosen version stays, and the slots of the others are emptied. What was typed
+ * in them since the merge goes over to the chosen version, or else stays where it is.
  */
 
-import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
+import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { diff } from '../../../../src-shared/merging/diff.ts'
 import { indentOf } from '../../../../src-shared/merging/segments.ts'
+import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
-import { firstNumberAt, renumberLists } from '../list-numbers.ts'
-import { changesOf, type Replacement, replacementsOf } from '../replacements.ts'
-import { pairByWords, splitText } from './passages.ts'
-import type { Excerpt, Swap } from './swaps.ts'
+import { type CountedList, firstNumberAt, renumberLists } from '../list-numbers.ts'
+import { changesOf, composeChanges, type Replacement } from '../replacements.ts'
+import { reapplyEdits, separatorAt, withGaps, withNumberOf } from './passage-edits.ts'
+import { splitText } from './passages.ts'
+import type { CurrentSlot, CurrentVersion, Place } from './places.ts'
 
-/** Returns what replaces `range`, the conflict's range in the current `text`. `since` leads from the merged text to `text`. */
-export function applySwaps(
-  text: string,
-  range: Span,
-  swaps: readonly Swap[],
-  since: readonly Changes[],
-  keepsNumbers = false,
-): string {
-  const reapply = (before: string, after: string, target: string): string =>
-    keepsNumbers
-      ? reapplyEdits(before, after, target)
-      : reapplyEdits(withNumberOf(target, before), withNumberOf(target, after), target)
-  const now = text.slice(range.from, range.to)
-  const locate = (excerpt: Excerpt): Excerpt => {
-    const mapped = since.reduce<Span>(mapRange, excerpt)
-    const from = Math.min(Math.max(0, mapped.from - range.from), now.length)
-    const to = Math.min(Math.max(from, mapped.to - range.from), now.length)
-    return narrowToPassage({ from, to, text: now.slice(from, to) }, excerpt.text)
-  }
-  const edits = swaps.flatMap(({ rejected, chosen, completed }): Replacement[] => {
-    const rejectedNow = locate(rejected)
-    const replace = (by: string) => [
-      { ...rejectedNow, insert: reapply(rejected.text, rejectedNow.text, by) },
-    ]
-    if (typeof chosen === 'string') return replace(chosen)
-    const chosenNow = locate(chosen)
-    const removal = { ...rejectedNow, insert: '' }
-    if (chosenNow.text.trim() === '') {
-      // The chosen version was deleted or moved by hand.
-      const wasMoved = text.includes(chosen.text) && rejectedNow.text === rejected.text
-      return wasMoved ? [removal] : replace(completed ?? chosen.text)
-    }
-    if (rejectedNow.text.trim() === '') return []
-    const target =
-      completed === undefined ? chosenNow.text : reapply(chosen.text, chosenNow.text, completed)
-    const insert = reapply(rejected.text, rejectedNow.text, target)
-    // If the rejected passage has sub-items, the chosen one takes its place, so that they keep a parent.
-    const below = /^[ \t]*\r?\n([^\n]*)/.exec(now.slice(rejectedNow.to))?.[1] ?? ''
-    const isParent =
-      rejectedNow.from < chosenNow.from && indentOf(below) > indentOf(rejectedNow.text)
-    return isParent
-      ? [
-          { ...rejectedNow, insert },
-          { ...chosenNow, insert: '' },
-        ]
-      : [removal, { ...chosenNow, insert }]
-  })
-  const result = applyReplacements(now, edits)
-  const first = keepsNumbers ? null : firstNumberAt(now, 0)
+/** A version, a text that the user typed, or null to keep what stands there. */
+export type Choice = CurrentVersion | string | null
+
+export interface ChosenPlace {
+  readonly place: Place
+  readonly choice: Choice
+}
+
+/** What a choice makes of a place. */
+interface Outcome {
+  readonly text: string
+  /** Where the text belongs. */
+  readonly home: Span
+  /** What becomes of the other slots that it changes. */
+  readonly cleared: readonly Replacement[]
+}
+
+/** The range that a review shows as the place's current text. */
+export function shownRange(place: Place): Span {
+  const { from, to } = (place.isInterleaved ? place.slots[0] : undefined) ?? place
+  return { from, to }
+}
+
+/** What replaces the shown range if the version is chosen. */
+export function textIfChosen(text: string, place: Place, version: CurrentVersion): string {
+  const outcome = outcomeOfVersion(text, place, version)
+  if (place.isInterleaved) return outcome.text
+  const now = text.slice(place.from, place.to)
+  const within = (position: number) => Math.min(Math.max(0, position - place.from), now.length)
+  const edits = editsOf(outcome).map(({ from, to, insert }) => ({
+    from: within(from),
+    to: within(to),
+    insert,
+  }))
+  const result = applyEdits(now, place.original === undefined ? edits : withGaps(now, edits))
+  const first = place.keepsNumbers ? null : firstNumberAt(now, 0)
   return first === null ? result : splice(result, renumberLists(result, [{ at: 0, first }]))
 }
 
-/** A range grows with what is typed at its edges. If it was one passage, this shrinks it to the passage most like `original`. */
-function narrowToPassage(excerpt: Excerpt, original: string): Excerpt {
-  if (excerpt.text === original) return excerpt
-  const before = splitText(original).passages
-  const after = splitText(excerpt.text).passages
-  const [best] = before.length === 1 ? pairByWords(before, after).values() : []
-  if (best === undefined) return excerpt
-  return { from: excerpt.from + best.from, to: excerpt.from + best.to, text: best.text }
-}
-
-/** Removing a passage also removes the white space on one side of it: the side with fewer line breaks. */
-function applyReplacements(text: string, edits: readonly Replacement[]): string {
-  const breaksIn = (gap: string): number => gap.split('\n').length
-  let result = text
-  let rest = text.length
-  for (const { from, to, insert } of edits.toSorted((a, b) => b.from - a.from)) {
-    if (from > rest || (from === to && insert === '')) continue
-    let left = result.slice(0, from)
-    let right = result.slice(Math.min(to, rest))
-    if (insert === '') {
-      const before = left.slice(left.trimEnd().length)
-      const after = /^(?:\s*\n|\s*)/.exec(right)?.[0] ?? ''
-      const isLeft = right === '' || (left !== '' && breaksIn(before) < breaksIn(after))
-      if (isLeft) left = left.trimEnd()
-      else right = right.slice(after.length)
-    }
-    result = left + insert + right
-    rest = left.length
-  }
-  return result
-}
-
-const itemNumber = /^(\s*)\d{1,9}(?=[.)]\s)/
-
-function withNumberOf(target: string, text: string): string {
-  const number = itemNumber.exec(target)?.[0]
-  return number === undefined ? text : text.replace(itemNumber, number)
-}
-
-/**
- * Applies to `target` the edits that led from `old` to `now`. If they touch words in which `target` differs too, the edited
- * passages are appended to `target` instead, so that nothing is lost.
- */
-function reapplyEdits(old: string, now: string, target: string): string {
-  if (old === now || (now.trim() === '' && old !== '')) return target
-  if (old === target || now === target) return now
-  const toTarget = replacementsOf(old, diff(old, target))
-  const isSame = (a: Replacement, b: Replacement): boolean =>
-    a.from === b.from && a.to === b.to && a.insert === b.insert
-  const collide = (a: Replacement, b: Replacement): boolean => a.from < b.to && b.from < a.to
-  const later = replacementsOf(old, diff(old, now)).filter(
-    (edit) =>
-      !toTarget.some((each) => isSame(each, edit) || (edit.insert === '' && collide(each, edit))),
+/** The change of `text` that the choices make together. It also renumbers their lists. `chosen` is in the order of the text. */
+export function changesOfChoices(text: string, chosen: readonly ChosenPlace[]): Changes {
+  const sortsOut = chosen.some(({ place, choice }) => place.isInterleaved && choice !== null)
+  const outcomes = chosen.flatMap(({ place, choice }) => {
+    const outcome = outcomeOf(text, place, choice ?? (sortsOut ? gathered(text, place) : null))
+    return outcome === null ? [] : { ...outcome, place }
+  })
+  // Versions from different sides would stand in the wrong order, if each stayed in its side's run of passages.
+  const homes = outcomes.filter(({ place }) => place.isInterleaved).map(({ home }) => home.from)
+  const isInOrder = homes.every((from, at) => from >= (homes[at - 1] ?? 0))
+  const placed = outcomes.map((each) =>
+    each.place.isInterleaved && !isInOrder ? { ...each, ...inFirstSlot(each) } : each,
   )
-  if (!later.some((edit) => toTarget.some((each) => collide(each, edit)))) {
-    const all = [...toTarget, ...later].sort((a, b) => a.from - b.from || a.to - b.to)
-    return splice(old, changesOf(all, old.length))
-  }
-  const known = splitText(`${old}\n${target}`).counts
-  const written = splitText(now).passages.filter(({ key }) => !known.has(key))
-  const lineBreak = lineBreakOf(old + target)
-  return written.reduce(
-    (all, { form, text }) => all + (all === '' ? '' : form === 'sentence' ? ' ' : lineBreak) + text,
-    target,
+  // The passages of another app's save include their line breaks.
+  const isExact = chosen.some(({ place }) => place.original === undefined)
+  const all = placed.flatMap((each, conflict) =>
+    editsOf(each).map((edit) => ({ ...edit, conflict })),
   )
+  const edits = (isExact ? all : withGaps(text, all)).filter(
+    ({ from, to, insert }) => text.slice(from, to) !== insert,
+  )
+  const changes = changesOf(edits, text.length)
+  const lists = placed.flatMap(({ place, home }): CountedList[] => {
+    const first = place.keepsNumbers || edits.length === 0 ? null : firstNumberAt(text, place.from)
+    return first === null ? [] : [{ at: mapRange(home, changes).from, first }]
+  })
+  return composeChanges(text, [changes, renumberLists(splice(text, changes), lists)])
+}
+
+function editsOf({ text, home, cleared }: Outcome): readonly Replacement[] {
+  return [{ from: home.from, to: home.to, insert: text }, ...cleared]
+}
+
+/** The passages of an interleaved place, side by side. */
+function gathered(text: string, { isInterleaved, slots }: Place): string | null {
+  const [first] = slots
+  if (!isInterleaved || first === undefined) return null
+  return slots.map(({ now }) => now).join(separatorAt(text, first))
+}
+
+function outcomeOf(text: string, place: Place, choice: Choice): Outcome | null {
+  if (choice === null) return null
+  if (typeof choice !== 'string') return outcomeOfVersion(text, place, choice)
+  const others = place.isInterleaved ? place.slots.slice(1) : []
+  const cleared = others.map(({ from, to }) => ({ from, to, insert: '' }))
+  return { text: choice, home: shownRange(place), cleared }
+}
+
+function outcomeOfVersion(text: string, place: Place, version: CurrentVersion): Outcome {
+  const { slot } = version
+  const reapply = ({ text: old, now }: CurrentSlot, target: string): string | null =>
+    place.keepsNumbers
+      ? reapplyEdits(old, now, target)
+      : reapplyEdits(withNumberOf(target, old), withNumberOf(target, now), target)
+  const own = place.form === 'row' ? completeRow(place, version) : version.result
+  let target = reapply(slot, own) ?? besideLaterPassages(text, place, slot, own)
+  if (!place.keepsNumbers) target = withNumberOf(slot.now, target)
+  const cleared: Replacement[] = []
+  for (const other of place.slots.filter((each) => each !== slot)) {
+    const edited = reapply(other, target)
+    if (edited === null) continue
+    target = edited
+    cleared.push({ from: other.from, to: other.to, insert: other.rest ?? '' })
+  }
+  const outcome = { text: target, home: slot, cleared }
+  if (slot.now === '' && slot.text !== '') return reinserted(text, place, outcome)
+  // If a rejected passage has sub-items, the chosen one takes its place, so that they keep a parent.
+  const parent = cleared.find((each) => each.from < slot.from && hasSubItems(text, each))
+  return parent === undefined ? outcome : movedTo(parent, outcome)
+}
+
+function movedTo(target: Replacement, { text, home, cleared }: Outcome): Outcome {
+  const left = home.from < home.to ? [{ from: home.from, to: home.to, insert: '' }] : []
+  return { text, home: target, cleared: cleared.flatMap((each) => (each === target ? left : each)) }
+}
+
+function inFirstSlot(outcome: Outcome): Outcome {
+  const first = outcome.cleared.find(
+    ({ from, insert }) => from < outcome.home.from && insert === '',
+  )
+  return first === undefined ? outcome : movedTo(first, outcome)
+}
+
+/** The chosen version was deleted by hand. It takes the slot of a rejected one, or else comes back beside what stands there. */
+function reinserted(text: string, place: Place, outcome: Outcome): Outcome {
+  const free = outcome.cleared.find(({ insert }) => insert === '')
+  if (free !== undefined) return movedTo(free, outcome)
+  if (place.original === undefined || outcome.text === '') return outcome
+  const { from } = place
+  const lineEnd = text.indexOf('\n', from)
+  const line = { from, to: lineEnd < 0 ? text.length : lineEnd }
+  const isAtEnd = text.slice(line.from, line.to).trim() === ''
+  const isAtStart = from === 0 || text[from - 1] === '\n'
+  const neighbor =
+    place.slots[0] ?? (isAtStart ? line : { from: text.lastIndexOf('\n', from - 1) + 1, to: from })
+  const gap = isAtStart && isAtEnd ? '' : separatorAt(text, neighbor)
+  return {
+    ...outcome,
+    text: isAtEnd ? gap + outcome.text : outcome.text + gap,
+    home: { from, to: from },
+  }
+}
+
+function hasSubItems(text: string, { from, to, insert }: Replacement): boolean {
+  const below = /[ \t]*\r?\n([^\n]*)/y
+  below.lastIndex = to
+  return insert === '' && indentOf(below.exec(text)?.[1] ?? '') > indentOf(text.slice(from, to))
+}
+
+/** The row with the cells that it left alone, and on which all that changed them agree. */
+function completeRow({ original = '', versions }: Place, { result }: CurrentVersion): string {
+  const own = rowOf(result).cells
+  const old = rowOf(original).cells
+  if (old.length !== own.length) return result
+  const rows = versions
+    .map((each) => rowOf(each.result).cells)
+    .filter(({ length }) => length === own.length)
+  const cells = own.map((cell, at) => {
+    const isOld = (each = ''): boolean => each.trim() === old[at]?.trim()
+    const [first, ...rest] = rows.flatMap((row) => (isOld(row[at]) ? [] : (row[at] as string)))
+    return isOld(cell) && rest.every((each) => each.trim() === first?.trim())
+      ? (first ?? cell)
+      : cell
+  })
+  if (cells.every((cell, at) => cell === own[at])) return result
+  return `${/^\s*/.exec(result)?.[0]}|${cells.join('|')}|`
+}
+
+/** The slot was retyped where `target` differs too. The new passages follow `target`, unless there is room for only one. */
+function besideLaterPassages(
+  text: string,
+  place: Place,
+  slot: CurrentSlot,
+  target: string,
+): string {
+  if (place.form === 'value') return target
+  const known = splitText(`${slot.text}\n${target}`).counts
+  const { passages } = splitText(slot.now)
+  return passages.reduce((all, each) => {
+    if (known.has(each.key)) return all
+    const span = { from: slot.from + each.from, to: slot.from + each.to }
+    return all + (all === '' ? '' : separatorAt(text, span)) + each.text
+  }, target)
 }

@@ -1,6 +1,6 @@
 /**
  * Splits the texts of a merge into passages (sentences or lines), and works out which passage of a side is its new version of which
- * original passage. `swaps.ts` needs this to replace only what both sides edited.
+ * original passage. `disputes.ts` needs this to replace only what both sides edited.
  */
 
 import { countsOf, firstWhere } from '../../../../src-shared/basics/collections.ts'
@@ -28,6 +28,18 @@ export interface SplitText {
 
 const marker = /^[\s>]*(?:\d{1,9}[.)]|[-*+])\s/
 
+export function keyOf(text: string, hasFixedNumber = false): string {
+  return (hasFixedNumber ? text : text.replace(marker, '-')).replace(/\s+/g, '')
+}
+
+/** The smallest range that covers the spans, of which there is at least one. */
+export function hullOf(spans: readonly Span[]): Span {
+  return {
+    from: Math.min(...spans.map(({ from }) => from)),
+    to: Math.max(...spans.map(({ to }) => to)),
+  }
+}
+
 /** The lists that have an item with one of `fixedWords` keep their numbers. */
 export function splitText(text: string, fixedWords: ReadonlySet<string> = new Set()): SplitText {
   const lists = fixedWords.size === 0 ? [] : numberedListsIn(text)
@@ -35,8 +47,7 @@ export function splitText(text: string, fixedWords: ReadonlySet<string> = new Se
   const lines = new Set(fixed.flat().map(({ lineFrom }) => lineFrom))
   const passages = segmentsOf(text).map((each) => {
     const hasFixedNumber = lines.has(each.from)
-    const content = hasFixedNumber ? each.text : each.text.replace(marker, '-')
-    return { ...each, key: content.replace(/\s+/g, ''), hasFixedNumber }
+    return { ...each, key: keyOf(each.text, hasFixedNumber), hasFixedNumber }
   })
   return { text, passages, counts: countsOf(passages.map(({ key }) => key)) }
 }
@@ -56,18 +67,22 @@ export function isInViewSpecFence(whole: SplitText, range: Span): boolean {
   )
 }
 
+/** The passages that overlap `range`. */
+export function overlapping({ passages }: SplitText, range: Span): readonly Passage[] {
+  if (range.from === range.to) return []
+  return passages.slice(
+    firstWhere(passages, ({ to }) => to > range.from),
+    firstWhere(passages, ({ from }) => from >= range.to),
+  )
+}
+
 /** The passages that overlap `range`, cut to it. */
-export function passagesIn({ text, passages }: SplitText, range: Span): readonly Passage[] {
-  return passages
-    .slice(
-      firstWhere(passages, ({ to }) => to > range.from),
-      firstWhere(passages, ({ from }) => from >= range.to),
-    )
-    .map((each) => {
-      const from = Math.max(each.from, range.from)
-      const to = Math.min(each.to, range.to)
-      return { ...each, from, to, text: text.slice(from, to) }
-    })
+export function passagesIn(whole: SplitText, range: Span): readonly Passage[] {
+  return overlapping(whole, range).map((each) => {
+    const from = Math.max(each.from, range.from)
+    const to = Math.min(each.to, range.to)
+    return { ...each, from, to, text: whole.text.slice(from, to) }
+  })
 }
 
 function wordsOf({ key, text }: Passage): readonly string[] {
@@ -99,6 +114,21 @@ export function pairByWords(
   return pairs
 }
 
+/** A passage that was rewritten entirely shares no word with its original, and is paired by its position. */
+export function pairVersions(
+  old: readonly Passage[],
+  written: readonly Passage[],
+): Map<Passage, Passage> {
+  const pairs = pairByWords(old, written)
+  const paired = new Set(pairs.values())
+  const rest = written.filter((each) => !paired.has(each))
+  for (const each of old) {
+    const version = pairs.has(each) ? undefined : rest.shift()
+    if (version !== undefined) pairs.set(each, version)
+  }
+  return pairs
+}
+
 const rewordingCache = new WeakMap<SplitText, ReadonlyMap<number, Passage>>()
 
 /** Maps the offset of a passage of `base` to its rewording anywhere in `side`, which keeps more than half of its words. */
@@ -123,8 +153,9 @@ export interface SideEdits {
   /** Maps each original passage that the side changed to its new version. */
   readonly versions: ReadonlyMap<Passage, Passage>
   readonly added: readonly Passage[]
-  /** True if the side neither deleted, joined nor split a passage. */
-  readonly onlyRewordsOrAdds: boolean
+  readonly deleted: readonly Passage[]
+  /** True if the side may have joined or split passages. */
+  readonly isRegrouped: boolean
 }
 
 /** `originals` are the conflict's passages in `base`, and `range` is the conflict's range in `side`. */
@@ -146,14 +177,9 @@ export function editsOf(
       moved.set(original, version)
   }
   const stayed = changed.filter((each) => !moved.has(each))
-  const versions = new Map([...moved, ...pairByWords(stayed, written)])
+  const versions = new Map([...moved, ...pairVersions(stayed, written)])
   const paired = new Set(versions.values())
   const rest = written.filter((each) => !paired.has(each))
-  // A passage that was rewritten entirely shares no word with its original.
-  for (const original of changed) {
-    const version = versions.has(original) ? undefined : rest.shift()
-    if (version !== undefined) versions.set(original, version)
-  }
   // A passage that consists mostly of words which the originals have lost was split off, and does not count as added.
   const remaining = new Set([...versions.values()].flatMap(wordsOf))
   const missing = new Set(changed.flatMap(wordsOf).filter((word) => !remaining.has(word)))
@@ -161,6 +187,10 @@ export function editsOf(
     const words = wordsOf(each)
     return words.filter((word) => missing.has(word)).length * 2 <= words.length
   })
-  const onlyRewordsOrAdds = versions.size === changed.length && added.length === rest.length
-  return { versions, added, onlyRewordsOrAdds }
+  const old = new Set([...versions.keys()].flatMap(wordsOf))
+  const isJoined = (each: Passage): boolean =>
+    wordsOf(each).some((word) => remaining.has(word) && !old.has(word))
+  const deleted = changed.filter((each) => !versions.has(each))
+  const isRegrouped = added.length < rest.length || deleted.some(isJoined)
+  return { versions, added, deleted, isRegrouped }
 }

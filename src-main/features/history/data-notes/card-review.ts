@@ -13,11 +13,10 @@ import {
 import { wordsOf } from '../../../../src-shared/canvas/cards.ts'
 import { removing, selectionOf, setting } from '../../../../src-shared/canvas/edits.ts'
 import type {
-  ConflictChoice,
   ConflictExcerpt,
   ReviewConflict,
+  SideChoice,
 } from '../../../../src-shared/ipc/history.ts'
-import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import {
   type ItemList,
@@ -29,8 +28,10 @@ import {
 } from '../../../../src-shared/merging/data-notes/located-items.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { mapThree, type Three } from '../../../../src-shared/merging/three.ts'
-import { mapRange } from '../../../logic/edits/map-range.ts'
-import { applySwaps } from '../choices/chosen-text.ts'
+import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
+import { changesOfChoices } from '../choices/chosen-text.ts'
+import { groupedAlone } from '../choices/grouping.ts'
+import { placesIn } from '../choices/places.ts'
 import { type Conflict, remerge } from '../remerge.ts'
 
 type Side = 'mine' | 'theirs'
@@ -127,7 +128,7 @@ export function cardExcerpts(spans: readonly Span[], text: string): readonly Con
 export function withCardChoices(
   conflicts: readonly CardConflict[],
   text: string,
-  choices: readonly ConflictChoice[],
+  choices: readonly SideChoice[],
 ): string | null {
   const before = readCanvas(text)
   if (before === null) return null
@@ -159,7 +160,7 @@ export function withCardChoices(
 function itemAfterChoice(
   conflict: CardConflict,
   now: Item | undefined,
-  choice: ConflictChoice,
+  choice: SideChoice,
 ): Item | undefined {
   const { field, merged, mine, theirs } = conflict
   if (choice === 'both') return now
@@ -183,17 +184,30 @@ function itemAfterChoice(
 
 function textAfterChoice(conflict: CardConflict, now: string, side: Side): string {
   const { field, passages } = conflict
-  const merged = textOf(conflict.merged ?? {}, field)
-  const since = diff(merged, now)
-  if (passages.length === 0) {
-    const chosen = textOf(conflict[side] ?? {}, field)
-    const rejected = { from: 0, to: merged.length, text: merged }
-    return applySwaps(now, { from: 0, to: now.length }, [{ rejected, chosen }], [since])
+  const result = textOf(conflict.merged ?? {}, field)
+  const conflicts = passages.length > 0 ? passages : [wholeText(conflict, result)]
+  const current = { text: now, stepsSince: () => null, isOpen: () => true }
+  const places = placesIn(groupedAlone({ result, theirs: '', conflicts }), current)
+  const chosen = places.map((place) => ({
+    place,
+    choice: place.versions[side === 'theirs' ? 0 : 1] ?? null,
+  }))
+  return splice(now, changesOfChoices(now, chosen))
+}
+
+function wholeText(conflict: CardConflict, text: string): Conflict {
+  const slot = { from: 0, to: text.length, text, rest: '' }
+  const mine = textOf(conflict.mine ?? {}, conflict.field)
+  const theirs = textOf(conflict.theirs ?? {}, conflict.field)
+  const placements = { mine: { slot, result: mine }, theirs: { slot, result: theirs } }
+  return {
+    from: 0,
+    to: text.length,
+    mine,
+    theirs,
+    inBase: slot,
+    inTheirs: slot,
+    placements,
+    form: 'text',
   }
-  const edits = passages.map((passage) => {
-    const range = mapRange(passage, since)
-    const insert = applySwaps(now, range, passage.swaps[side], [since], passage.keepsNumbers)
-    return { ...range, insert }
-  })
-  return applyEdits(now, edits)
 }

@@ -3,7 +3,7 @@
  * the merge produced. That edit is then merged by key into the current text, which keeps later edits and valid YAML.
  */
 
-import type { ConflictChoice, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
+import type { ReviewConflict, SideChoice } from '../../../../src-shared/ipc/history.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { isReadableViewSpec } from '../../../../src-shared/merging/data-notes/readable.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
@@ -52,7 +52,7 @@ export function viewSpecPlaces(
 export function withViewSpecChoices(
   { result, conflicts }: MergedViewSpec,
   text: string,
-  choices: readonly ConflictChoice[],
+  choices: readonly SideChoice[],
 ): string | null {
   const since = diff(result, text)
   const typed = conflicts.flatMap((conflict, at) => {

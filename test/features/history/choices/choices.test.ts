@@ -1,7 +1,8 @@
 /** [H10] Choosing one side of a conflict changes only what was disputed. */
 import { expect, test } from 'vitest'
 import { withMerges } from '../../../../src-main/features/history/recorded-merges.ts'
-import { reviewsOf, withChoice } from '../../../../src-main/features/history/reviews.ts'
+import { withChoice } from '../../../../src-main/features/history/resolve-review.ts'
+import { reviewsOf } from '../../../../src-main/features/history/reviews.ts'
 import { advance } from '../../../../src-main/logic/edits/advance.ts'
 import { noOffload } from '../../../../src-main/logic/scheduling/offload.ts'
 import { historyOf } from '../../../../src-main/storage/history-files/note-history.ts'
@@ -85,11 +86,12 @@ test.each<[string, Texts, string]>([
 })
 
 test('the review shows the result of a choice if that differs from what the side wrote', async () => {
-  const { places } = await outcomes([cake, cake.replace('200 g', '250 g\n- butter'), more])
+  const texts = [cake, cake.replace('200', '250'), more] as const
+  const { places } = await outcomes(texts, (text) => text.replace('250 g', '250 g, sifted'))
   expect(places).toMatchObject([
-    { theirs: '- flour 300 g', keepingTheirs: '- flour 300 g\n- butter' },
+    { theirs: '- flour 300 g', keepingTheirs: '- flour 300 g, sifted' },
   ])
-  expect(places[0]).not.toHaveProperty('keepingMine')
+  expect((await outcomes(texts)).places[0]).not.toHaveProperty('keepingMine')
 })
 
 const meeting: Texts = ['We meet on Monday.', 'We meet on Tuesday.', 'We meet on Friday.']
@@ -105,7 +107,7 @@ test('words typed after the merge stay, whichever version they were typed in', a
 
 test('a version whose disputed word was retyped stays beside the chosen one', async () => {
   const { mine } = await outcomes(meeting, (text) => text.replace('Friday', 'Sunday'))
-  expect(mine).toBe('We meet on Tuesday. We meet on Sunday.')
+  expect(mine).toBe('We meet on Sunday.\nWe meet on Tuesday.')
 })
 
 test('a version that was deleted by hand can still be chosen', async () => {
@@ -126,7 +128,7 @@ const shapes: readonly ((lines: readonly string[]) => string)[] = [
 
 test('no undisputed or later word is lost or doubled, and the rejected word goes', async () => {
   let conflicts = 0
-  const seeds = seedRange(150)
+  const seeds = [...seedRange(150), 1_405_011_438]
   for (const seed of seeds) {
     let state = (seed * 7_919) % 2_147_483_647
     const below = (count: number): number => {

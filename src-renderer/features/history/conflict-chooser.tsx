@@ -1,0 +1,146 @@
+import { useId, useMemo } from 'react'
+import { t } from '../../../src-shared/i18n/translate.ts'
+import type { ConflictChoice, ReviewConflict } from '../../../src-shared/ipc/history.ts'
+import { useNameOf } from '../../bridge/status.ts'
+import { classes } from '../../ui/button.tsx'
+import { first } from '../../ui/dialog.tsx'
+import {
+  choiceInUse,
+  currentTextOf,
+  isSameChoice,
+  type OfferedVersion,
+  versionsOf,
+} from './conflict-versions.ts'
+import type { TextPart } from './differing-words.ts'
+import { nameOfDevices, type ReviewLabels } from './review-labels.ts'
+import { highlightVersions, Side } from './review-side.tsx'
+
+interface ConflictChooserProps {
+  readonly labels: ReviewLabels
+  readonly conflict: ReviewConflict
+  readonly number: number
+  readonly isRequested: boolean
+  readonly choice: ConflictChoice
+  readonly onChoose: (choice: ConflictChoice) => void
+}
+
+function focusAtEnd(field: HTMLTextAreaElement | null): void {
+  field?.focus()
+  field?.setSelectionRange(field.value.length, field.value.length)
+}
+
+const withoutNumbers = (text: string): string => text.replace(/^\s*\d+[.)]/gm, '')
+
+/**
+ * Offers each version, the merged text if it differs from all, or a text that the user types. Under a name stands only what that device
+ * wrote [H32]. If the note will have more than the selected version, that is shown below.
+ */
+export function ConflictChooser(props: ConflictChooserProps) {
+  const { conflict, number, isRequested, labels, choice, onChoose } = props
+  const group = useId()
+  const nameOf = useNameOf()
+  const typed = typeof choice === 'object' && 'text' in choice ? choice.text : null
+  const now = currentTextOf(conflict)
+  const versions = useMemo(() => versionsOf(conflict), [conflict])
+  const highlighted = useMemo(() => {
+    const texts = versions.map(({ text }) => text)
+    return highlightVersions(conflict.original, texts, now)
+  }, [conflict.original, versions, now])
+  const { before, after } = conflict
+  const inUse = labels.mine === null ? null : choiceInUse(conflict)
+  const nameAt = ({ choice: own, deviceIds }: OfferedVersion, at: number): string | undefined => {
+    if (deviceIds === null) return (own === 'mine' ? labels.mine : labels.theirs)?.name
+    const name = nameOfDevices(deviceIds, nameOf)
+    const hasLater = versions.slice(at + 1).some((each) => `${each.deviceIds}` === `${deviceIds}`)
+    return hasLater ? t('{name}, earlier', { name }) : name
+  }
+  const option = (own: ConflictChoice, name: string, parts: readonly TextPart[]) => {
+    const isInUse = isSameChoice(inUse, own)
+    const as = isInUse ? 'both' : own
+    return (
+      <label className="review-option" key={JSON.stringify(own)}>
+        <input
+          type="radio"
+          name={group}
+          checked={isSameChoice(choice, as)}
+          onChange={() => onChoose(as)}
+          {...(isRequested && as === 'both' && first)}
+        />
+        <Side
+          name={isInUse ? t('{name} (in use)', { name }) : name}
+          parts={parts}
+          before={before}
+          after={after}
+        />
+      </label>
+    )
+  }
+  const options = versions.flatMap((version, at) => {
+    const name = nameAt(version, at)
+    return name === undefined ? [] : option(version.choice, name, highlighted.versions[at] ?? [])
+  })
+  const currentName = versions.length > 2 ? t('All (current text)') : labels.current.name
+  if (inUse === null) options.push(option('both', currentName, highlighted.current))
+  const selected = versions.find((each) =>
+    isSameChoice(choice === 'both' ? inUse : choice, each.choice),
+  )
+  const result =
+    selected && withoutNumbers(selected.result) !== withoutNumbers(selected.text)
+      ? highlightVersions(selected.text, [selected.result], '').versions[0]
+      : undefined
+  return (
+    <fieldset
+      className={classes(
+        'review-conflict',
+        options.length % 3 > 0 && options.length % 2 === 0 && 'is-pair',
+        isRequested && 'is-requested',
+      )}
+    >
+      <legend className="visually-hidden">{t('Conflict {number}', { number })}</legend>
+      {highlighted.original === null ? null : (
+        <div className="review-original">
+          <Side
+            name={
+              versions.length > 2
+                ? t('Original, before all edits')
+                : t('Original, before both edits')
+            }
+            parts={highlighted.original}
+            before={before}
+            after={after}
+          />
+        </div>
+      )}
+      {options}
+      <label className="review-option is-edit">
+        <input
+          type="radio"
+          name={group}
+          checked={typed !== null}
+          onChange={() => onChoose({ text: now })}
+        />
+        <span className="review-name">{t('Edit here')}</span>
+      </label>
+      {typed === null ? null : (
+        <textarea
+          ref={focusAtEnd}
+          className="review-edit"
+          aria-label={t('Text for conflict {number}', { number })}
+          rows={Math.min(8, typed.split('\n').length + 1)}
+          value={typed}
+          onChange={(event) => onChoose({ text: event.target.value })}
+        />
+      )}
+      {result === undefined ? null : (
+        <div className="review-result">
+          <Side
+            name={t('Result, with the other edits that stay')}
+            parts={result}
+            before={before}
+            after={after}
+          />
+        </div>
+      )}
+    </fieldset>
+  )
+}
