@@ -67,6 +67,7 @@ export function createNotesStore(
     if (purged.length > 0) onPurged(purged)
   }
   const gapOf = ({ changed, gone }: Events['notes']): number => {
+    if (changed.some((note) => hasLostCopies(byId.get(note.id), note))) return 0
     const isTyping = changed.every((note) => isTypedFurther(byId.get(note.id), note))
     return gone.length === 0 && (isTyping || isBulkArrival(byId, changed)) ? typingGapMs : listGapMs
   }
@@ -137,12 +138,18 @@ export const manyNewNotesMin = 50
 /** An edit this soon after the last one changes neither the time that its row shows nor, as a rule, the row's place. In ms. */
 const sameSpellMs = 5_000
 
-/** Not if a note has lost copies, which its badge must show soon. */
+/** Its badge must show that at once. */
+function hasLostCopies(before: NoteSummary | undefined, { durability }: NoteSummary): boolean {
+  return before !== undefined && copiesOf(durability) < copiesOf(before.durability)
+}
+
+/** Without a leader, a count is missing, and only the state tells. */
+function copiesOf({ state, holders, members, carriedBy = [] }: NoteSummary['durability']): number {
+  return (holders ?? { unsaved: 0, saved: 1, safe: 2, all: members }[state]) + carriedBy.length
+}
+
 function isBulkArrival(known: NoteMap, changed: readonly NoteSummary[]): boolean {
-  const hasLostCopies = ({ id, durability }: NoteSummary) =>
-    (durability.holders ?? 0) < (known.get(id)?.durability.holders ?? 0)
-  const added = changed.filter(({ id }) => !known.has(id))
-  return added.length >= manyNewNotesMin && !changed.some(hasLostCopies)
+  return changed.filter(({ id }) => !known.has(id)).length >= manyNewNotesMin
 }
 
 /** Whether the note's row looks as before, although the note has a new revision. */

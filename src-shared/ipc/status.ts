@@ -232,12 +232,12 @@ export interface Status
   readonly details: readonly { readonly label: string; readonly value: string }[]
 }
 
-/** A status for display that ignores changes younger than a second. The rest of `Status` is instantaneous. */
+/** A status for display that gives connected devices a second to get a change. The rest of `Status` is instantaneous. */
 export interface DisplayStatus extends Translatable<'sentence'> {
   readonly sentence: string
-  /** Edits have waited on this device alone for a second. */
+  /** Edits have waited on this device alone for a second, or cannot be committed now. */
   readonly isWaiting: boolean
-  /** Members that hold every note. */
+  /** Members that are known to hold every note, also while there is no leader. */
   readonly whole: readonly DeviceId[]
 }
 

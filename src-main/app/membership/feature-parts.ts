@@ -1,5 +1,5 @@
 import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { entriesAfter } from '../../consensus/replica/stored-log.ts'
@@ -7,6 +7,7 @@ import { Attachments } from '../../core/attachments/attachments.ts'
 import type { AttachmentsPorts } from '../../core/attachments/attachments-ports.ts'
 import { MajorityWatch } from '../../core/cluster/majority-watch.ts'
 import { ConfirmedMemory } from '../../core/cluster/replication/confirmed-memory.ts'
+import { membersInReach } from '../../core/cluster/replication/reach.ts'
 import { notesDir } from '../../core/data-dir/recover.ts'
 import { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
@@ -101,7 +102,7 @@ export function createFeatureParts(
     changed: () => events.files(),
   })
   const debounced = new DebouncedStatus({
-    isRemoved: () => parts.self.isRemoved,
+    inReach: () => inReachOf(parts),
     clock,
     byIndex,
     applied: () => machine.index,
@@ -310,4 +311,22 @@ function createAttachments(
     },
   })
   return attachments
+}
+
+function inReachOf(parts: NoteParts): readonly DeviceId[] {
+  const { self, selfId, roster, network, replica, replication, roomReports } = parts
+  if (self.isRemoved) return []
+  const members = roster.memberIds()
+  // A guest's edits go to its host, and a lone device waits for nobody.
+  if (self.isGuest) return members.some((id) => network.isOnline(id)) ? members : []
+  if (members.length === 1) return members
+  return membersInReach({
+    selfId,
+    leaderId: self.leaderId,
+    members,
+    voters: replica.confState.voters.map(String),
+    isLinked: (id) => network.isOnline(id),
+    isReportedOnline: (id) => replication.row(id)?.online ?? null,
+    isDiskFull: (id) => roomReports.of(id)?.isFull === true,
+  })
 }

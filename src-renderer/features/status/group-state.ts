@@ -55,6 +55,18 @@ export function topicOf({ steady }: Status): string {
     .join()
 }
 
+/**
+ * How many devices have every note; less for edits that wait. An election does not change it. Attachments lower it only while a device
+ * is away, because connected ones get them in a moment.
+ */
+export function safetyOf({ trouble, steady, members }: Status): number {
+  if (trouble !== null) return -1
+  if (steady.isWaiting) return 0
+  const isTextOnly = codesOf(steady.sentenceI18n).includes('status.text-on-all')
+  const lacksFiles = isTextOnly && members.some((member) => !member.removed && isAway(member))
+  return steady.whole.length - (lacksFiles ? 0.5 : 0)
+}
+
 function codesOf(text: Text | number | undefined): readonly string[] {
   if (typeof text !== 'object') return []
   if (text.code !== 'text.sentences') return [text.code]

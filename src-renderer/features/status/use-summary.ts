@@ -7,6 +7,7 @@ import {
   isContradicted,
   presenceOf,
   type Summary,
+  safetyOf,
   sentenceOf,
   topicOf,
 } from './group-state.ts'
@@ -42,11 +43,4 @@ export function useSummary(status: Status | null, isLost: boolean): Summary | nu
   const isOutdated = visible === sentence && (state !== shown.state || topic !== shown.topic)
   if (isOutdated) setShown({ state, topic })
   return visible === null ? null : { ...(isOutdated ? { state, topic } : shown), sentence: visible }
-}
-
-/** How many devices have every note; less for edits that wait. Null during an election, which is usually over in a moment. */
-function safetyOf({ trouble, steady, cluster }: Status): number | null {
-  if (trouble !== null) return -1
-  if (steady.isWaiting) return 0
-  return cluster.leaderId === null ? null : steady.whole.length
 }

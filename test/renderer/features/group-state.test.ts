@@ -7,6 +7,7 @@ import {
   noRoom,
   presenceOf,
   roomFor,
+  safetyOf,
   sentenceOf,
   topicOf,
 } from '../../../src-renderer/features/status/group-state.ts'
@@ -122,4 +123,16 @@ test('without a leader, its line says what the group waits for', () => {
   expect(labelWith(away, away, away, away)).toBe('Waiting for 2 devices')
   expect(labelWith({ ...away, isFenced: true })).toBe('Waiting for recovery')
   expect(leaderLabel(groups.removed as Status)).toBe('Devices')
+})
+
+test('safety falls without a leader too, and for attachments only while a device is away', () => {
+  const safety = (status, steady) =>
+    safetyOf({ ...groups.allHere, ...status, steady: { ...groups.allHere.steady, ...steady } })
+  const leaderless = { cluster: { ...groups.allHere.cluster, leaderId: null } }
+  const textOnly = { sentenceI18n: { code: 'status.text-on-all' } }
+  const full = safety({}, {})
+  expect(safety(leaderless, {})).toBe(full)
+  expect(safety(leaderless, { whole: ['1', '2'] })).toBeLessThan(full)
+  expect(safety({}, textOnly)).toBe(full)
+  expect(safety({ members: groups.oneBehind.members }, textOnly)).toBeLessThan(full)
 })

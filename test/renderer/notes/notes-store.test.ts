@@ -78,7 +78,7 @@ test('a reconnection during the load loses no change', async () => {
 test.each([
   ['only a new revision', {}, typingGapMs],
   ['another preview', { preview: 'milk' }, listGapMs],
-  ['less durability', { durability: { state: 'saved', holders: 1, members: 3 } }, listGapMs],
+  ['an unknown count', { durability: { state: 'all', holders: null, members: 3 } }, listGapMs],
   ['a much later date', { updatedAt: '2026-01-02T00:00:00.000Z' }, listGapMs],
 ] as const)('a change with %s waits for its gap', async (_what, part, gapMs) => {
   const { store, emit } = storeWith(1)
@@ -96,7 +96,6 @@ test.each([
 test.each([
   [manyNewNotesMin - 1, {}, listGapMs],
   [manyNewNotesMin, { preview: 'milk' }, typingGapMs],
-  [manyNewNotesMin, { durability: { state: 'unsaved', holders: 0, members: 3 } }, listGapMs],
 ] as const)('%i new notes beside the change %j wait %i ms', async (count, part, gapMs) => {
   const { store, emit } = storeWith(1)
   await vi.runAllTimersAsync()
@@ -106,4 +105,16 @@ test.each([
   expect(store.get().byId.size).toBe(1)
   vi.advanceTimersByTime(1)
   expect(store.get().byId.size).toBe(1 + count)
+})
+
+test.each([
+  [0, { state: 'saved', holders: 1, members: 3 }],
+  [0, { state: 'safe', holders: null, members: 3 }],
+  [manyNewNotesMin, { state: 'unsaved', holders: 0, members: 3 }],
+] as const)('beside %i new notes, a drop to %j waits for no gap', async (count, durability) => {
+  const { store, emit } = storeWith(1)
+  await vi.runAllTimersAsync()
+  emit([note('0', { rev: 2 })])
+  emit([note('0', { durability }), ...Array.from({ length: count }, (_, n) => note(`new ${n}`))])
+  expect(store.get().byId.get('0')?.durability).toEqual(durability)
 })

@@ -42,11 +42,11 @@ export interface StatusParts {
   readonly memberReports: Pick<MemberReports, 'of'>
   readonly replication: Pick<ReplicationStatus, 'heldIndex'>
   readonly progress: Pick<ProgressReports, 'holdsAll' | 'countHeldOnlyHere'>
-  readonly byIndex: Pick<NotesByIndex, 'countHeldAt' | 'dataNotesHeldAt'>
+  readonly byIndex: Pick<NotesByIndex, 'countHeldAt' | 'dataNotesHeldAt' | 'newest'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
   readonly comparison: Pick<StateComparison, 'last'>
   readonly proposer: Pick<Proposer, 'sizes' | 'pending'>
-  readonly debounced: Pick<DebouncedStatus, 'waiting' | 'index'>
+  readonly debounced: Pick<DebouncedStatus, 'waiting' | 'hasPending' | 'requiredIndex'>
   readonly renames: Pick<BulkRenames, 'stamp' | 'unsent'>
   readonly keptNotes: Pick<KeptNotes, 'all'>
   readonly view: Pick<NotesView, 'total' | 'uncreatedDataNotes'>

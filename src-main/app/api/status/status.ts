@@ -199,14 +199,17 @@ function displayStatusOf(input: GroupInput): DisplayStatus {
   const { debounced, progress } = member
   const isWaiting = debounced.waiting > 0 || waitingFilesOf(member) > 0
   const view = groupView(input, member.self.isRemoved ? pendingOf(member) : 0)
+  const whole = member.roster.memberIds().filter((id) => {
+    const index = debounced.requiredIndex(id, member.byIndex.newest(), debounced.hasPending)
+    return index !== null && progress.holdsAll(id, index)
+  })
   const members = view.members.map((each) => {
-    const holdsAll = each.holdsAll === null ? null : progress.holdsAll(each.id, debounced.index)
-    return { ...each, holdsAll }
+    return { ...each, holdsAll: each.holdsAll === null ? null : whole.includes(each.id) }
   })
   return {
     ...textField('sentence', sentence({ ...view, members, isWaiting })),
     isWaiting,
-    whole: members.filter(({ holdsAll }) => holdsAll === true).map(({ id }) => id),
+    whole,
   }
 }
 

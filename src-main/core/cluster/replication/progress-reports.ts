@@ -82,12 +82,14 @@ export class ProgressReports {
   receive(table: StatusTable): void {
     const { replication, byIndex, notes, status } = this.#ports
     this.#ports.onReport(table)
-    const wasKnown = replication.isKnown
+    const hasNewPresence = table.rows.some(
+      ({ id, online }) => replication.row(id)?.online !== online,
+    )
     const moved = replication.receive(table)
     // A lone device's badges do not depend on reports, and the first one after a start would name every note.
     const isAlone = table.rows.length === 1 && this.#ports.present().length === 1
     if (moved !== null && !isAlone) notes(byIndex.between(moved.from, moved.to))
-    if (moved !== null || !wasKnown) status()
+    if (moved !== null || hasNewPresence) status()
   }
 
   /** Takes a member's own word that it has applied the log up to `index`. Without a leader there is no other. */

@@ -152,13 +152,18 @@ export function durabilityOf(
     readonly isUnsaved?: boolean
     /** Whether a member has the bytes of all files that the note shows. */
     readonly hasFiles?: (id: DeviceId) => boolean
+    /** What a member must hold instead of `index`; null: it does not count. */
+    readonly requiredIndex?: (id: DeviceId) => number | null
   },
   group: { readonly members: readonly DeviceId[]; readonly applied: number },
 ): Durability {
   const members = group.members.length
   if (note.isUnsaved === true) return { state: 'unsaved', holders: 0, members }
   if (note.pending > 0) return { state: 'saved', holders: 1, members }
-  const withText = group.members.filter((id) => replication.holds(id, note.index, group.applied))
+  const withText = group.members.filter((id) => {
+    const index = note.requiredIndex ? note.requiredIndex(id) : note.index
+    return index !== null && replication.holds(id, index, group.applied)
+  })
   const holders = note.hasFiles ? withText.filter(note.hasFiles).length : withText.length
   const pendingFiles = holders < withText.length ? { filesOn: holders } : {}
   const counted = replication.isKnown || members <= 1 ? holders : null

@@ -84,7 +84,7 @@ const sliceMs = 8
 export interface NotesGroup {
   readonly members: readonly DeviceId[]
   readonly applied: number
-  /** If given, durability is reported as of a second ago, for display. */
+  /** If given, members in reach have a second to get a change, for display. */
   readonly debounced?: DebouncedStatus
 }
 
@@ -171,7 +171,7 @@ export class NotesView {
     return [...ids].filter((id) => isIncluded(this.dataKind(id), option))
   }
 
-  /** The summary for a window. Its durability ignores the last second, so that the badge does not flicker. */
+  /** The summary for a window. Its durability gives the members in reach a second, so that the badge does not flicker. */
   displaySummary(id: NoteId): NoteSummary | null {
     return this.summary(id, { ...this.#ports.group(), debounced: this.#ports.debounced })
   }
@@ -342,9 +342,9 @@ export class NotesView {
     const index = note === null ? 0 : touchedAt(note)
     const { documents } = this.#ports
     const isUnsaved = documents.isUnsaved(id)
-    const isYoung = group.debounced !== undefined && !documents.isWaiting(id, group.debounced)
-    const waiting = isYoung && note !== null ? 0 : pending
-    const durability = this.#durability(id, { index, pending: waiting, isUnsaved }, group)
+    const isYoung =
+      note !== null && group.debounced !== undefined && !documents.isWaiting(id, group.debounced)
+    const durability = this.#durability(id, { index, pending, isUnsaved }, group, isYoung)
     const carriedBy = this.#ports.withFilesOf(shown, carriersOf(queue, group.members))
     return {
       id,
@@ -367,10 +367,24 @@ export class NotesView {
     }
   }
 
-  #durability(id: NoteId, last: Parameters<typeof durabilityOf>[1], group: NotesGroup): Durability {
-    const index = Math.min(last.index, group.debounced?.index ?? Number.POSITIVE_INFINITY)
+  /** `isYoung`: the pending edits are about to be committed. */
+  #durability(
+    id: NoteId,
+    last: Parameters<typeof durabilityOf>[1],
+    group: NotesGroup,
+    isYoung = false,
+  ): Durability {
+    const { debounced } = group
     const hasFiles = this.#ports.hasFiles(id)
-    const note = { ...last, index, ...(hasFiles === null ? {} : { hasFiles }) }
+    const note = {
+      ...last,
+      pending: isYoung ? 0 : last.pending,
+      ...(hasFiles && { hasFiles }),
+      ...(debounced && {
+        requiredIndex: (member: DeviceId) =>
+          debounced.requiredIndex(member, last.index, last.pending > 0),
+      }),
+    }
     return durabilityOf(this.#ports.replication, note, group)
   }
 }

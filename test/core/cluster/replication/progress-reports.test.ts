@@ -75,3 +75,21 @@ test.each([
   reports.receive({ term: 1, commit: 5, rows } as unknown as StatusTable)
   expect(changed).toEqual(expected)
 })
+
+test('a report in which only a member has gone offline changes the status', () => {
+  let statuses = 0
+  const reports = new ProgressReports({
+    replication: new ReplicationStatus('1'),
+    byIndex: new NotesByIndex(),
+    present: () => ['1', '2', '3'],
+    onReport: () => undefined,
+    notes: () => undefined,
+    status: () => statuses++,
+  })
+  const counts = ['123', '123', '12', '12', '123'].map((online) => {
+    const rows = [...'123'].map((id) => ({ id, match: 5, online: online.includes(id) }))
+    reports.receive({ term: 1, commit: 5, rows })
+    return statuses
+  })
+  expect(counts).toEqual([1, 1, 2, 2, 3])
+})

@@ -13,9 +13,11 @@ function scene() {
   const byIndex = new NotesByIndex()
   const reported: string[] = []
   const now = { at: 5_000, index: 0, pending: [] as OpenNote[], counts: [1, 0], statuses: 0 }
+  const group = { inReach: ['1', '2', '3'] }
   const debounced = new DebouncedStatus({
     clock: { now: () => now.at } as never,
     byIndex,
+    inReach: () => group.inReach,
     applied: () => now.index,
     pending: () => now.pending,
     notes: (ids) => reported.push(...ids),
@@ -28,7 +30,7 @@ function scene() {
       debounced.tick()
     }
   }
-  return { debounced, byIndex, reported, now, pass }
+  return { debounced, byIndex, reported, now, group, pass }
 }
 
 const pending = (since: number) =>
@@ -79,7 +81,9 @@ test('an edit pending for a second is reported as waiting, once', () => {
 test('while edits wait, each change of their counts is reported, once', () => {
   const { now, pass } = scene()
   now.pending = [pending(now.at)]
-  pass(2 * debounceMs)
+  pass(debounceMs - 100)
+  now.statuses = 0
+  pass(debounceMs)
   expect(now.statuses).toBe(1)
   now.counts = [2, 0]
   pass(debounceMs)
@@ -87,4 +91,37 @@ test('while edits wait, each change of their counts is reported, once', () => {
   now.counts = [2, 2]
   pass(debounceMs)
   expect(now.statuses).toBe(3)
+})
+
+test('only a member in reach has a second to get a change', () => {
+  const { debounced, now, group, pass } = scene()
+  now.index = 7
+  pass(2 * debounceMs)
+  group.inReach = ['1', '2']
+  const required = (index: number, isPending: boolean) =>
+    ['2', '3'].map((member) => debounced.requiredIndex(member, index, isPending))
+  expect(required(5, false)).toEqual([5, 5])
+  expect(required(8, false)).toEqual([7, 8])
+  expect(required(5, true)).toEqual([5, null])
+})
+
+test('an edit that cannot be committed waits at once', () => {
+  const { debounced, now, group } = scene()
+  now.pending = [pending(now.at)]
+  expect(debounced.waiting).toBe(0)
+  group.inReach = []
+  expect(debounced.waiting).toBe(1)
+})
+
+test('when a member leaves, the next tick reports the notes with young changes, and no others', () => {
+  const { byIndex, reported, now, group, pass } = scene()
+  byIndex.touch('old', ++now.index)
+  pass(2 * debounceMs)
+  byIndex.touch('young', ++now.index)
+  now.pending = [pending(now.at)]
+  pass(100)
+  expect([reported, now.statuses]).toEqual([[], 1])
+  group.inReach = ['1', '2']
+  pass(200)
+  expect([reported, now.statuses]).toEqual([['young', note], 2])
 })
