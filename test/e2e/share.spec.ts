@@ -8,6 +8,7 @@ import { expect, type Page } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import { canvasText, card, fileCard } from '../support/canvases.ts'
 import { drawingText, shape, words } from '../support/drawing-samples.ts'
+import { samplePicture } from '../support/sample-pictures.ts'
 import { isInstalled } from '../support/skipping.ts'
 import { AxeBuilder, expectAccessibleInBothThemes } from './support/axe.ts'
 import { test } from './support/editor-page.ts'
@@ -353,4 +354,88 @@ test('a website works from a disk, with its tree, backlinks and checked attachme
   await runCommand(page, 'Share…')
   await expect(shareButton(page, 'Website')).toHaveAttribute('aria-pressed', 'true')
   await expect(shareDialog(page).getByLabel('Include properties')).toBeChecked()
+})
+
+/** A red photo with a caption, and with so many bytes after its end. */
+async function captionedPhoto(page: Page, width: number, padding = 0): Promise<Buffer> {
+  const photo = await page.evaluate((width) => {
+    const canvas = Object.assign(document.createElement('canvas'), { width, height: 40 })
+    Object.assign(canvas.getContext('2d'), { fillStyle: 'red' }).fillRect(0, 0, width, 40)
+    return canvas.toDataURL('image/jpeg').split(',')[1]
+  }, width)
+  const jpeg = Buffer.from(photo, 'base64')
+  const caption = Buffer.from('\xff\xfe\0\x0fSECRETcaption', 'latin1')
+  return Buffer.concat([jpeg.subarray(0, 2), caption, jpeg.subarray(2), Buffer.alloc(padding)])
+}
+
+async function printedPdf(page: Page): Promise<Buffer> {
+  await page.evaluate(() => {
+    window.print = () => document.body.setAttribute('data-printed', '')
+  })
+  await (await whenPrepared(page)).click()
+  await expect(page.locator('body')).toHaveAttribute('data-printed', '', { timeout: 120_000 })
+  return page.pdf()
+}
+
+/** The width of each picture in a PDF. */
+const pictureWidths = (pdf: Buffer) =>
+  [...read('pdfimages', ['-list', '-'], pdf).matchAll(/ image +(\d+)/g)].map(([, width]) => +width)
+
+test('a GIF, an AVIF and a linked photo go out without metadata, and a HEIC photo stays home', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Words')
+  for (const name of ['signed.gif', 'signed.avif'] as const)
+    await device.attach(name, samplePicture(name))
+  await device.attach('linked.jpg', await captionedPhoto(page, 60))
+  await device.attach('phone.heic', Buffer.from('\0\0\0\x18ftypheicSECRETplace'))
+  const body =
+    'Trip\n\n![[signed.gif]] ![[signed.avif]] ![[phone.heic]]\n\n[[linked.jpg]] [[phone.heic]]'
+  const [id] = await device.addAll([{ body, notebook: 'Album' }])
+  await showNote(page, device, id)
+  await page.getByRole('button', { name: 'Album 1' }).click()
+  const files: Record<string, Buffer> = {}
+  for (const format of ['Word', 'Web page', 'Markdown', 'Website']) {
+    await shareNotebook(page, format)
+    if (format === 'Website') {
+      const box = (name: RegExp) => shareDialog(page).getByRole('checkbox', { name })
+      await expect(box(/phone\.heic.*metadata can’t be removed/)).toBeDisabled()
+      await box(/linked\.jpg/).check()
+    }
+    files[format] = await saveShared(page)
+  }
+  await shareNotebook(page, 'PDF')
+  files.PDF = await printedPdf(page)
+  for (const [format, file] of Object.entries(files))
+    expect(unpacked(file).match(/secret\w*/gi), format).toBeNull()
+  expect(Object.keys(unzipSync(files.Website))).toEqual(
+    expect.arrayContaining(['pictures/1.gif', 'pictures/2.webp', 'files/linked.jpg']),
+  )
+  expect(Object.keys(unzipSync(files.Word)).filter((path) => /media\/./.test(path))).toHaveLength(2)
+  expect(pictureWidths(files.PDF)).toEqual([64, 64])
+  const reader = await page.context().newPage()
+  await reader.setContent(String(files['Web page']))
+  const widths = reader.locator('img').evaluateAll((all) => all.map((each) => each.naturalWidth))
+  expect(await widths).toEqual([64, 64])
+})
+
+test('a PDF has the photos beyond 100 MiB too, smaller and without metadata', async ({
+  editor,
+  page,
+  device,
+}) => {
+  test.slow()
+  await editor.open('Words')
+  const names = [1, 2, 3, 4, 5].map((number) => `${number}.jpg`)
+  for (const [at, name] of names.entries())
+    await device.attach(name, await captionedPhoto(page, 2_001 + at, 21 * 2 ** 20))
+  const body = `Trip\n\n${names.map((name) => `![[${name}]]`).join('\n\n')}`
+  await showNote(page, device, (await device.addAll([{ body, notebook: 'Album' }]))[0])
+  await page.getByRole('button', { name: 'Album 1' }).click()
+  await shareNotebook(page, 'PDF')
+  const pdf = await printedPdf(page)
+  expect(unpacked(pdf).match(/secret\w*/gi)).toBeNull()
+  expect(pictureWidths(pdf)).toEqual([2_001, 2_002, 2_003, 2_004, 2_000])
 })

@@ -11,9 +11,17 @@ import { crc32, deflateSync } from 'node:zlib'
  * | `chinese.png` | 请在星期四之前归还梯子, light on dark |
  * | `animated.webp` | `receipt.png`, and then a red frame |
  * | `meadow.jpg` | grass |
+ * | `signed.avif`, `signed.gif` | red, and in the GIF then blue, with "SECRET" in XMP data and in a comment |
  */
 export function samplePicture(
-  name: 'receipt.png' | 'sideways.jpg' | 'chinese.png' | 'meadow.jpg' | 'animated.webp',
+  name:
+    | 'receipt.png'
+    | 'sideways.jpg'
+    | 'chinese.png'
+    | 'meadow.jpg'
+    | 'animated.webp'
+    | 'signed.avif'
+    | 'signed.gif',
 ): Buffer {
   return readFileSync(join(import.meta.dirname, 'pictures', name))
 }

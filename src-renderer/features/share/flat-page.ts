@@ -3,13 +3,8 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../../markdown/element.ts'
 import { flattenFootnotes } from './flat-footnotes.ts'
 import { pageStyles } from './html-file.ts'
-import {
-  dataUrlOf,
-  inlinePictures,
-  leaveOut,
-  type PictureReader,
-  rasterPicture,
-} from './pictures.ts'
+import { dataUrlOf, rasterPicture } from './picture-files.ts'
+import { inlinePictures, leaveOut, type PictureReader } from './pictures.ts'
 import type { AddRemark } from './remarks.ts'
 import { xmlText } from './xml-text.ts'
 

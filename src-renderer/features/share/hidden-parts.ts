@@ -1,7 +1,7 @@
 /** Removes what a page holds but does not show, and lists what it shows in place of something else. */
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { decodeEntities } from '../../../src-shared/markdown/entities.ts'
-import { dataUrlOf, fileOfDataUrl, rasterPicture } from './pictures.ts'
+import { dataUrlOf, fileOfDataUrl, rasterPicture } from './picture-files.ts'
 import type { AddRemark } from './remarks.ts'
 import { trimCards } from './trim-cards.ts'
 

@@ -6,7 +6,7 @@ import type { Exported, WindowBridge } from '../../bridge/bridge.ts'
 import type { Notices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { mountSheet, printSheet } from '../../ui/print-sheet.ts'
-import { inlinePictures } from './pictures.ts'
+import { inlineForPaper } from './pictures.ts'
 import type { Writing } from './shared-notes.ts'
 
 export interface PaperPorts {
@@ -26,8 +26,7 @@ export function putOnPaper(
 ): Promise<Exported | null> {
   const { title } = shared
   return lock.run(async () => {
-    // A PDF takes a JPEG's file as it is. The pictures beyond the limit keep their addresses.
-    await inlinePictures(page, shared.pictures, job.signal)
+    await inlineForPaper(page, shared.pictures, job.signal)
     await Promise.allSettled(Array.from(page.querySelectorAll('img'), (image) => image.decode()))
     page.classList.add(`is-${paper}`)
     const sheet = await mountSheet(page)

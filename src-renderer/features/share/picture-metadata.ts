@@ -1,29 +1,66 @@
 /** Removes what a picture's file says beside the picture: where and by whom it was taken, its captions, or the scene that it was drawn from. */
 import { concatBytes, viewOf } from '../../../src-shared/basics/bytes.ts'
 import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
+import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { dataUrlOf, fileOfDataUrl } from './picture-files.ts'
 
-/** The picture looks the same afterwards. Formats other than JPEG, PNG, WebP and SVG stay as they are. */
-export function withoutMetadata(file: Uint8Array, type: string): Uint8Array {
+/** A picture's name or type says that it may have metadata which `withoutMetadata` cannot remove. */
+export function keepsMetadata({ type, path }: Pick<FileInfo, 'type' | 'path'>): boolean {
+  if (/^image\/(?:jpeg|png|gif|webp|bmp|svg\+xml)$/.test(type)) return false
+  return type.startsWith('image/') || otherPhotoNames.test(path)
+}
+
+const otherPhotoNames = /\.(?:avif|hei[cf]|jxl|jp2|tiff?|dng|cr[23]|nef|arw|orf|raf|rw2)$/i
+
+/** Keeps only the parts that are needed to draw the picture, so it looks the same afterwards. Null: that cannot be done in place. */
+export function withoutMetadata(file: Uint8Array, type: string): Uint8Array | null {
   if (hasBytes(file, 0, '\xff\xd8\xff')) return bareJpeg(file)
   if (hasBytes(file, 0, '\x89PNG')) return barePng(file)
+  if (hasBytes(file, 0, 'GIF8')) return bareGif(file)
   if (hasBytes(file, 0, 'RIFF') && hasBytes(file, 8, 'WEBP')) return bareWebp(file)
-  return type === 'image/svg+xml' ? bareSvg(file) : file
+  // A bitmap has no place for any.
+  if (hasBytes(file, 0, 'BM')) return file
+  return type === 'image/svg+xml' ? bareSvg(file) : null
 }
 
 /** Of the segments for applications, those of JFIF, the color profile and Adobe's color transform are needed. */
+const neededSegments: Readonly<Record<number, string>> = {
+  0xe0: 'JFIF',
+  0xe2: 'ICC',
+  0xee: 'Adobe',
+}
+
+/** A phone appends further pictures or a film, with metadata of their own. */
 function bareJpeg(file: Uint8Array): Uint8Array {
   const startOfScan = 0xda
+  const endOfImage = 0xd9
   const kept = [file.subarray(0, 2)]
-  let at = 2
-  while (at + 4 <= file.length && file[at] === 0xff && file[at + 1] !== startOfScan) {
+  for (let at = nextMarker(file, 2); at < file.length;) {
     const marker = file[at + 1] ?? 0
-    const end = marker === 0xff ? at + 1 : at + 2 + viewOf(file).getUint16(at + 2)
-    if (marker < 0xe1 || marker === 0xe2 || marker === 0xee) kept.push(file.subarray(at, end))
-    at = end
+    if (marker === endOfImage || at + 4 > file.length) {
+      kept.push(file.subarray(at, at + 2))
+      break
+    }
+    const end = at + 2 + viewOf(file).getUint16(at + 2)
+    const next = nextMarker(file, end)
+    const name = neededSegments[marker]
+    if (marker < 0xe0 || (name !== undefined && hasBytes(file, at + 4, name)))
+      kept.push(file.subarray(at, marker === startOfScan ? next : end))
+    at = next
   }
   const orientation = orientationOf(file)
   if (orientation !== uprightOrientation) kept.splice(1, 0, exifSegment(orientation))
-  return concatBytes([...kept, file.subarray(at)])
+  return concatBytes(kept)
+}
+
+/** Skips fill bytes, and the escapes and restart markers within a scan. The file's length if there is none. */
+function nextMarker(file: Uint8Array, from: number): number {
+  for (let at = file.indexOf(0xff, from); at >= 0; at = file.indexOf(0xff, at + 1)) {
+    const marker = file[at + 1] ?? 0
+    const isRestart = marker >= 0xd0 && marker <= 0xd7
+    if (marker !== 0 && marker !== 0xff && !isRestart) return at
+  }
+  return file.length
 }
 
 function exifSegment(orientation: number): Uint8Array {
@@ -32,13 +69,20 @@ function exifSegment(orientation: number): Uint8Array {
   return Uint8Array.from(header + directory, (each) => each.charCodeAt(0))
 }
 
-function barePng(file: Uint8Array): Uint8Array {
-  const dropped = ['tEXt', 'zTXt', 'iTXt', 'tIME']
-  if (orientationOf(file) === uprightOrientation) dropped.push('eXIf')
+/** The pixels, their colors and size, and an animation. */
+const neededPngChunks =
+  'IHDR PLTE IDAT IEND tRNS gAMA cHRM sRGB iCCP cICP mDCV cLLI sBIT bKGD pHYs acTL fcTL fdAT'.split(
+    ' ',
+  )
+
+/** One that its Exif data turns would look different without it. */
+function barePng(file: Uint8Array): Uint8Array | null {
+  if (orientationOf(file) !== uprightOrientation) return null
   const kept = [file.subarray(0, 8)]
   for (let at = 8; at + 12 <= file.length;) {
     const end = at + 12 + viewOf(file).getUint32(at)
-    if (!dropped.some((name) => hasBytes(file, at + 4, name))) kept.push(file.subarray(at, end))
+    if (neededPngChunks.some((name) => hasBytes(file, at + 4, name)))
+      kept.push(file.subarray(at, end))
     // A program that crops a screenshot may leave the rest of the old file behind.
     if (hasBytes(file, at + 4, 'IEND')) break
     at = end
@@ -46,22 +90,40 @@ function barePng(file: Uint8Array): Uint8Array {
   return concatBytes(kept)
 }
 
+/** Of the extensions, those for a frame's timing and for repeating are needed. */
+function bareGif(file: Uint8Array): Uint8Array {
+  const paletteBytes = (flags = 0): number => (flags & 0x80 ? 3 << ((flags & 7) + 1) : 0)
+  let at = 13 + paletteBytes(file[10])
+  const kept = [file.subarray(0, at)]
+  while (hasBytes(file, at, ',') || hasBytes(file, at, '!')) {
+    const isFrame = hasBytes(file, at, ',')
+    let end = isFrame ? at + 11 + paletteBytes(file[at + 9]) : at + 2
+    while (file[end]) end += 1 + (file[end] ?? 0)
+    if (isFrame || hasBytes(file, at, '!\xf9') || hasBytes(file, at, '!\xff\x0bNETSCAPE2.0'))
+      kept.push(file.subarray(at, end + 1))
+    at = end + 1
+  }
+  return concatBytes([...kept, new TextEncoder().encode(';')])
+}
+
+const neededWebpChunks = ['VP8 ', 'VP8L', 'VP8X', 'ALPH', 'ANIM', 'ANMF', 'ICCP']
+
 /** The chunks keep their room, so that no size and no flag changes. */
 function bareWebp(file: Uint8Array): Uint8Array {
-  const bare = Uint8Array.from(file)
+  const bare = Uint8Array.from(file.subarray(0, 8 + viewOf(file).getUint32(4, true)))
   for (let at = 12; at + 8 <= bare.length;) {
     const size = viewOf(bare).getUint32(at + 4, true)
-    if (hasBytes(bare, at, 'EXIF') || hasBytes(bare, at, 'XMP '))
+    if (!neededWebpChunks.some((name) => hasBytes(bare, at, name)))
       bare.fill(0, at + 8, at + 8 + size)
     at += 8 + size + (size % 2)
   }
   return bare
 }
 
-/** Editors keep their own data in comments, in `metadata` and in attributes. An SVG that is not UTF-8 stays as it is. */
-function bareSvg(file: Uint8Array): Uint8Array {
-  const svg = new TextDecoder().decode(file)
-  if (svg.includes('\ufffd')) return file
+/** Editors keep their own data in comments, in `metadata` and in attributes. Null also if it is not UTF-8. */
+function bareSvg(file: Uint8Array): Uint8Array | null {
+  const svg = withBarePictures(new TextDecoder().decode(file))
+  if (svg === null || svg.includes('\ufffd') || svg.includes('\0')) return null
   const usedIds = new Set(
     svg.match(/(?<=#)[^\s"'(){},;]+/g)?.flatMap((id) => [id, ...id.split(/[.:>[]/)]),
   )
@@ -80,4 +142,16 @@ function bareSvg(file: Uint8Array): Uint8Array {
       ),
     )
   return new TextEncoder().encode(bare)
+}
+
+/** An SVG holds its photos whole, as addresses. Null: one of them would keep its metadata. */
+function withBarePictures(svg: string): string | null {
+  let isBare = true
+  const changed = svg.replace(/data:image\/[\w.+-]+;base64,[^"')<]*/gi, (address) => {
+    const { bytes, type } = fileOfDataUrl(address.replace(/&#\w+;/g, ''))
+    const bare = withoutMetadata(bytes, type)
+    isBare &&= bare !== null
+    return bare === null ? '' : dataUrlOf({ bytes: bare, type })
+  })
+  return isBare ? changed : null
 }

@@ -1,26 +1,15 @@
 /** The pictures of a shared page as files. */
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
-import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { base64OfBytes } from '../../bridge/upload.ts'
+import { dataUrlOf, fileOfDataUrl, type PictureFile, redrawn } from './picture-files.ts'
 import { withoutMetadata } from './picture-metadata.ts'
 import type { SharePorts } from './ports.ts'
 import type { AddRemark } from './remarks.ts'
 
-export interface Size {
-  readonly width: number
-  readonly height: number
-}
-
-export interface PictureFile {
-  readonly bytes: Uint8Array
-  readonly type: string
-}
-
 /** By the `src` of an `img`. */
 export interface PictureReader {
-  /** Without what the file says beside the picture, such as where it was taken. Rejects if the bytes are not on this device. */
+  /** Without what the file says beside the picture, such as where it was taken. Rejects if the bytes are not on this device, or cannot be drawn. */
   read(address: string): Promise<PictureFile>
   sizeOf(address: string): number
   /** For a remark. The reader is not told it. */
@@ -29,11 +18,8 @@ export interface PictureReader {
 
 /** Pictures beyond this many bytes are left out of a file that is built as one string. */
 export const inlinedBytesMax = 100 * 1024 * 1024
-/** Pixels for each CSS pixel of a drawn SVG: about 290 dpi. */
-const vectorScale = 3
-/** The longer side of a picture that is drawn anew, in pixels. */
-const drawnSideMax = 4_096
-const jpegQuality = 0.92
+/** The longer side of a photo on paper beyond that limit, in pixels: about 200 dpi on A4. */
+const paperSideMax = 2_000
 
 /** `files` has the attached ones; any other address holds its picture. */
 export function pictureReader(
@@ -48,7 +34,10 @@ export function pictureReader(
       file === undefined ? fileOfDataUrl(address) : { ...file, bytes: await ports.bytesOf(file) }
     if (bytes === null)
       throw new Error(t('{name} isn’t on this device.', { name: nameOf(address) }))
-    return { bytes: withoutMetadata(bytes, type), type }
+    const bare = withoutMetadata(bytes, type)
+    if (bare !== null) return { bytes: bare, type }
+    // WebP keeps what is transparent, and a photo stays small.
+    return redrawn({ bytes, type }, { type: type === 'image/avif' ? 'image/webp' : 'image/png' })
   }
   return { read, nameOf, sizeOf: (address) => files.get(address)?.size ?? address.length }
 }
@@ -72,11 +61,30 @@ export async function inlinePictures(
     signal.throwIfAborted()
     if (file === null) left.push(image)
     else {
-      room -= pictures.sizeOf(address)
+      room -= Math.max(pictures.sizeOf(address), file.bytes.length)
       image.setAttribute('src', dataUrlOf(file))
     }
   }
   return left
+}
+
+/**
+ * A PDF takes a JPEG's file as it is, also from within an SVG, and only the pixels of other pictures. So no such file may be printed from
+ * its own address. Beyond the limit, photos get smaller instead of being left out.
+ */
+export async function inlineForPaper(
+  root: Element,
+  pictures: PictureReader,
+  signal: AbortSignal,
+): Promise<void> {
+  for (const image of await inlinePictures(root, pictures, signal)) {
+    const file = await pictures.read(addressOf(image))
+    const { type } = file
+    if (type === 'image/svg+xml') image.setAttribute('src', dataUrlOf(file))
+    if (type === 'image/jpeg')
+      image.setAttribute('src', dataUrlOf(await redrawn(file, { type, sideMax: paperSideMax })))
+    signal.throwIfAborted()
+  }
 }
 
 export function leaveOut(
@@ -86,44 +94,4 @@ export function leaveOut(
 ): void {
   remark('picture', pictures.nameOf(addressOf(image)))
   image.replaceWith(image.alt || t('Image'))
-}
-
-export function dataUrlOf({ bytes, type }: PictureFile): string {
-  return `data:${type};base64,${base64OfBytes(bytes)}`
-}
-
-/** The window's policy does not let it fetch such an address. */
-export function fileOfDataUrl(url: string): PictureFile {
-  const head = url.slice(0, url.indexOf(','))
-  const text = url
-    .slice(head.length + 1)
-    .replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
-  const binary = /;base64$/i.test(head) ? atob(text) : text
-  const bytes = new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at))
-  return { bytes, type: head.slice('data:'.length).replace(/;.*/, '').toLowerCase() }
-}
-
-async function load(file: PictureFile): Promise<HTMLImageElement> {
-  const image = Object.assign(new Image(), { src: dataUrlOf(file) })
-  await image.decode()
-  return image
-}
-
-/** An upright PNG, JPEG or GIF. It looks at the content, since a file's name may lie. Rejects if the picture cannot be drawn. */
-export async function rasterPicture(file: PictureFile, shown: Size): Promise<PictureFile> {
-  const { bytes, type } = file
-  const isJpeg = hasBytes(bytes, 0, '\xff\xd8\xff')
-  const isKnown = isJpeg || hasBytes(bytes, 0, '\x89PNG') || hasBytes(bytes, 0, 'GIF8')
-  if (isKnown && orientationOf(bytes) === uprightOrientation) return file
-  const image = await load(file)
-  const isVector = type === 'image/svg+xml'
-  const width = isVector ? shown.width * vectorScale : image.naturalWidth
-  const height = isVector ? shown.height * vectorScale : image.naturalHeight
-  const scale = Math.min(1, drawnSideMax / Math.max(width, height))
-  const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale))
-  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
-  const blob = await canvas.convertToBlob(
-    isJpeg ? { type: 'image/jpeg', quality: jpegQuality } : {},
-  )
-  return { bytes: new Uint8Array(await blob.arrayBuffer()), type: blob.type }
 }

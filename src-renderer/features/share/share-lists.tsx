@@ -95,7 +95,7 @@ export function Attachments({ attachments, checked, onChange }: AttachmentsProps
   }
   return (
     <Section title={title} rows={attachments}>
-      {({ path, name, size, read }) => (
+      {({ path, name, size, keepsMetadata, read }) => (
         <li key={path} className="share-attachment">
           <label className="share-check">
             <input
@@ -105,12 +105,16 @@ export function Attachments({ attachments, checked, onChange }: AttachmentsProps
               onChange={() => toggle(path)}
             />
             <bdi>{escapeBidi(name)}</bdi>
-            <small>{read === null ? t('Not on this device') : formatSize(size)}</small>
+            <small>{read === null ? whyLeftOut(keepsMetadata) : formatSize(size)}</small>
           </label>
         </li>
       )}
     </Section>
   )
+}
+
+function whyLeftOut(keepsMetadata: boolean): string {
+  return keepsMetadata ? t('Its metadata can’t be removed') : t('Not on this device')
 }
 
 export function Remarks({ remarks }: { readonly remarks: readonly Remark[] }) {

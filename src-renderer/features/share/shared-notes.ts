@@ -16,6 +16,7 @@ import {
   resolveLinks,
   unlinkOthers,
 } from './page-links.ts'
+import { keepsMetadata, withoutMetadata } from './picture-metadata.ts'
 import { type PictureReader, pictureReader } from './pictures.ts'
 import type { SharePorts } from './ports.ts'
 import { type AddRemark, type Remark, remarkOf } from './remarks.ts'
@@ -51,7 +52,9 @@ export interface Attachment {
   readonly path: string
   readonly name: string
   readonly size: number
-  /** Null: it is deleted, or not on this device. */
+  /** It is a picture that cannot be given without its metadata. */
+  readonly keepsMetadata: boolean
+  /** A picture comes without its metadata. Null: it keeps that, is deleted, or is not on this device. */
   readonly read: (() => Promise<Uint8Array>) | null
 }
 
@@ -166,12 +169,16 @@ function attachmentOf(file: FileInfo, ports: SharePorts): Attachment {
   const read = async (): Promise<Uint8Array> => {
     const bytes = await ports.bytesOf(file)
     if (bytes === null) throw new Error(t('{name} isn’t on this device.', { name }))
-    return bytes
+    const bare = file.type.startsWith('image/') ? withoutMetadata(bytes, file.type) : bytes
+    if (bare !== null) return bare
+    throw new Error(t('The metadata of {name} can’t be removed. Leave this file out.', { name }))
   }
+  const isRefused = keepsMetadata(file)
   return {
     path: file.path,
     name,
     size: file.size,
-    read: file.isHere && !file.isTrashed ? read : null,
+    keepsMetadata: isRefused,
+    read: file.isHere && !file.isTrashed && !isRefused ? read : null,
   }
 }

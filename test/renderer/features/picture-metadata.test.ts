@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
-import { withoutMetadata } from '../../../src-renderer/features/share/picture-metadata.ts'
+import {
+  keepsMetadata,
+  withoutMetadata,
+} from '../../../src-renderer/features/share/picture-metadata.ts'
 import { orientationOf } from '../../../src-shared/files/exif.ts'
+import { pngChunk, samplePicture } from '../../support/sample-pictures.ts'
 
 const bare = (file: string, type = '') =>
   Buffer.from(withoutMetadata(Buffer.from(file, 'latin1'), type)).toString('latin1')
@@ -40,4 +44,69 @@ test('an SVG keeps what it draws with, and loses its editor’s data and its lin
     '<style>#box .a,[data-look]{fill:red}</style><use href="#arrow"/><path id="arrow" data-look="a"/>'
   const svg = `<svg id="box" content="scene"><!-- scene --><metadata>scene</metadata>${drawn}<a href="Diary"><text id="name" data-id='name'>id="x"</text></a></svg>`
   expect(bare(svg, 'image/svg+xml')).toBe(`<svg id="box">${drawn}<a><text>id="x"</text></a></svg>`)
+})
+
+const latin1 = (name) => samplePicture(name).toString('latin1')
+
+test('a JPEG loses what stands between its scans and after its end', () => {
+  const scan = '\xff\xda\0\x02pix\xff\0els\xff\xd0more'
+  const appended = '\xff\xd8\xff\xe1\0\x0cExif\0\0Home\xff\xd9film'
+  const file = `\xff\xd8\xff\xe2\0\x09MPF\0Ada${scan}\xff\xfe\0\x05Ada${scan}\xff\xd9${appended}`
+  expect(bare(file)).toBe(`\xff\xd8${scan}${scan}\xff\xd9`)
+  expect(bare(bare(latin1('meadow.jpg')) + appended)).toBe(bare(latin1('meadow.jpg')))
+})
+
+test('a GIF keeps its frames and their repetition, and loses comments, XMP data and what follows its end', () => {
+  const file = latin1('signed.gif')
+  const plain = file.replaceAll('!\xfe\rSECRETcomment\0', '')
+  expect([plain === file, plain.includes('NETSCAPE2.0')]).toEqual([false, true])
+  // XMP data is not cut into blocks. Its trailer leads any reader to its end.
+  const trailer = `\x01${byte(...Array.from({ length: 256 }, (_, at) => 255 - at))}\0`
+  const xmp = `!\xff\x0bXMP DataXMP<dc:creator>Ada</dc:creator>${trailer}`
+  expect(bare(`${file.slice(0, -1)}${xmp};Home`)).toBe(plain)
+})
+
+test('a PNG loses the chunks of other programs, and one that is turned must be drawn anew', () => {
+  const file = bare(latin1('receipt.png'))
+  const withChunk = (name: string, data: string) =>
+    file.slice(0, 33) +
+    pngChunk(name, Buffer.from(data, 'latin1')).toString('latin1') +
+    file.slice(33)
+  expect(bare(withChunk('caBX', 'Ada'))).toBe(file)
+  const turned = withChunk('eXIf', 'II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0Home')
+  expect(withoutMetadata(Buffer.from(turned, 'latin1'), 'image/png')).toBeNull()
+})
+
+test('an animated WebP stays as it is, without what follows its end', () => {
+  const size = 8 + samplePicture('animated.webp').readUInt32LE(4)
+  const file = latin1('animated.webp').slice(0, size)
+  expect(bare(`${file}Home`)).toBe(file)
+})
+
+test('a photo in an SVG loses its metadata too', () => {
+  const svg = (type: string, file: string) =>
+    `<svg><image href="data:${type};base64,${btoa(file)}"/></svg>`
+  const photo = bare(latin1('meadow.jpg'))
+  expect(bare(svg('image/jpeg', `${photo}Home`), 'image/svg+xml')).toBe(svg('image/jpeg', photo))
+  const withAvif = Buffer.from(svg('image/avif', latin1('signed.avif')))
+  expect(withoutMetadata(withAvif, 'image/svg+xml')).toBeNull()
+})
+
+test.each([
+  ['image/avif', samplePicture('signed.avif')],
+  ['image/heic', Buffer.from('\0\0\0\x18ftypheicHome')],
+  ['image/svg+xml', Buffer.from('<svg><!-- Zo\xeb --></svg>', 'latin1')],
+])('a file of %s that cannot be cleaned is not passed on', (type, file) => {
+  expect(withoutMetadata(file, type)).toBeNull()
+})
+
+test.each([
+  ['a.heic', 'image/heic', true],
+  ['misnamed.jpg', 'image/avif', true],
+  ['scan.TIF', 'application/octet-stream', true],
+  ['misnamed.heic', 'image/jpeg', false],
+  ['a.gif', 'image/gif', false],
+  ['a.csv', 'application/octet-stream', false],
+])('whether the linked file %s of type %s would keep metadata', (path, type, expected) => {
+  expect(keepsMetadata({ path, type })).toBe(expected)
 })

@@ -1,6 +1,6 @@
 /** Makes the pictures of `sample-pictures.ts`, with Chromium, a Chinese font and ImageMagick. */
 import { execFileSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
 import { findChromium } from '../../e2e/support/chromium.ts'
@@ -31,3 +31,11 @@ await browser.close()
 
 const frames = '-colorspace Gray ( +clone -colorspace sRGB -fill red -colorize 100 )'.split(' ')
 execFileSync('convert', ['receipt.png', ...frames, 'animated.webp'], { cwd: import.meta.dirname })
+
+const gif = '-size 64x48 -delay 20 xc:red xc:blue -loop 0 -set comment SECRETcomment signed.gif'
+for (const options of [gif, '-size 64x48 xc:red signed.avif'])
+  execFileSync('convert', options.split(' '), { cwd: import.meta.dirname })
+// ImageMagick writes no XMP data into an AVIF file, so its box is added here.
+const xmpBox = Buffer.from('0000003d75756964be7acfcb97a942e89c71999491e3afac', 'hex')
+const xmp = Buffer.from('<dc:creator>SECRETauthor</dc:creator>')
+appendFileSync(join(import.meta.dirname, 'signed.avif'), Buffer.concat([xmpBox, xmp]))
