@@ -1,6 +1,6 @@
 /** Waiting versions beside the previous release. */
 import { expect, test } from 'vitest'
-import { create, edit } from '../features/upgrade/observe.ts'
+import { create, edit, get } from '../features/upgrade/observe.ts'
 import {
   diary,
   expectVersions,
@@ -85,4 +85,23 @@ test.for([
   expect(await textOn(carrier, id)).toBe(diary.at(-1))
   expect((await reunited(group, [...home, carrier]))[id]).toBe(merged)
   await expectVersions(desktop, [written])
+})
+
+test('an older edit that syncs last leaves the later date, on the previous release too', async (context) => {
+  const group = await start(context, ['New', 'Old', 'Server'], ['Old'])
+  const [current, old, server] = group.devices
+  const id = await create(current, { body: plan })
+  await reunited(group)
+  await onlyWithin(group, [old, server])
+  await hasNoLeader(current)
+  const written = [await write(current, id, diary), await write(old, id, meetings)]
+  await reunited(group, [old, server])
+  const { updatedAt } = await get(old, `/v1/notes/${id}`)
+
+  expect((await reunited(group))[id]).toBe(merged)
+  for (const device of group.devices) {
+    expect(await get(device, `/v1/notes/${id}`)).toMatchObject({ updatedAt })
+    await expectVersions(device, written)
+  }
+  await expectOneDigest(group.devices)
 })

@@ -93,7 +93,8 @@ async function writeNote(
     historyFrom: notes.historyFrom(noteId),
   }
   const there = records.contents.get(path)
-  if (there?.hash === entry.hash && there.noteId === noteId) {
+  const isSame = there?.hash === entry.hash && there.noteId === noteId
+  if (isSame && !session.dates.isOutdated(path, there.stamp, note.updatedAt)) {
     await records.updateBase(path, entry.base, entry.historyFrom)
     return 'current'
   }
@@ -113,6 +114,7 @@ async function replace(
   const before = records.contents.get(path)
   const staged = await folder.stage(path, entry.hash, bytes, new Date(Date.parse(modifiedAt) || 0))
   const { stamp, inode } = staged
+  session.dates.record(path, stamp, modifiedAt)
   const record = await records.advance(path, { ...entry, stamp, inode }, { isStaged: true })
   let isPlaced = false
   try {

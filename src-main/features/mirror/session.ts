@@ -6,6 +6,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { convertRecords, readData } from './data-files.ts'
+import { FileDates } from './file-dates.ts'
 import type { MirrorFolder } from './folder.ts'
 import type { KeptFiles } from './kept-files.ts'
 import { Layout } from './layout.ts'
@@ -38,6 +39,7 @@ export class Session {
   readonly found: Set<NoteId>
   readonly kept: KeptFiles
   readonly skipped: SkippedFiles
+  readonly dates: FileDates
   /** The user's choice for files that are not UTF-8. */
   readonly encoding: () => string | null
   readonly savedLinks = new SavedLinks(this)
@@ -59,6 +61,7 @@ export class Session {
     })
     this.kept = kept
     this.skipped = new SkippedFiles(clock)
+    this.dates = new FileDates(clock)
     this.found = found
     this.#clock = clock
     this.#signal = signal

@@ -39,7 +39,11 @@ export function withPendingCommands(
   if (note === null && pending !== null && pending.base > 0) shown = fromOutbox(pending)
   const commands = pending?.commands ?? []
   for (const command of displayText === null ? commands : outlineOfQueue(commands)) {
+    const before = shown?.updatedAt ?? ''
     shown = withCommand(shown, command, displayText)
+    // Parcels may wait for long, and an older one must not set the date back meanwhile [D14].
+    if (pending?.carried && shown && command.kind !== 'note.dates' && shown.updatedAt < before)
+      shown = { ...shown, updatedAt: before }
     if (command.kind === 'note.resolve' && shown !== null)
       shown = withChosenTitle(shown, note, command)
   }

@@ -2,6 +2,7 @@ import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { AppliedChange, Purged } from '../../../../src-shared/notes/replicated/note.ts'
 import { advance, needsLongMerge, withLaterTyping } from '../../../logic/edits/advance.ts'
 import { type Document, noneOffline } from '../../../logic/edits/document.ts'
+import { withLaterDate } from '../../../logic/edits/later-date.ts'
 import { needsHistory } from '../../../logic/edits/parcels/carrying.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
@@ -11,6 +12,7 @@ import type { Applied } from '../../../logic/replicated/apply-entry.ts'
 import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
 import { deletesText } from '../../state/deletions.ts'
 import type { CarriedNotes } from '../carrying/carried-notes.ts'
+import { watchCommand, watchSnapshot } from './date-watching.ts'
 import type { LongMerges, Merging } from './long-merges.ts'
 import {
   noneApplied,
@@ -96,6 +98,7 @@ export class LogFollower {
     for (const open of [...this.#notes.byId.values()]) {
       // Base -1 matches no revision, which forces a diff between the old text and the new one.
       const { document } = open
+      watchSnapshot(open, this.#notes.committedNote(document.noteId))
       if (isSuspect) open.document = { ...document, pending: { ...document.pending, base: -1 } }
       this.#catchUp(open, [])
     }
@@ -123,6 +126,8 @@ export class LogFollower {
     if (open === undefined) return
     open.applied.note = applied.note ?? open.applied.note
     const isOurs = command.client === this.#ports.client
+    const isApart = Math.max(open.document.offlineUpTo, this.#offlineUpTo(open)) !== noneOffline
+    watchCommand(open, applied, isApart, this.#ports.clock.wall())
     // `removed`: this device is no longer a member of the group.
     if (isOurs && result.kind === 'removed') {
       if (!this.#ports.outlivesRemoval?.()) settleWaiters(open, { kind: 'removed' })
@@ -241,6 +246,18 @@ export class LogFollower {
     this.#notes.setDocument(open, document)
     renumberWaiters(open, pending)
     this.#notes.update(open, this.#notes.withoutOutdated(open))
+    if (isNewest) this.#correctDate(open)
+  }
+
+  /** [D14] */
+  #correctDate(open: OpenNote): void {
+    if (open.document.pending.commands.length > 0) return
+    const date = open.dateWatch?.correction ?? null
+    open.dateWatch = null
+    if (date === null) return
+    // The correction is no part of a write, so nobody waits for it.
+    settleAppliedWaiters(open)
+    this.#notes.update(open, withLaterDate(open.document, date))
   }
 
   /** Merges in a thread. The document keeps its text until the merge ends. Typing on other lines is added then; other edits restart it. */

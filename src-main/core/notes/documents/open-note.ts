@@ -5,6 +5,7 @@
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { AppliedChange, Note } from '../../../../src-shared/notes/replicated/note.ts'
 import type { Document } from '../../../logic/edits/document.ts'
+import type { DateWatch } from '../../../logic/edits/later-date.ts'
 import type { Stamp } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { touchedAt } from '../../../logic/replicated/purging.ts'
@@ -49,6 +50,8 @@ export interface OpenNote {
    * parcels. `note` is the result of the last one. `hasHistory`: the stamps include those from the note's history.
    */
   applied: { stamps: Stamp[]; note: Note | null; hasHistory: boolean }
+  /** Set from the first command that is applied beside pending ones, until none is left. */
+  dateWatch: DateWatch | null
   /** The monotonic time from which this device waits for other holders to propose the note's parcels. Progress restarts it. */
   yieldedAt: number
   /** The monotonic time of a window's last edit, and the version that it made. */
@@ -105,6 +108,7 @@ export function newOpenNote(document: Document, durable: PendingNote | null): Op
     deferredChanges: null,
     lastKeystroke: null,
     applied: noneApplied(),
+    dateWatch: null,
     yieldedAt: Number.NEGATIVE_INFINITY,
     cancelBurst: null,
   }

@@ -168,7 +168,8 @@ test('commands in an offline leader’s log keep their seqs, and are never appli
   stage.isMailHeld = false
   await stage.lead(a, b)
   expect(stage.note.body).toBe('# Trip\n\n- tent pegs\n\nWe leave on Sunday.\nOne.\n')
-  expect([sentBy(stage).slice(3), stage.note.rev]).toEqual([['1/2', '1/3'], 5])
+  // These edits are older than the last committed one, so both holders then set its date again.
+  expect([sentBy(stage).slice(3), stage.note.rev]).toEqual([['1/2', '1/3', '1/4', '2/1'], 5])
 })
 
 test.each([

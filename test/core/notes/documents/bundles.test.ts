@@ -104,7 +104,9 @@ test('parcels go as one bundle, with the version on top of them that takes the s
     await commit([entry])
     expect(committed().body).toBe(atBeach)
   }
-  expect(committed()).toMatchObject({ rev: 4, conflicts: [] })
+  // The desktop's edit was the later one, and the laptop gives the note its date again.
+  await commit(laptop.sent.splice(0))
+  expect(committed()).toMatchObject({ rev: 4, conflicts: [], updatedAt: committed().recent[0].at })
   expect(laptop.documents.pending(id)).toBeNull()
 })
 

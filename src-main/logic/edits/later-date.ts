@@ -1,0 +1,83 @@
+/**
+ * Applying sets a note's date to the time of each edit, in the order of the log. So an edit that was made apart, and arrives last, sets
+ * the date back. Its device follows the date until its queue is empty, and then sets the later one by a command.
+ *
+ * [D14] After edits that were made apart, a note has the date of the latest. A date that was set on purpose replaces those of earlier edits.
+ */
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
+import { type Document, nextHeader } from './document.ts'
+import { addCommand } from './queue.ts'
+
+/** Stands for the authors of commands that were not seen one by one. */
+const others = ''
+
+/** Follows one note's date while this device holds commands for it, its own or carried ones. */
+export class DateWatch {
+  #date: string
+  /** The date that the note had at the start, until the first command tells whether its author can have seen it. */
+  #initial: string | null
+  /** The date as each author's commands leave it. */
+  readonly #dates = new Map<DeviceId, string>()
+  /** A command that only keeps a date names one that the note has had. */
+  readonly #former = new Set<string>()
+  /** The time of each author's last command. */
+  readonly #lastAt = new Map<DeviceId, string>()
+  /** A command that this device holds has hidden a later date. Others are left to their holders. */
+  #isResponsible = false
+
+  constructor({ updatedAt }: Note) {
+    this.#date = updatedAt
+    this.#initial = updatedAt
+    this.#former.add(updatedAt)
+  }
+
+  /** The date that the note should get from this device; null: none. */
+  get correction(): string | null {
+    return this.#isResponsible ? this.#laterDate() : null
+  }
+
+  #laterDate(): string | null {
+    const latest = [...this.#dates.values()].sort().at(-1)
+    return latest !== undefined && latest > this.#date ? latest : null
+  }
+
+  /** The note after a snapshot, or after a command whose date stands. */
+  accept({ updatedAt }: Note, author = others): void {
+    if (updatedAt === this.#date) return
+    this.#initial = null
+    this.#dates.clear()
+    this.#record(author, updatedAt)
+  }
+
+  /** The note after any other command. `now` is the wall time. */
+  follow(command: NoteCommand, { updatedAt }: Note, isHeld: boolean, now: string): void {
+    const { kind, client, at } = command
+    // Organizing sets the date back in the same moment as it edits.
+    const keepsDate = this.#lastAt.get(client) === at && this.#former.has(updatedAt)
+    this.#lastAt.set(client, at)
+    if (updatedAt === this.#date) return
+    // A date in the future came from an import or a wrong clock, and the next edit replaces it.
+    const initial = this.#initial
+    if (initial !== null && initial > at && initial <= now) this.#dates.set(others, initial)
+    this.#initial = null
+    if (kind === 'note.dates' && !keepsDate) {
+      for (const [author, date] of this.#dates) if (date <= at) this.#dates.delete(author)
+    }
+    this.#record(client, updatedAt)
+    this.#isResponsible ||= isHeld && this.#laterDate() !== null
+  }
+
+  #record(author: DeviceId, date: string): void {
+    this.#date = date
+    this.#dates.set(author, date)
+    this.#former.add(date)
+  }
+}
+
+/** Queues the correction. It has the time of the edit that it stands for, so it yields to any later edit that gets in before it. */
+export function withLaterDate(document: Document, updatedAt: string): Document {
+  const command = { kind: 'note.dates', ...nextHeader(document), at: updatedAt, updatedAt } as const
+  return { ...document, pending: addCommand(document.pending, command) }
+}
