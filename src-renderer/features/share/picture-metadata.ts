@@ -24,11 +24,11 @@ export function withoutMetadata(file: Uint8Array, type: string): Uint8Array | nu
 }
 
 /** Of the segments for applications, those of JFIF, the color profile and Adobe's color transform are needed. */
-const neededSegments: Readonly<Record<number, string>> = {
-  0xe0: 'JFIF',
-  0xe2: 'ICC',
-  0xee: 'Adobe',
-}
+const neededSegments: ReadonlyMap<number, string> = new Map([
+  [0xe0, 'JFIF'],
+  [0xe2, 'ICC'],
+  [0xee, 'Adobe'],
+])
 
 /** A phone appends further pictures or a film, with metadata of their own. */
 function bareJpeg(file: Uint8Array): Uint8Array {
@@ -43,7 +43,7 @@ function bareJpeg(file: Uint8Array): Uint8Array {
     }
     const end = at + 2 + viewOf(file).getUint16(at + 2)
     const next = nextMarker(file, end)
-    const name = neededSegments[marker]
+    const name = neededSegments.get(marker)
     if (marker < 0xe0 || (name !== undefined && hasBytes(file, at + 4, name)))
       kept.push(file.subarray(at, marker === startOfScan ? next : end))
     at = next
