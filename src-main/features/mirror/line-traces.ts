@@ -11,9 +11,9 @@ import {
 } from '../../logic/matching/words.ts'
 
 /** A line is compared with this many lines in its place. */
-const comparedLinesMax = 200
+export const comparedLinesMax = 200
 /** Two people do not write this many of the same words in one place by chance. */
-const sharedWordsMin = 8
+export const sharedWordsMin = 8
 /** Nor a shorter line of which this share is the same. */
 const sharedShareMin = 4 / 5
 
@@ -36,6 +36,12 @@ interface Place extends Hunk {
 }
 
 export function traceChange(before: string, after: string, saved: string): Trace {
+  // An editor that changes the line ends has changed no line.
+  const plain = (text: string) => text.replaceAll('\r\n', '\n')
+  return traceLines(plain(before), plain(after), plain(saved))
+}
+
+function traceLines(before: string, after: string, saved: string): Trace {
   const places = placesIn(after, saved)
   const isMoved = movedLines(before, saved)
   const isUntouched = untouchedLines(before, saved, lineCountOf(places, after, saved))
