@@ -10,8 +10,7 @@ const itemOrRow = /^(?:[-*+]|\d+[.)])\s|^\|/
 
 /** Whether `after` has all of `before` unchanged, and fills in none of its blanks. */
 export function onlyAdds(kind: DataKind | null, before: string, after: string): boolean {
-  if (writingOf(kind, before).kind !== 'words')
-    return surplus(comparedWords(before), comparedWords(after)) === 0
+  if (writingOf(kind, before).kind !== 'words') return keepsWords(before, after)
   const old = linesOf(before)
   let found = 0
   for (const line of linesOf(after)) {
@@ -19,6 +18,17 @@ export function onlyAdds(kind: DataKind | null, before: string, after: string): 
     else if (isBlankAfter(old, found - 1)) return false
   }
   return found === old.length
+}
+
+export function keepsWords(before: string, after: string): boolean {
+  return surplus(comparedWords(before), comparedWords(after)) === 0
+}
+
+/** Whether both texts have a line with words that `before` lacks. */
+export function sharesNewLine(before: string, one: string, other: string): boolean {
+  const old = new Set(linesOf(before))
+  const added = new Set(linesOf(one).filter((line) => !old.has(line) && countWords(line).size > 0))
+  return linesOf(other).some((line) => added.has(line))
 }
 
 /** Whether something is left to fill in, as below a heading or a label. */

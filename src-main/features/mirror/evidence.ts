@@ -9,7 +9,7 @@ import { splitEnding } from '../../core/note-files/export-paths.ts'
 import { beginningOf } from '../../logic/matching/common-version.ts'
 import type { NoteToMatch } from '../../logic/matching/match-files.ts'
 import { continues, type Writing, writingOf } from '../../logic/matching/writing.ts'
-import { gainsWords, hasBlank, onlyAdds } from './additions.ts'
+import { gainsWords, hasBlank, keepsWords, onlyAdds, sharesNewLine } from './additions.ts'
 import { partsOf } from './folder.ts'
 import type { NoteFile } from './note-files.ts'
 import type { Entry } from './record-codec.ts'
@@ -67,8 +67,11 @@ export class Evidence {
     const recorded = this.#session.records.contents.get(file.path)
     if (!recorded?.noteId || (file.inode !== null && file.inode === recorded.inode)) return false
     const copiedTo = file.hash === recorded.hash ? undefined : this.#pathsByHash.get(recorded.hash)
-    // Every new file from a template has the text that an unwritten one had.
-    const isCopied = copiedTo !== undefined && !(await this.isUnwritten(file.path))
+    // Every new file from a template has the text that an unwritten one had, or one that this save fills in.
+    const isCopied =
+      copiedTo !== undefined &&
+      !(await this.isUnwritten(file.path)) &&
+      !(await this.#keepsWords(file))
     const movedTo =
       this.#pathsByInode.get(recorded.inode) ??
       (isCopied ? copiedTo : await this.#findContinued(file, recorded.noteId))
@@ -80,15 +83,20 @@ export class Evidence {
     return !(await this.#addsTo(file, recorded.noteId, now))
   }
 
+  /** Whether the file has all words that its path's recorded one had. */
+  async #keepsWords(file: NoteFile): Promise<boolean> {
+    const { now } = await this.#session.records.read(file.path)
+    if (!now?.base) return false
+    return keepsWords(now.base.text, withOriginalLinks(await file.text(), now.base.links))
+  }
+
   /** Where the file that `successor` has replaced is now, if it has got a longer name and further lines. */
   async #findContinued(successor: NoteFile, id: NoteId): Promise<string | undefined> {
-    if (successor.hash === this.#session.records.contents.get(successor.path)?.hash)
-      return undefined
     const stem = stemOf(successor.path)
-    for (const { file } of this.#newFiles.filter((each) => each.stem.includes(stem))) {
-      const { now } = await this.#session.records.read(successor.path)
-      if (await this.#addsTo(file, id, now)) return file.path
-    }
+    const named = this.#newFiles.filter((each) => each.stem.includes(stem))
+    if (named.length === 0 || (await this.#keepsWords(successor))) return undefined
+    const { now } = await this.#session.records.read(successor.path)
+    for (const { file } of named) if (await this.#addsTo(file, id, now)) return file.path
     return undefined
   }
 
@@ -130,7 +138,10 @@ export class Evidence {
       .flatMap(({ past }) => past.filter(({ noteId }) => noteId === id))
       .sort((a, b) => a.at - b.at)
     const same = entries.findLast(({ hash }) => hash === file.hash)
-    if (same === undefined) return this.#addsTo(file, id, entries.at(-1) ?? null)
+    if (same === undefined) {
+      const last = entries.at(-1) ?? null
+      return (await this.#addsTo(file, id, last)) && !(await this.#isLaterCopy(file, id, last))
+    }
     // A file that was written later is a new one, and one with the time of the note's own is a copy of that.
     const isPutBack = partsOf(file.stamp).modifiedMs < same.until && file.stamp !== stamp
     const text = same.base?.text ?? ''
@@ -150,6 +161,12 @@ export class Evidence {
       !(await this.#isForm(id, text, false)) &&
       this.#continues(file, id, [])
     )
+  }
+
+  /** Whether the file has a line that the note has got since the entry, which an old buffer cannot know. */
+  async #isLaterCopy(file: NoteFile, id: NoteId, entry: Entry | null): Promise<boolean> {
+    const now = (await this.#session.notes.read(id))?.body ?? ''
+    return sharesNewLine(entry?.base?.text ?? '', now, await file.text())
   }
 
   /** Whether the note began with this text, which has been filled in since or is still `isBlank`. */

@@ -68,6 +68,13 @@ describe('an invoice is renamed', () => {
       expectBoth()
     })
 
+    test('and gets a line, and its copy is a second note', async () => {
+      const longer = `${adler}- gutter\n`
+      await settled(device.put(id, longer))
+      await settled(write('Invoice.md', longer))
+      expectBoth(longer, longer)
+    })
+
     test('and the old buffer with a further line is still its save', async () => {
       const saved = `${adler}- gutter\n`
       await settled(write('Invoice.md', saved))
@@ -158,6 +165,13 @@ test('a conflict holds the words of a file that is deleted as a similar one appe
     [brandt],
     expect.stringContaining('Adler'),
   ])
+})
+
+test('a form that is filled in through a temporary file keeps its note beside a new blank one', async () => {
+  await begin(invoice())
+  writeThroughTemporary('Invoice.md', adler)
+  await settled(write('Next.md', invoice()))
+  expect(texts()).toEqual([adler, invoice()])
 })
 
 test('a form without a visible blank is renamed, filled in, and written anew', async () => {

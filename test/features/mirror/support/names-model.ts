@@ -122,9 +122,13 @@ export class NamesModel {
       await this.#settle()
     } else if (op === 'write' || op === 'replace') {
       if (thing.unseen.has('transferred')) await this.#settle()
+      // Beside a new blank form, a new file with other words in place of `NAME` could as well be the second form.
+      const isAlone = op === 'replace' && this.#textWith(...thing.words).includes('NAME')
+      if (isAlone) await this.#settle()
       if (op === 'replace') await this.#mark(thing, 'replaced')
       if (op === 'replace') device.files.remove(`${root}/${thing.path}`)
       this.#save(thing, [...thing.words, this.#newWord()])
+      if (isAlone) await this.#settle()
     } else if (op === 'copy') {
       if (there === undefined) await this.#copyAndEdit(thing, path)
     } else if (op === 'transfer') {
