@@ -123,7 +123,7 @@ export class NamesModel {
     } else if (op === 'write' || op === 'replace') {
       if (thing.unseen.has('transferred')) await this.#settle()
       // Beside a new blank form, a new file with other words in place of `NAME` could as well be the second form.
-      const isAlone = op === 'replace' && this.#textWith(...thing.words).includes('NAME')
+      const isAlone = op === 'replace' && this.#textWith().includes('NAME')
       if (isAlone) await this.#settle()
       if (op === 'replace') await this.#mark(thing, 'replaced')
       if (op === 'replace') device.files.remove(`${root}/${thing.path}`)
