@@ -4,6 +4,7 @@ import { liveMs } from '../../src-main/core/notes/documents/group-contact.ts'
 import { applied, wait } from '../app/support/devices.ts'
 import { test } from './support/device-fixture.ts'
 import { addHistory } from './support/sample-history.ts'
+import type { TestDevice } from './support/test-device.ts'
 
 test.afterEach(({ consoleErrors }) => expect(consoleErrors).toEqual([]))
 
@@ -97,3 +98,42 @@ for (const way of ['restore', 'revert']) {
     await expect(notice.getByRole('button', { name: 'Undo' })).toHaveCount(0)
   })
 }
+
+const budget = (amount: number | string) => `# Trip\n\nBudget is ${amount}\n\nAsk Ann.\n`
+
+/** The devices each write their text over the note's present one, without seeing the others'. */
+async function writeApart(device: TestDevice, id: string, texts: Record<string, string>) {
+  const { rev } = (await device.api.notes.all()).find((each) => each.id === id) ?? { rev: 0 }
+  for (const [name, body] of Object.entries(texts)) {
+    device.skip(liveMs + 1)
+    applied(await device.member(name).api.notes.putText(id, { body, baseRev: rev }, wait))
+    await device.synced()
+  }
+}
+
+test('[H32] two conflicts in one sentence are one review, which names each author', async ({
+  page,
+  device,
+}) => {
+  await device.addDevice('Desk')
+  const id = await addHistory(device, [{ age: 60, by: 'Laptop', text: budget(100) }])
+  await writeApart(device, id, { Laptop: budget(200), Desk: budget(300) })
+  const merged = await device.text(id)
+  const [Laptop, Desk] = ['310', '320'].map((amount) => merged.replace('300', amount))
+  await writeApart(device, id, { Laptop, Desk })
+  const before = await device.text(id)
+  await page.goto(device.open)
+  await expect(page.getByText('1 conflict between two devices. All edits were kept.')).toBeVisible()
+  await page.getByRole('button', { name: 'Review', exact: true }).click()
+  await expect(page.locator('.review-option .review-side')).toHaveText([
+    'Laptop, earlierBudget is 200',
+    'LaptopBudget is 310',
+    'DeskBudget is 320',
+    /^All \(current text\)/,
+  ])
+  await page.getByRole('button', { name: 'Keep version from Laptop' }).click()
+  await expect.poll(() => device.member('Desk').text(id)).toBe(budget(310))
+  await expect(page.getByRole('button', { name: 'Review', exact: true })).toHaveCount(0)
+  await page.locator('.notice').getByRole('button', { name: 'Undo' }).click()
+  await expect.poll(() => device.text(id)).toBe(before)
+})

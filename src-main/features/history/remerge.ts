@@ -54,21 +54,16 @@ export function remerge(
   const after = splitText(result, fixedWords)
   const myText = splitText(mine, fixedWords)
   const theirText = splitText(theirs, fixedWords)
-  const ranges = positions.map(({ merged }) => mapRange(merged, toResult))
   const conflicts: Conflict[] = []
-  for (const [at, { base: old, committed, ours }] of positions.entries()) {
-    const range = ranges[at] as Span
-    const searchRange = {
-      from: conflicts.at(-1)?.to ?? 0,
-      to: ranges[at + 1]?.from ?? result.length,
-    }
+  for (const { base: old, committed, ours, merged } of positions) {
+    const range = mapRange(merged, toResult)
     const parts = {
       base: { whole: before, range: old },
       merged: { whole: after, range },
       mine: { whole: myText, range: ours },
       theirs: { whole: theirText, range: committed },
     }
-    for (const dispute of disputesIn(parts, searchRange)) {
+    for (const dispute of disputesIn(parts)) {
       const span = hullOf([dispute.placements.mine.slot, dispute.placements.theirs.slot])
       const keepsNumbers = passagesIn(after, span).some(({ hasFixedNumber }) => hasFixedNumber)
       conflicts.push({ ...dispute, ...span, keepsNumbers })

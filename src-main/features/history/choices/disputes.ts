@@ -4,24 +4,35 @@
  * about structure, the whole range is one, and a side's version gets the other side's undisputed passages.
  */
 
-import { countsOf } from '../../../../src-shared/basics/collections.ts'
-import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
+import { firstWhere } from '../../../../src-shared/basics/collections.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import {
   editsOf,
+  hullOf,
   isInViewSpecFence,
   type Passage,
   pairByWords,
-  passagesIn,
   type SideEdits,
-  type SplitText,
 } from './passages.ts'
+import {
+  completeSide,
+  countIn,
+  delimiterLine,
+  type EditedParts,
+  gapBetween,
+  inPlaceOf,
+  type Part,
+  type Parts,
+  passagesOf,
+  type Side,
+  type SidePart,
+  textOf,
+  widthOf,
+} from './sides.ts'
 
 export interface Excerpt extends Span {
   readonly text: string
 }
-
-export type Side = 'mine' | 'theirs'
 
 /** Where a version stands in the merged text, or would stand. Versions that the merge combined or overwrote share a slot. */
 export interface Slot extends Excerpt {
@@ -52,26 +63,9 @@ export interface Dispute extends Readonly<Record<Side, string>> {
   readonly form: 'value' | 'row' | 'text'
 }
 
-/** A conflict's range in one of the texts of a merge. */
-interface Part {
-  readonly whole: SplitText
-  readonly range: Span
-}
-
-interface SidePart extends Part {
-  readonly edits: SideEdits
-}
-
-type Parts = Readonly<Record<'base' | 'merged' | Side, Part>>
-type EditedParts = Parts & Readonly<Record<Side, SidePart>>
-
-const passagesOf = ({ whole, range }: Part) => passagesIn(whole, range)
 const excerptOf = ({ from, to, text }: Excerpt): Excerpt => ({ from, to, text })
-const textOf = ({ whole, range }: Part): string => whole.text.slice(range.from, range.to)
-const countIn = ({ whole }: Part, key: string): number => whole.counts.get(key) ?? 0
 
-/** `searchRange` is the part of the merged text around the conflict in which a passage that a side has moved is looked for. */
-export function disputesIn(given: Parts, searchRange: Span): readonly Dispute[] {
+export function disputesIn(given: Parts): readonly Dispute[] {
   const { base, merged } = given
   const isValue =
     passagesOf(merged).some(({ form }) => form === 'field') ||
@@ -80,17 +74,53 @@ export function disputesIn(given: Parts, searchRange: Span): readonly Dispute[] 
   // A value in YAML is replaced whole: lines of both sides would not be valid together.
   if (isValue) return [wholeRange(given, 'value', slot, textOf(given.mine), textOf(given.theirs))]
   const originals = passagesOf(base)
-  const withEdits = (part: Part): SidePart => ({
-    ...part,
-    edits: editsOf(base.whole, originals, part.whole, part.range),
-  })
+  const withEdits = (part: Part): SidePart => {
+    const range = withJoinedPassages(part, originals, merged)
+    return { ...part, range, edits: editsOf(base.whole, originals, part.whole, range) }
+  }
   const parts = { ...given, mine: withEdits(given.mine), theirs: withEdits(given.theirs) }
-  const reworded = rewordedPassages(parts, searchRange)
+  const reworded = rewordedPassages(parts)
   if (reworded !== null) return reworded
   const mine = completeSide(parts, parts.mine, parts.theirs)
   const theirs = completeSide(parts, parts.theirs, parts.mine)
   const rest = commonPassages(merged, mine, theirs)
-  return [wholeRange(parts, 'text', { ...slot, rest }, mine, theirs)]
+  const dispute = wholeRange(parts, 'text', { ...slot, rest }, mine, theirs)
+  return [{ ...dispute, placements: sideBySide(parts) ?? dispute.placements }]
+}
+
+/** The side's range with the originals beside it that it kept, and that the merged text lacks because the other side joined them. */
+function withJoinedPassages(side: Part, originals: readonly Passage[], merged: Part): Span {
+  const { passages } = side.whole
+  const isJoined = (each: Passage | undefined): each is Passage =>
+    each !== undefined &&
+    originals.some(({ key }) => key === each.key) &&
+    countIn(merged, each.key) < countIn(side, each.key)
+  const spans: Span[] = [side.range]
+  const next = firstWhere(passages, ({ from }) => from >= side.range.to)
+  const first = firstWhere(passages, ({ to }) => to > side.range.from)
+  for (let at = next; isJoined(passages[at]); at++) spans.push(passages[at] as Passage)
+  for (let at = first - 1; isJoined(passages[at]); at--) spans.push(passages[at] as Passage)
+  return hullOf(spans)
+}
+
+/** If the merge has put both sides one after the other, and neither has undisputed passages, each has a slot of its own. */
+function sideBySide(parts: EditedParts): Dispute['placements'] | null {
+  const { merged, mine, theirs } = parts
+  const all = passagesOf(merged)
+  const isWhole = (side: SidePart, other: SidePart) =>
+    completeSide(parts, side, other) === textOf(side)
+  if (!isWhole(mine, theirs) || !isWhole(theirs, mine)) return null
+  const placementOf = (passages: readonly Passage[], side: Part): Placement | null => {
+    if (passages.length === 0) return null
+    const range = hullOf(passages)
+    const text = textOf({ ...merged, range })
+    const slot = { ...range, text, ...(passages.length > 1 && { rest: '' }) }
+    return text === textOf(side) ? { slot, result: text } : null
+  }
+  const count = passagesOf(theirs).length
+  const first = placementOf(all.slice(0, count), theirs)
+  const second = placementOf(all.slice(count), mine)
+  return first && second && { theirs: first, mine: second }
 }
 
 function wholeRange(
@@ -122,11 +152,8 @@ function commonPassages(merged: Part, mine: string, theirs: string): string {
   }, '')
 }
 
-/** A code fence, or the row under a table's header. */
-const delimiterLine = /^[\s>]*(?:```|~~~|[\s:-]*\|[\s:|]*-[\s:|-]*$)/
-
 /** Returns a dispute for each passage that both sides reworded, or null if they disagree about more than wording. */
-function rewordedPassages(parts: EditedParts, searchRange: Span): readonly Dispute[] | null {
+function rewordedPassages(parts: EditedParts): readonly Dispute[] | null {
   const { merged } = parts
   const mergedPassages = passagesOf(merged)
   const isDoubled = ({ key }: Passage) =>
@@ -145,7 +172,7 @@ function rewordedPassages(parts: EditedParts, searchRange: Span): readonly Dispu
     return mine === undefined || mine.key === theirs.key ? [] : { original, theirs, mine }
   })
   const versions = pairs.flatMap(({ theirs, mine }) => [theirs, mine])
-  const places = placesOf(versions, parts, searchRange)
+  const places = placesOf(versions, parts)
   const disputes: Dispute[] = []
   for (const pair of pairs.toSorted((a, b) => a.original.from - b.original.from)) {
     const { original, theirs, mine } = pair
@@ -181,11 +208,7 @@ function sideCountMax({ mine, theirs }: Parts, key: string): number {
 }
 
 /** Where each of the sides' versions stands in the merged text. */
-function placesOf(
-  versions: readonly Passage[],
-  parts: Parts,
-  searchRange: Span,
-): ReadonlyMap<Passage, Passage> {
+function placesOf(versions: readonly Passage[], parts: Parts): ReadonlyMap<Passage, Passage> {
   const { merged } = parts
   const mergedPassages = passagesOf(merged)
   const places = new Map<Passage, Passage>()
@@ -195,7 +218,7 @@ function placesOf(
     const isUnique = countIn(merged, version.key) === 1
     const place =
       mergedPassages.find((each) => isSame(each) && free.has(each)) ??
-      (isUnique ? passagesIn(merged.whole, searchRange).find(isSame) : undefined)
+      (isUnique ? merged.whole.passages.find(isSame) : undefined)
     if (place === undefined) continue
     free.delete(place)
     places.set(version, place)
@@ -204,80 +227,4 @@ function placesOf(
   const combined = mergedPassages.filter(({ key }) => sideCountMax(parts, key) === 0)
   const unplaced = versions.filter((version) => !places.has(version))
   return new Map([...places, ...pairByWords(unplaced, combined)])
-}
-
-/** The text of `version` with the indentation of `place`, and with its number if that is a position. */
-function inPlaceOf(place: Passage, version: Passage): string {
-  const start = version.hasFixedNumber ? /^\s*/ : /^\s*(?:\d{1,9}[.)](?=\s))?/
-  const own = start.exec(place.text)?.[0] ?? ''
-  const other = start.exec(version.text)?.[0] ?? ''
-  return /\d/.test(own) === /\d/.test(other) ? own + version.text.slice(other.length) : version.text
-}
-
-/** The chosen side's text, with what the other side added, moved here or edited without dispute. */
-function completeSide({ base, merged }: Parts, chosen: SidePart, rejected: SidePart): string {
-  const own = chosen.edits
-  const other = rejected.edits
-  const passages = passagesOf(chosen)
-  const mergedPassages = passagesOf(merged)
-  const inChosen = countsOf(passages.map(({ key }) => key))
-  const inRange = countsOf(mergedPassages.map(({ key }) => key))
-  const isElsewhere = ({ key }: Passage): boolean =>
-    !inRange.has(key) && (merged.whole.counts.get(key) ?? 0) >= (chosen.whole.counts.get(key) ?? 0)
-  const widths = new Set(passages.filter(({ form }) => form === 'row').map(widthOf))
-  const fits = (each: Passage): boolean =>
-    !delimiterLine.test(each.text) && (each.form !== 'row' || widths.has(widthOf(each)))
-  const edited = new Map<string, Passage>()
-  for (const [original, version] of other.versions) {
-    if (!own.versions.has(original) && fits(version)) edited.set(original.key, version)
-  }
-  const originals = new Set(passagesOf(base).map(({ key }) => key))
-  const added = new Set(other.added.map(({ key }) => key))
-  const inRejected = new Set(passagesOf(rejected).map(({ key }) => key))
-  // A side wrote it outside the conflict, and the merge put it here.
-  const isStray = (key: string): boolean =>
-    !originals.has(key) &&
-    !inRejected.has(key) &&
-    countIn(merged, key) <= Math.max(countIn(chosen, key), countIn(rejected, key))
-  const isFromOtherSide = ({ key }: Passage): boolean =>
-    added.has(key) ||
-    isStray(key) ||
-    (!originals.has(key) &&
-      rejected.whole.counts.has(key) &&
-      merged.whole.counts.get(key) === chosen.whole.counts.get(key))
-  // The other side's passages, by the key of the chosen passage that they follow. The key is '' if they follow none.
-  const additions = new Map<string, string>()
-  const firstOwn = mergedPassages.findIndex(({ key }) => inChosen.has(key))
-  let anchor = ''
-  for (const [at, each] of mergedPassages.entries()) {
-    if (inChosen.has(each.key)) anchor = each.key
-    else if (isFromOtherSide(each) && fits(each)) {
-      // A sentence at the start of the range moves to the end, with the white space that separated it from the chosen text.
-      const after = at === 0 && each.form === 'sentence' ? Math.max(0, firstOwn) : at
-      const gap = gapBetween(
-        merged.whole.text,
-        mergedPassages[after - 1],
-        mergedPassages[after] ?? each,
-      )
-      additions.set(anchor, (additions.get(anchor) ?? '') + gap + each.text)
-    }
-  }
-  let text = ''
-  for (const [at, each] of passages.entries()) {
-    const version = edited.get(each.key)
-    const gap = text === '' ? '' : gapBetween(chosen.whole.text, passages[at - 1], each)
-    if (!isElsewhere(each)) text += gap + (version ? inPlaceOf(each, version) : each.text)
-    text += additions.get(each.key) ?? ''
-    additions.delete(each.key)
-  }
-  return (text + (additions.get('') ?? '')).replace(/^(?:\r?\n)+/, '')
-}
-
-function gapBetween(text: string, last: Passage | undefined, next: Passage): string {
-  if (last !== undefined) return text.slice(last.to, next.from)
-  return next.form === 'sentence' ? ' ' : lineBreakOf(text)
-}
-
-function widthOf({ text }: Passage): number {
-  return text.split(/(?<!\\)\|/).length
 }

@@ -8,10 +8,11 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { overlap } from '../../../../src-shared/merging/merged-text.ts'
 import type { Changes } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Conflict, Remerged } from '../remerge.ts'
-import { isBlock, type Placement, type Side, type Slot } from './disputes.ts'
+import { isBlock, type Placement, type Slot } from './disputes.ts'
 import { follow } from './following.ts'
 import { reapplyEdits, replacePassages, withNumberOf } from './passage-edits.ts'
 import { keyOf } from './passages.ts'
+import type { Side } from './sides.ts'
 
 export interface Merge extends Remerged {
   /** The revision that it made. */
@@ -168,7 +169,9 @@ interface Link {
 }
 
 function join(earlier: Group, later: Group, link: Link): Group {
-  const [theirs, mine] = later.versions as [Version, Version]
+  const [theirs, mine] = later.versions.map((version) =>
+    withoutEarlier(version, earlier, link),
+  ) as [Version, Version]
   const touchedSlots = new Set(
     earlier.versions.filter(link.isTouched).map(({ slot }) => slotKey(slot)),
   )
@@ -179,6 +182,30 @@ function join(earlier: Group, later: Group, link: Link): Group {
   const isRepeated = ({ text, slot }: Version): boolean =>
     keyOf(text) === keyOf(mine.text) && slotKey(slot) === slotKey(mine.slot)
   return { ...earlier, versions: [...versions.filter((each) => !isRepeated(each)), mine], revs }
+}
+
+/** To a merge about structure, the versions of an earlier conflict look like undisputed additions, which "mine" would keep. */
+function withoutEarlier(version: Version, earlier: Group, link: Link): Version {
+  const { slot, result, text } = version
+  if (slot.rest === undefined) return version
+  const passages = earlier.versions.filter(link.isTouched).map((each) => {
+    const { from, to } = link.inTheirs.get(slotKey(each.slot)) as Span
+    return link.merge.theirs.slice(from, to)
+  })
+  const without = (block: string, kept: string): string => {
+    const found = passages.filter((each) => block.includes(each) && !kept.includes(each))
+    const edits = found.map((each) => ({
+      from: block.indexOf(each),
+      to: block.indexOf(each) + each.length,
+      insert: '',
+    }))
+    return replacePassages(block, edits)
+  }
+  return {
+    ...version,
+    slot: { ...slot, rest: without(slot.rest, '') },
+    result: without(result, text),
+  }
 }
 
 /** "Theirs" is one of the earlier versions, or has replaced one. */

@@ -154,6 +154,8 @@ export interface SideEdits {
   readonly versions: ReadonlyMap<Passage, Passage>
   readonly added: readonly Passage[]
   readonly deleted: readonly Passage[]
+  /** The versions that have taken in words of a deleted passage. */
+  readonly joined: readonly Passage[]
   /** True if the side may have joined or split passages. */
   readonly isRegrouped: boolean
 }
@@ -187,10 +189,12 @@ export function editsOf(
     const words = wordsOf(each)
     return words.filter((word) => missing.has(word)).length * 2 <= words.length
   })
-  const old = new Set([...versions.keys()].flatMap(wordsOf))
-  const isJoined = (each: Passage): boolean =>
-    wordsOf(each).some((word) => remaining.has(word) && !old.has(word))
   const deleted = changed.filter((each) => !versions.has(each))
-  const isRegrouped = added.length < rest.length || deleted.some(isJoined)
-  return { versions, added, deleted, isRegrouped }
+  const gone = new Set(deleted.flatMap(wordsOf))
+  const joined = [...versions].flatMap(([original, version]) => {
+    const old = new Set(wordsOf(original))
+    return wordsOf(version).some((word) => gone.has(word) && !old.has(word)) ? version : []
+  })
+  const isRegrouped = added.length < rest.length || joined.length > 0
+  return { versions, added, deleted, joined, isRegrouped }
 }

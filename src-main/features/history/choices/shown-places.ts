@@ -4,8 +4,8 @@ import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { ConflictExcerpt, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { shownRange, textIfChosen } from './chosen-text.ts'
-import type { Side } from './disputes.ts'
 import type { CurrentVersion, Place } from './places.ts'
+import type { Side } from './sides.ts'
 
 /** Context shown on each side of a conflict, within its line, in UTF-16 units. */
 const contextLengthMax = 60

@@ -251,3 +251,15 @@ test('“mine” is a device that has a version in every conflict of the review'
   expect(review).toMatchObject({ deviceId: desk })
   expect((await devices.choose(laptop, review.id, 'mine')).sync(laptop).text).toBe(plan(300, 650))
 })
+
+test.each([
+  ['split', 'We meet on Tuesday. It is at the station. Bring the maps.\n'],
+  ['joined with the next', 'We meet on Tuesday at the station and bring the maps.\n'],
+])('a sentence that one of three devices %s can be chosen in each wording', async (_, own) => {
+  const plan = (day: string) => `We meet on ${day} at the station. Bring the maps.\n`
+  const texts = [plan('Friday'), plan('Sunday'), own]
+  for (const [at, day] of ['Friday', 'Sunday', 'Tuesday'].entries()) {
+    const devices = three(plan('Monday'), ...texts)
+    expect(await textAfter(devices, (review) => [choiceOf(review, day)])).toBe(texts[at])
+  }
+})

@@ -14,6 +14,8 @@ class Story {
   readonly shape: (typeof shapes)[string]
   readonly names = ['Budget', 'Rent', 'Deposit']
   readonly spareNames = ['Taxi', 'Ferry', 'Hotel', 'Museum']
+  /** Once one of its equal lines is deleted, the texts no longer tell which of them a value was typed over. */
+  readonly thinned = new Set<string>()
   /** For each value: its author, what it is the value of, and the value that it was typed over. */
   readonly written = new Map<string, { author: string; name: string; over: string }>()
   /** The values that a device had before it when it wrote. */
@@ -82,6 +84,7 @@ class Story {
       lines[at + 1]?.includes(name)
     ) {
       this.devices.write(id, lines.toSpliced(at, 1).join(''))
+      this.thinned.add(name)
     }
   }
 
@@ -98,6 +101,10 @@ class Story {
       const review = this.pick(reviews)
       const choices = review.places.map((place) => {
         const versions = shownVersions(review, place)
+        // A table or a nested list with equal rows can be listed whole, for the user to look over.
+        const isWhole = ({ text }) => this.names.every((name) => text.includes(name))
+        if ([shapes.cells, shapes.parents].includes(this.shape) && versions.some(isWhole))
+          return 'theirs'
         for (const version of versions) this.#judgeNames(version, shown)
         const version = this.pick(versions)
         for (const value of valuesIn(version.text)) chosen.add(value)
@@ -130,6 +137,7 @@ class Story {
     const isTypedOver = (value: string) => all.some(({ over }) => over === value)
     const isDisputed = (value: string) => {
       const own = this.written.get(value)
+      if (this.thinned.has(own.name)) return shown.has(value)
       return (
         shown.has(value) || all.some((each) => each !== own && each.over === own.over && own.over)
       )
