@@ -191,7 +191,7 @@ export function adopt(text: string, passages: readonly Span[], definitions: stri
 }
 
 /** Removes definitions from a passage with the empty lines above them, or with their line break if a line follows directly. */
-function removingEdits(text: string, passage: Span, definitions: readonly Label[]): Edit[] {
+export function removingEdits(text: string, passage: Span, definitions: readonly Label[]): Edit[] {
   const runs: Span[] = []
   for (const { from, to } of outermost(definitions).filter((each) => isWithin(each, passage))) {
     const last = runs.at(-1)

@@ -41,35 +41,14 @@ export function combineAdditions(
   return found
 }
 
-/** If `some` stand letter for letter among `all`, their pairs: both sides then stay whole. Else null. */
+/** If `some` are sentences of the paragraph that both sides began or continued in `all`, their pairs. Else null. */
 function pairsIfContained(
   some: readonly Addition[],
   all: readonly Addition[],
 ): readonly Pair[] | null {
   const [first] = some
   if (first === undefined || isItemOrRow(first) || some.length >= all.length) return null
-  return pairAsParagraphs(some, all) ?? pairAsSentences(some, all)
-}
-
-/** `some` must be whole paragraphs, on their own side and among `all`. */
-function pairAsParagraphs(
-  some: readonly Addition[],
-  all: readonly Addition[],
-): readonly Pair[] | null {
-  const first = some[0] as Addition
-  if (!first.hasBreakBefore || !some.at(-1)?.hasBreakAfter) return null
-  const from = all.findIndex((each) => each.hasBreakBefore && haveSameText(first, each))
-  if (from < 0 || !all[from + some.length - 1]?.hasBreakAfter) return null
-  const areSame = some.every((each, at) => haveSameText(each, all[from + at]))
-  return areSame ? some.map((_, at) => [at, from + at]) : null
-}
-
-/** `some` must be sentences of the paragraph that both sides began, or that both continued. */
-function pairAsSentences(
-  some: readonly Addition[],
-  all: readonly Addition[],
-): readonly Pair[] | null {
-  if (some[0]?.hasBreakBefore !== all[0]?.hasBreakBefore) return null
+  if (first.hasBreakBefore !== all[0]?.hasBreakBefore) return null
   const pairs: Pair[] = []
   for (const [at, each] of all.entries()) {
     if (hasParent(each) || (at > 0 && each.hasBreakBefore)) break

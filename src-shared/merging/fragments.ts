@@ -1,5 +1,6 @@
 /** The fragments of the merged text, and the white space between them. A segment is a sentence in prose, otherwise a line. */
 import { assert } from '../basics/assert.ts'
+import { lineBreakOf } from '../basics/line-break.ts'
 import type { Span } from '../markdown/span.ts'
 import { isListed, type Segment } from './segments.ts'
 import { bothSides, otherSide, type Side } from './three.ts'
@@ -51,6 +52,7 @@ export function spaceBetween(
     ours ??
     betweenVersions(versions, before, next) ??
     inOneList(versions, before, next) ??
+    betweenParagraphs(versions, last, next) ??
     widest(versions, before, next)
   return fitting(versions, last, next, known)
 }
@@ -127,7 +129,24 @@ function inOneList(
   const followsOld = () =>
     before.findLast((fragment) => fragment[other.side] !== null)?.base !== null
   const areEntries = isItem(above, one.to - 2) && isItem(below, other.from + 1) && followsOld()
-  return areEntries ? spaceBefore(below, other.from) : ''
+  if (!areEntries) return ''
+  return other.from === 0 ? null : spaceBefore(below, other.from)
+}
+
+/** A blank line between two sides' new paragraphs, where the lower one had none above it: at the start, or below a heading. */
+function betweenParagraphs(versions: TextVersions, last: Fragment, next: Fragment): string | null {
+  const one = sourceRange(last)
+  const other = sourceRange(next)
+  const above = versions[one.side]
+  const below = versions[other.side]
+  if (last.base || next.base || last.isVersion || next.isVersion || last[other.side]) return null
+  if (!isBreakBefore(above, one.to) || !isBreakBefore(below, other.from)) return null
+  if (other.from > 0 && hasBlankLine(spaceBefore(below, other.from))) return null
+  const following = above.segments[one.to]?.form ?? 'heading'
+  const isApart =
+    hasBlankLine(spaceBefore(above, one.to)) && (other.from === 0 || following !== 'heading')
+  const isProse = other.from === 0 && above.segments[one.to - 1]?.form === 'sentence'
+  return isApart || isProse || last.text.startsWith('>') ? lineBreakOf(above.text).repeat(2) : null
 }
 
 /** The widest white space that either side has between `next` and the nearest earlier fragment from that side. */

@@ -354,7 +354,7 @@ function endsWithSentences(all: readonly Token[], last: readonly Token[]): boole
   return [from, from + 1].some((to) => endsSentence(textOf(all.slice(0, to))))
 }
 
-/** Combines the additions of both sides to an inline list: comma-separated names, or tags. */
+/** Combines the additions of both sides to an inline list: comma-separated names, tags, or references to footnotes. */
 function combineInlineLists(
   { edits }: Group,
   committed: readonly Token[],
@@ -372,7 +372,8 @@ function combineInlineLists(
 function listElementsOf(tokens: readonly Token[]): readonly (readonly Token[])[] | null {
   const isComma = (at: number) => /^[,;、，；]$/.test(tokens[at]?.text ?? '')
   const isTag = (at: number) => tokens[at]?.kind === 'space' && tokens[at + 1]?.text === '#'
-  const starts = (at: number) => isComma(at) || isTag(at)
+  const isFootnote = (at: number) => tokens[at]?.text === '[' && tokens[at + 1]?.text === '^'
+  const starts = (at: number) => isComma(at) || isTag(at) || isFootnote(at)
   if (!starts(0)) return null
   const parts: Token[][] = []
   tokens.forEach((token, at) => {

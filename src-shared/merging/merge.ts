@@ -10,6 +10,7 @@ import { canvasLengthMax } from '../canvas/canvas.ts'
 import { isDrawing } from '../drawings/layout.ts'
 import { withBothVersions } from './check/both-versions.ts'
 import { comparedSegments } from './check/compared.ts'
+import { withCopiesListed } from './check/copies.ts'
 import { withDoublesListed } from './check/doubles.ts'
 import { faultsIn } from './check/faults.ts'
 import { withLossesListed } from './check/losses.ts'
@@ -21,6 +22,7 @@ import { mergeDrawing } from './drawings/merge-drawing.ts'
 import { withHalfTyped } from './half-typed.ts'
 import { mergeLines } from './merge-lines.ts'
 import type { MergedText } from './merged-text.ts'
+import { withNewEntries } from './new-entries.ts'
 import { type Outline, outlineOf } from './outline.ts'
 import { mergePlain } from './plain/merge-plain.ts'
 import { withProperties } from './properties.ts'
@@ -72,6 +74,16 @@ function mergeSettled(texts: Three<string>): MergedText {
 function mergeBody(texts: Three<string>): MergedText {
   if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
   const outline = memoize(outlineOf)
+  const versions = mapThree(texts, outline)
+  const merged =
+    mergePlainAndCheck(versions, outline) ??
+    withNewEntries(versions, (rest) => mergeEdits(rest, outline)) ??
+    mergeEdits(texts, outline)
+  return withCopiesListed(versions, outline(merged.text), merged)
+}
+
+function mergeEdits(texts: Three<string>, outline: GetOutline): MergedText {
+  if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
   const versions = mapThree(texts, outline)
   const plain = mergePlainAndCheck(versions, outline)
   if (plain !== null) return plain

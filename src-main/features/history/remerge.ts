@@ -13,7 +13,7 @@ import { withSettledTasks } from '../../../src-shared/merging/repeating/merge-re
 import type { Three } from '../../../src-shared/merging/three.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
-import { mergeInputs } from '../../logic/edits/merge-edit.ts'
+import { mergeEdit, mergeInputs } from '../../logic/edits/merge-edit.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
 import { type Dispute, disputesIn } from './choices/disputes.ts'
 import { hullOf, passagesIn, splitText } from './choices/passages.ts'
@@ -43,7 +43,8 @@ export function remerge(
   result: string,
   rewrites: readonly Rewrite[],
 ): Remerged {
-  const given = mergeInputs([base, committedText, splice(base, changes)], { kind: null, rewrites })
+  const rules = { kind: null, rewrites, result }
+  const given = mergeInputs([base, committedText, splice(base, changes)], rules)
   const texts = reviewedTexts(given.texts)
   const [original, theirs, mine] = texts
   const { text, conflicts: positions } = merge(...texts, null)
@@ -87,5 +88,5 @@ export function mergeVersion(
   mine: string,
   kind: DataKind | null,
 ): string {
-  return merge(base, theirs, mine, kind).text
+  return mergeEdit([base, theirs, mine], { kind, rewrites: [] }).text
 }

@@ -5,6 +5,7 @@ import { merge } from '../../../src-shared/merging/merge.ts'
 import type { MergedText } from '../../../src-shared/merging/merged-text.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { mergeLive } from '../../../src-shared/rebasing/live-data.ts'
+import { withDistinctLabels } from './new-labels.ts'
 import { baseAfter } from './restorations/common-base.ts'
 import { type Restoration, restorationOf } from './restorations/records.ts'
 import { followRewrites, type Texts } from './rewrites/follow.ts'
@@ -17,6 +18,8 @@ export interface MergeRules {
   readonly restorations?: readonly Restoration[]
   /** Both sides were online. In a canvas or a view spec, edits of different words then need no review. */
   readonly isLive?: boolean
+  /** For repeating a past merge: the text that it gave. */
+  readonly result?: string
 }
 
 /** The commands that our edit consists of. */
@@ -42,10 +45,10 @@ export function mergeEdit(given: Texts, rules: MergeRules, own?: OwnCommands): M
   return { ...merged, base, texts }
 }
 
-/** Puts what both sides have restored into the base, and then makes each side's renames in all three texts. */
+/** Puts what both sides have restored into the base, makes each side's renames in all three texts, and parts their new labels. */
 export function mergeInputs(
   given: Texts,
-  { kind, rewrites, restorations = [] }: MergeRules,
+  { kind, rewrites, restorations = [], result }: MergeRules,
   own?: OwnCommands,
 ): MergeInputs {
   const [start, theirs, ours] = given
@@ -56,5 +59,6 @@ export function mergeInputs(
       base = baseAfter(restoration, [base, theirs, own.textAfter(at)], restorations, kind)
   })
   const texts: Texts = base === start ? given : [base, theirs, ours]
-  return { base, texts: followRewrites(texts, rewrites, kind) }
+  const renamed = followRewrites(texts, rewrites, kind)
+  return { base, texts: kind === null ? withDistinctLabels(renamed, result) : renamed }
 }

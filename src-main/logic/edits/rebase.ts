@@ -66,7 +66,6 @@ export function rebaseEdit(
     isLive &&
     !needsMerge({ text: base, kind: dataKind, ours: changes, theirs, first: 'theirs', method })
   const mapEdit = () => ({ changes: mapByCharacters(base, theirs, changes).foreign })
-  if (isMapped && rewrites.length === 0) return mapEdit()
   const given: Texts = [base, screen, splice(base, changes)]
   const rules = { kind: dataKind, rewrites, isLive }
   if (isMapped) {

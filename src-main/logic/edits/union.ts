@@ -8,6 +8,8 @@ import {
   normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { withDistinctLabels } from './new-labels.ts'
+import { composeAll } from './text.ts'
 
 /** The changes from each of two texts to a text with the lines of both. */
 export interface Union {
@@ -27,6 +29,13 @@ export function union(theirs: string, mine: string, kind: DataKind | null): Unio
     const needsReview = !kind || conflicts.length > 0
     return { fromTheirs: diff(theirs, text), fromMine: diff(mine, text), needsReview }
   }
+  const [, , relabeled] = withDistinctLabels(['', theirs, mine])
+  const both = unionOfLines(theirs, relabeled)
+  if (relabeled === mine) return both
+  return { ...both, fromMine: composeAll([diff(mine, relabeled), both.fromMine]) }
+}
+
+function unionOfLines(theirs: string, mine: string): Union {
   const fromTheirs: Section[] = []
   const fromMine: Section[] = []
   let at = 0

@@ -114,10 +114,10 @@ test.each([
     '- oil\n- figs\n- jam\n\n- milk\n- rice\n',
   ],
   [
-    'an entry that both began',
+    'entries that begin like the old one',
     '\n- milk\n- oil\n\n- milk\n- rice\n',
     '\n- milk\n- figs\n',
-    '\n- milk\n- oil\n- figs\n\n- milk\n- rice\n',
+    '\n- milk\n- oil\n\n- milk\n- rice\n\n- milk\n- figs\n',
   ],
 ])(
   'an item stays above the other side’s new entry, and stands once if two devices bring it: %s',

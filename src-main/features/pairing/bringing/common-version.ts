@@ -1,5 +1,8 @@
 /** The ways to find the base of a merge: the newest of our versions that the group's note has had. */
+import { countsOf } from '../../../../src-shared/basics/collections.ts'
 import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import { segmentsOf, unnumberedText } from '../../../../src-shared/merging/segments.ts'
+import { mapThree } from '../../../../src-shared/merging/three.ts'
 import { type LocalVersion, textOfVersions } from '../../../core/notes/replaying/local-versions.ts'
 import { mergeEdit } from '../../../logic/edits/merge-edit.ts'
 import { rewritesIn } from '../../../logic/edits/rewrites/records.ts'
@@ -108,7 +111,10 @@ export function skipMergedVersions(
   return base
 }
 
-/** Whether our edit of `base` leads from one of their revisions to the other. A merge of later versions may have reordered the lines. */
+/**
+ * Whether our edit of `base` leads from one of their revisions to the other. A merge of later versions may have reordered the lines.
+ * Another release may have merged by other rules, which differ in blank lines and in how often they keep what both sides wrote.
+ */
 function isMergeOf(
   theirs: NoteHistory,
   revs: { readonly before: number; readonly after: number },
@@ -119,10 +125,29 @@ function isMergeOf(
   const after = textAt(theirs, revs.after)
   if (before === null || after === null) return false
   const { fields } = theirs.note
-  const rules = { kind: dataKindOf(fields), rewrites: rewritesIn(fields) }
-  return sortLines(mergeEdit([base, before, ours], rules).text) === sortLines(after)
+  const rules = { kind: dataKindOf(fields), rewrites: rewritesIn(fields), result: after }
+  const { text, texts } = mergeEdit([base, before, ours], rules)
+  const [old, committed, own] = mapThree(texts, (each) => countsOf(segmentTextsOf(each)))
+  const writtenIn = (counts: typeof old) =>
+    new Set(
+      [...counts].flatMap(([each, count]) => (count > (old.get(each) ?? 0) ? bare(each) : [])),
+    )
+  const shared = writtenIn(committed).intersection(writtenIn(own))
+  const isUntouched = (each: string) =>
+    old.has(each) && [committed, own].every((counts) => counts.get(each) === old.get(each))
+  const contentOf = (merged: string): string => {
+    const all = segmentTextsOf(merged).filter((each) => !isUntouched(each))
+    const sharedOnce = shared.intersection(new Set(all.map(bare)))
+    return [...all.filter((each) => !shared.has(bare(each))), ...sharedOnce].sort().join('\n')
+  }
+  return contentOf(text) === contentOf(after)
 }
 
-function sortLines(text: string): string {
-  return text.split('\n').sort().join('\n')
+function segmentTextsOf(text: string): readonly string[] {
+  return segmentsOf(text).map(unnumberedText)
+}
+
+/** Without a tick, and without references to footnotes. */
+function bare(segment: string): string {
+  return segment.replace(/\[[xX]\]/, '[ ]').replace(/\[\^[^\s[\]]+\](?!:)/g, '')
 }
