@@ -80,6 +80,7 @@ export function isBreakBefore(version: TextVersion, at: number): boolean {
   if (last === undefined || next === undefined) return true
   if (next.head >= 0 || next.indent >= 2) return false // inside an item or a code block
   if (last.form === 'heading' || next.form === 'heading') return true
+  if (/^\[\^[^\s[\]]+\]:/.test(next.text)) return true // a footnote's definition
   return structureOf(last) !== structureOf(next) || hasBlankLine(spaceBefore(version, at))
 }
 

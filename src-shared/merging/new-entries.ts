@@ -4,7 +4,7 @@ import { lineBreakOf } from '../basics/line-break.ts'
 import { hasBlankLine } from './fragments.ts'
 import type { MergedText } from './merged-text.ts'
 import type { Outline } from './outline.ts'
-import { type Paragraph, pairParagraphs, paragraphsOf } from './paragraphs.ts'
+import { isHeading, type Paragraph, pairParagraphs, paragraphsOf } from './paragraphs.ts'
 import { applyReplacements, inOriginals, type Replacement } from './replacements.ts'
 import { isListed, levelOf } from './segments.ts'
 import { mapThree, type Three } from './three.ts'
@@ -27,7 +27,6 @@ const textOf = (run: Run) => `\n\n${run.map(({ text }) => text).join('\n\n')}\n`
 /** Of a field such as `Mood: good`, only the name counts. */
 const beginningOf = (each?: Paragraph) => each?.lines[0]?.replace(/(?<=:)[\s*].*/, '')
 const isList = (each?: Paragraph) => each?.lines[1] !== undefined && isListed(each.first)
-const isHeading = (each?: Paragraph) => each?.first.form === 'heading'
 
 /** Writes the new entries into all three texts, so that `mergeRest` sees no change there. Null if there are none that share lines. */
 export function withNewEntries(
@@ -53,7 +52,8 @@ export function withNewEntries(
     const runs = mapThree(all, (paragraphs, side) => paragraphs.slice(from[side], to[side]))
     const added = runs.flat()
     if (added.every((each) => isListed(each.first) && !isList(each))) continue
-    if (new Set(linesOf(added)).difference(lines[0]).size === linesOf(added).length) continue
+    const distinct = new Set(linesOf(added))
+    if (distinct.difference(lines[0]).size === linesOf(added).length) continue
     const evidence: Evidence = {
       hasNew: (each) => each.lines.some((line) => !lines[0].has(line)),
       isInSeries: (each) => series.has(beginningOf(each)),
@@ -67,14 +67,14 @@ export function withNewEntries(
     if (isElsewhere(runs[1][0], 2) || isElsewhere(runs[2][0], 1)) continue
     if (runs.some((run, side) => run.some((each) => isDisplaced(each, side)))) continue
     const isEmptySection = isHeading(old[at - 1]) && isHeading(old[at] ?? old[at - 1])
-    const isNamed = isEmptySection && added.every(({ first }) => isListed(first))
-    const entries = combine(runs[1], runs[2], evidence, isNamed)
+    const isOneList = added.some((each) => isList(each) && each.lines.length === distinct.size)
+    const entries = combine(runs[1], runs[2], evidence, isEmptySection && isOneList)
     if (entries === null) continue
     const writer = runs[1].length > 0 ? 1 : 2
     const around = [all[writer][from[writer] - 1], ...entries, all[writer][to[writer]]]
     const parts = around
       .slice(1)
-      .map((each, n) => spaceBetween(around[n], each, blankLine) + (entries[n]?.text ?? ''))
+      .map((each, n) => spaceBetween(blankLine, around[n], each) + (entries[n]?.text ?? ''))
     for (const side of [0, 1, 2] as const) {
       const start = all[side][from[side] - 1]?.to ?? all[side][0]?.from ?? 0
       const end = all[side][to[side]]?.from ?? all[side].at(-1)?.to ?? 0
@@ -87,12 +87,9 @@ export function withNewEntries(
   return { text, conflicts: conflicts.map((each) => inOriginals(each, written)) }
 }
 
-function spaceBetween(
-  above: Paragraph | undefined,
-  below: Paragraph | undefined,
-  blankLine: string,
-): string {
+function spaceBetween(blankLine: string, above?: Paragraph, below?: Paragraph): string {
   if (above === undefined || below === undefined) return ''
+  if (below.first.text === '>') return below.spaces[0] || blankLine
   const spaces = [below.spaces[0], above.spaces[1]]
   const isTight = isHeading(above) || isHeading(below)
   return spaces.find(hasBlankLine) ?? ((isTight && spaces.find(Boolean)) || blankLine)
@@ -101,16 +98,13 @@ function spaceBetween(
 /** A paragraph is moved or split off if its side took most of its lines from elsewhere, or one from text that the other side changed. */
 function displacementIn(all: Three<Run>, pairs: Three<readonly number[]>) {
   const counterpart = (side: number, at: number) => all[side]?.[pairs[side]?.[at] as number]
-  const taken = mapThree(all, () => new Set<string>())
-  const contested = mapThree(all, () => new Set<string>())
-  for (const side of [1, 2] as const) {
-    all[0].forEach(({ text, lines }, at) => {
-      for (const line of new Set(lines).difference(new Set(counterpart(side, at)?.lines))) {
-        taken[side].add(line)
-        if (counterpart(3 - side, at)?.text !== text) contested[side].add(line)
-      }
+  const takenBy = (side: number, isContested: boolean) =>
+    all[0].flatMap(({ text, lines }, at) => {
+      if (isContested && counterpart(3 - side, at)?.text === text) return []
+      return [...new Set(lines).difference(new Set(counterpart(side, at)?.lines))]
     })
-  }
+  const taken = mapThree(all, (_, side) => new Set(takenBy(side, false)))
+  const contested = mapThree(all, (_, side) => new Set(takenBy(side, true)))
   return ({ lines }: Paragraph, side: number): boolean =>
     lines.some((line) => contested[side]?.has(line)) ||
     2 * lines.filter((line) => taken[side]?.has(line)).length > lines.length
@@ -136,7 +130,7 @@ function combine(one: Run, other: Run, evidence: Evidence, isNamed: boolean): Ru
   if (isPartOf(first, rival) || isPartOf(rival, first)) return null
   if (one.some(hasNew) && linesOf(one).join() === linesOf(other).join()) return null
   const further = other.filter((each) => !(isInSeries(each) && each.lines[1] && holds(one, [each])))
-  // Text for the section above comes before a new section, and a subsection before the next section.
-  const depthOf = (each: Paragraph) => levelOf(each.first) || Infinity
+  // What continues a quote comes first, then other text, and a subsection before the next section.
+  const depthOf = (each: Paragraph) => levelOf(each.first) || (each.first.text === '>' ? 8 : 7)
   return depthOf(rival) > depthOf(first) ? [...further, ...one] : [...one, ...further]
 }

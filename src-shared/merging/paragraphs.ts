@@ -9,7 +9,7 @@ import type { Outline } from './outline.ts'
 import { type Segment, segmentsOf, untickedText } from './segments.ts'
 import { lowerCaseWordsIn } from './tokens.ts'
 
-/** A heading, or the lines up to the next blank line or heading. */
+/** A heading, or the lines up to the next heading or blank line, which may be one in a quote. */
 export interface Paragraph extends Span {
   readonly text: string
   /** The line breaks to the paragraphs above and below it. */
@@ -19,6 +19,8 @@ export interface Paragraph extends Span {
   readonly lines: readonly string[]
 }
 
+export const isHeading = (each?: Paragraph) => each?.first.form === 'heading'
+
 export function paragraphsOf({ text, fenced }: Outline): readonly Paragraph[] {
   const segments = segmentsOf(text)
   const spaceAt = (at: number) => spaceBefore({ text, segments }, at)
@@ -26,8 +28,8 @@ export function paragraphsOf({ text, fenced }: Outline): readonly Paragraph[] {
   const belowFences = fenced.map(({ from, to }) => ({ from: text.indexOf('\n', from), to }))
   const unfenced = new Set(outside(segments, belowFences))
   const starts = segments.flatMap((segment, at) => {
-    const isApart =
-      [segment.form, segments[at - 1]?.form].includes('heading') || hasBlankLine(spaceAt(at))
+    const isAtHeading = segment.form === 'heading' || segments[at - 1]?.form === 'heading'
+    const isApart = isAtHeading || segment.text === '>' || hasBlankLine(spaceAt(at))
     return at === 0 || (isApart && segment.head < 0 && unfenced.has(segment)) ? at : []
   })
   return starts.map((start, at) => {
@@ -35,7 +37,8 @@ export function paragraphsOf({ text, fenced }: Outline): readonly Paragraph[] {
     const first = own[0] as Segment
     const to = (own.at(-1) as Segment).to + spaceAt(start + own.length).search(/\r?\n|$/)
     const spaces = [breaksAt(start), breaksAt(starts[at + 1])] as const
-    const lines = own.map((each) => untickedText(each).replace(/\[\^[^\s[\]]+\](?!:)/g, ''))
+    const written = own.filter((each) => each.text !== '>' || own.length === 1).map(untickedText)
+    const lines = written.map((line) => line.replace(/\[\^[^\s[\]]+\](?!:)/g, ''))
     return { from: first.from, to, text: text.slice(first.from, to), spaces, first, lines }
   })
 }
@@ -63,15 +66,18 @@ export function pairParagraphs(old: readonly Paragraph[], side: readonly Paragra
   return found
 }
 
+/** One line that is neither a sentence nor an item, such as a date. */
+const label = /^[^-+>|].*(?<![.!?])$/
+
 /** A way to pair the old paragraphs up to one, whose counterpart is `at`. */
 type Path = { readonly score: number; readonly before?: Path; readonly at?: number }
 
-/** Likeness decides. Then a run of new paragraphs costs least if it begins with a heading, and leaves no title above old text. */
+/** Equal paragraphs score 1,000. A run of new ones costs least if it begins with a heading, and leaves no title above old text. */
 function bestCounterparts(old: readonly Paragraph[], side: readonly Paragraph[]): number[] {
   if (old.length * side.length > cellsMax) return old.map(() => Number.NaN)
   const better = (one: Path, other: Path) => (other.score > one.score ? other : one)
-  const startCosts = side.map(({ first }) => (first.form === 'heading' ? 10 : 20))
-  const endCosts = side.map(({ text }) => (/^[^-+>|].*(?<![.!?])$/.test(text) ? 45 : 0))
+  const startCosts = side.map((each) => (isHeading(each) ? 10 : 20))
+  const endCosts = side.map((each) => (isHeading(each) ? 600 : label.test(each.text) ? 45 : 0))
   // `paths` has the best way for each length of `side`. It may also end in a run.
   const withRuns = (paths: readonly Path[]) => {
     let run: Path = { score: -Infinity }
@@ -82,17 +88,19 @@ function bestCounterparts(old: readonly Paragraph[], side: readonly Paragraph[])
     })
   }
   const words = new Map([...old, ...side].map((each) => [each, lowerCaseWordsIn(each.text)]))
-  const likenessOf = (one: Paragraph, other: Paragraph) => {
+  const likenessOf = (one: Paragraph, other: Paragraph, distance: number) => {
     if (one.text === other.text) return 1000
-    const isExtended = (line: string, at: number) => `${other.lines[at]} `.startsWith(`${line} `)
-    if (one.lines.length === other.lines.length && one.lines.every(isExtended)) return 970
-    return Math.round(900 * shareOfBoth(words.get(one) ?? [], words.get(other) ?? []))
+    if (distance > marginLength + Math.abs(side.length - old.length)) return 0
+    const share = shareOfBoth(words.get(one) ?? [], words.get(other) ?? [])
+    const isKept = (line: string, at: number) =>
+      `${other.lines[at]} `.startsWith(`${line} `) || other.lines.includes(line)
+    return Math.round(one.lines.every(isKept) ? 950 + 25 * share : 900 * share)
   }
   let paths = withRuns([{ score: 0 }, ...side.map(() => ({ score: -Infinity }))])
-  for (const paragraph of old) {
+  for (const [index, one] of old.entries()) {
     const paired = side.map((other, at): Path => {
       const before = paths[at] as Path
-      return { score: before.score + likenessOf(paragraph, other), before, at }
+      return { score: before.score + likenessOf(one, other, Math.abs(at - index)), before, at }
     })
     const deleted = paths.map((before): Path => ({ score: before.score - 1, before }))
     paths = withRuns(deleted.map((path, length) => better(path, paired[length - 1] ?? path)))

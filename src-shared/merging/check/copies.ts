@@ -15,10 +15,7 @@ export function withCopiesListed(
   const blocksIn = ({ text, blocks }: Outline) =>
     Map.groupBy(blocks, ({ from, to }) => text.slice(from, to))
   const headingAbove = (side: 1 | 2, at: number) =>
-    versions[side].text
-      .slice(0, at)
-      .match(/^#+ .*/gm)
-      ?.at(-1)
+    /.*^(#+ [^\n]*)/msy.exec(versions[side].text.slice(0, at))?.[1]
   const [, committed, ours] = mapThree(versions, blocksIn)
   const conflicts = [...blocksIn(result)].flatMap(([text, [, copy]]) => {
     const [one, ...more] = committed.get(text) ?? []

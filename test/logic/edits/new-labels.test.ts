@@ -108,3 +108,21 @@ test.each([
   const { conflicts } = remerge('Pay 100.\n', 'Pay 200.[^1]\n\n[^1]: Smith\n', changes, result, [])
   expect(conflicts).toMatchObject([{ theirs: 'Pay 200.[^1]', mine }])
 })
+
+test('footnotes of several lines stay whole', () => {
+  const old = '[^0]: Lee'
+  const source = (label: string, name: string) =>
+    `[^${label}]: ${name}\n    Page 3.\n\n    See also Kim.`
+  const { text } = merged(
+    paper('', '', old),
+    paper('[^1]', '', `${old}\n${source('1', 'Smith')}`),
+    paper('', '[^1]', `${old}\n    Page 9.\n${source('1', 'Jones')}`),
+  )
+  expect(text).toBe(
+    paper(
+      '[^1]',
+      '[^1-2]',
+      `${old}\n    Page 9.\n${source('1', 'Smith')}\n${source('1-2', 'Jones')}`,
+    ),
+  )
+})

@@ -44,7 +44,13 @@ test('seeded diaries, in each order of arrival', () => {
 test.each([
   ['at the end', [monday], [monday, tuesday], [monday, wednesday], [monday, tuesday, wednesday]],
   ['at the top', [monday], [tuesday, monday], [wednesday, monday], [tuesday, wednesday, monday]],
-  ['as the first ones', ['Log'], ['Log', monday], ['Log', tuesday], ['Log', monday, tuesday]],
+  [
+    'as the first ones',
+    ['# Log'],
+    ['# Log', monday],
+    ['# Log', tuesday],
+    ['# Log', monday, tuesday],
+  ],
   [
     'one of them on both sides',
     [monday],
@@ -90,6 +96,16 @@ test.each([
 ])('entries that begin alike, %s', (_, ...texts) =>
   expectMerge(...texts.map((each) => note(...each))),
 )
+
+test('entries within one quote', () => {
+  const quote = (...days: string[]) => days.map((day) => `> pill\n> ${day}\n`).join('>\n')
+  expectMerge(
+    quote('Monday'),
+    quote('Monday', 'Tuesday'),
+    quote('Monday', 'Friday'),
+    quote('Monday', 'Tuesday', 'Friday'),
+  )
+})
 
 test('entries at both ends of a long diary', () => {
   const days = Array.from({ length: 2_000 }, (_, at) => pill(`day ${at}`))
