@@ -53,7 +53,8 @@ export function withNewEntries(
     const added = runs.flat()
     if (added.every((each) => isListed(each.first) && !isList(each))) continue
     const distinct = new Set(linesOf(added))
-    if (distinct.difference(lines[0]).size === linesOf(added).length) continue
+    if ([...distinct].filter((line) => !lines[0].has(line)).length === linesOf(added).length)
+      continue
     const evidence: Evidence = {
       hasNew: (each) => each.lines.some((line) => !lines[0].has(line)),
       isInSeries: (each) => series.has(beginningOf(each)),
@@ -101,7 +102,8 @@ function displacementIn(all: Three<Run>, pairs: Three<readonly number[]>) {
   const takenBy = (side: number, isContested: boolean) =>
     all[0].flatMap(({ text, lines }, at) => {
       if (isContested && counterpart(3 - side, at)?.text === text) return []
-      return [...new Set(lines).difference(new Set(counterpart(side, at)?.lines))]
+      const kept = new Set(counterpart(side, at)?.lines)
+      return lines.filter((line) => !kept.has(line))
     })
   const taken = mapThree(all, (_, side) => new Set(takenBy(side, false)))
   const contested = mapThree(all, (_, side) => new Set(takenBy(side, true)))

@@ -132,12 +132,13 @@ function isMergeOf(
     new Set(
       [...counts].flatMap(([each, count]) => (count > (old.get(each) ?? 0) ? bare(each) : [])),
     )
-  const shared = writtenIn(committed).intersection(writtenIn(own))
+  const written = writtenIn(own)
+  const shared = new Set([...writtenIn(committed)].filter((each) => written.has(each)))
   const isUntouched = (each: string) =>
     old.has(each) && [committed, own].every((counts) => counts.get(each) === old.get(each))
   const contentOf = (merged: string): string => {
     const all = segmentTextsOf(merged).filter((each) => !isUntouched(each))
-    const sharedOnce = shared.intersection(new Set(all.map(bare)))
+    const sharedOnce = new Set(all.map(bare).filter((each) => shared.has(each)))
     return [...all.filter((each) => !shared.has(bare(each))), ...sharedOnce].sort().join('\n')
   }
   return contentOf(text) === contentOf(after)
