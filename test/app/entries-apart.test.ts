@@ -1,6 +1,7 @@
 /** Two real devices that were apart keep each other's entries, paragraphs and footnotes whole. */
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
+import { atRest } from '../features/history/past/support.ts'
 import { applied, Household, textOf, until, value, wait } from './support/devices.ts'
 import { versionsOf } from './support/operations.ts'
 
@@ -54,13 +55,14 @@ test('what both add while they are apart stands whole, without a conflict', asyn
   }
 
   const devices = [await start(0), await start(1)]
-  const isSent = async (device: Device) => (await device.status()).outbox.pending === 0
-  await until('all is sent', async () => (await Promise.all(devices.map(isSent))).every(Boolean))
-  await household.settled(devices)
+  const textsOn = (device: Device) => Promise.all(ids.map((id) => textOf(device, id)))
+  await until('both show the same', async () => {
+    const [one, other] = await Promise.all(devices.map(textsOn))
+    return one.every((text, at) => text === other[at])
+  })
+  await atRest(...devices)
   for (const [index, id] of ids.entries()) {
-    const text = await textOf(devices[0], id)
-    expect(notes[index].merged).toContain(text)
-    expect(await textOf(devices[1], id)).toBe(text)
+    for (const device of devices) expect(notes[index].merged).toContain(await textOf(device, id))
     expect(value(await versionsOf(devices[0]).reviews(id))).toEqual([])
   }
 })
