@@ -146,7 +146,9 @@ function betweenParagraphs(versions: TextVersions, last: Fragment, next: Fragmen
   const following = above.segments[one.to]?.form ?? 'heading'
   const isApart =
     hasBlankLine(spaceBefore(above, one.to)) && (other.from === 0 || following !== 'heading')
-  const isProse = other.from === 0 && above.segments[one.to - 1]?.form === 'sentence'
+  // The first words of an empty note are lines, as at the end of any text.
+  const isFirst = other.from === 0 && one.to < above.segments.length
+  const isProse = isFirst && above.segments[one.to - 1]?.form === 'sentence'
   return isApart || isProse || last.text.startsWith('>') ? lineBreakOf(above.text).repeat(2) : null
 }
 
