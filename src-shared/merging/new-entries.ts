@@ -42,6 +42,7 @@ export function withNewEntries(
   const beginnings = mapThree(all, (paragraphs) => paragraphs.map(beginningOf))
   const series = new Set(beginnings.flatMap((own) => own.filter((one, at) => one === own[at + 1])))
   const counts = mapThree(beginnings, countsOf)
+  const hasLists = old.some(isList)
   const blankLine = lineBreakOf(versions[1].text).repeat(2)
   const found: Three<Replacement[]> = [[], [], []]
   for (let at = 0; at <= old.length; at++) {
@@ -60,7 +61,7 @@ export function withNewEntries(
       isInSeries: (each) => series.has(beginningOf(each)),
       isCommon: (each) =>
         counts.some((count, side) => (count.get(beginningOf(each)) ?? 0) > (side === 0 ? 0 : 1)) ||
-        (isList(each) && (isList(old[at - 1]) || isList(old[at]) || isTicked(each.text))),
+        (isList(each) && (hasLists || isTicked(each.text))),
     }
     // The other rules keep once what both sides added in different places.
     const isElsewhere = (each: Paragraph | undefined, side: 1 | 2) =>

@@ -23,7 +23,7 @@ function expectMerge(base: string, committed: string, ours: string, text: string
 }
 
 test('seeded diaries, in each order of arrival', () => {
-  for (const seed of seedRange(60)) {
+  for (const seed of [730_118, ...seedRange(60)]) {
     const diary = diaryOf(seededRandom(seed))
     const rotations = diary.sides.map((_, at, all) => [...all.slice(at), ...all.slice(0, at)])
     const reversed = rotations.length > 2 ? rotations.map((each) => each.toReversed()) : []
