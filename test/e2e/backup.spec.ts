@@ -61,6 +61,11 @@ test('a daily backup restores a ruined note, and a mirror follows both ways; fai
   await button('Back').click()
   await button('Verify').click()
   await expect(dialog).toContainText(/The backup from today at \d\d:\d\d.* is intact/)
+  // A verification reloads the list, which is empty if the drive goes first. A new dialog shows when its list has arrived.
+  await page.keyboard.press('Escape')
+  await expect(dialog).toBeHidden()
+  await clickCommand(page, 'Backups…')
+  await expect(button('Verify')).toBeVisible()
   renameSync(join(root, 'daily'), join(root, 'unplugged'))
   await button('Verify').click()
   await expect(dialog).toContainText('isn’t a complete Quire backup')
