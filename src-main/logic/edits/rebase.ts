@@ -8,10 +8,11 @@ import { diff } from '../../../src-shared/merging/diff.ts'
 import type { MergedFrom } from '../../../src-shared/notes/replicated/command.ts'
 import { importChangesLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { type Changes, splice, weightOf } from '../../../src-shared/notes/replicated/splice.ts'
-import { needsMerge } from '../../../src-shared/rebasing/decision.ts'
+import { type EditMethod, needsMerge } from '../../../src-shared/rebasing/decision.ts'
 import { trimConflictRecord } from './conflict-records.ts'
 import { mapByCharacters } from './mapping.ts'
 import { mergeEdit, mergeInputs } from './merge-edit.ts'
+import { changesIfResent } from './resent-text.ts'
 import type { Texts } from './rewrites/follow.ts'
 import type { Rewrite } from './rewrites/records.ts'
 import { composeAll } from './text.ts'
@@ -26,6 +27,8 @@ export interface SinceBase {
    * `own`: they are all pending edits of this device. `apart`: one is another device's edit that was not typed live. `live`: otherwise.
    */
   readonly kind: 'own' | 'live' | 'apart'
+  /** How the pending edits were made. Undefined: they were typed, or it is no longer known. */
+  readonly pendingMethod?: EditMethod | undefined
   readonly revs: Pick<MergedFrom, 'base' | 'over'>
   readonly rewrites: readonly Rewrite[]
   readonly dataKind: DataKind | null
@@ -52,11 +55,9 @@ export function rebaseEdit(
   const changesOf = (text: string) => (typeof edit === 'string' ? diff(text, edit) : edit)
   if (since === null) return { changes: changesOf(screen) }
   const { base, kind, revs, rewrites, dataKind } = since
-  if (!dataKind && kind === 'own' && typeof edit === 'string' && addsOnly(diff(base, screen))) {
-    // A script that got a 202 has no newer revision, so its next text names the old base but includes its pending edit. If the
-    // pending edits only insert, and the new text contains them all, taking that text as it is loses and duplicates nothing.
-    const onScreen = changesOf(screen)
-    if (addsOnly(onScreen)) return { changes: onScreen }
+  if (!dataKind && kind === 'own' && typeof edit === 'string') {
+    const onScreen = changesIfResent([base, screen, edit], since.pendingMethod)
+    if (onScreen !== null) return { changes: onScreen }
   }
   const changes = changesOf(base)
   const theirs = composeAll(since.changes)
@@ -109,8 +110,4 @@ export function rebaseFile(
   const isSmallEnough = toFile !== null && weightOf(toFile) <= importChangesLengthMax
   const conflicting = conflicts.length > 0 ? diff(file.base, file.text) : null
   return { changes: diff(screen, text), conflicting, toFile: isSmallEnough ? toFile : null }
-}
-
-function addsOnly(changes: Changes): boolean {
-  return changes.every((section) => typeof section === 'number' || section[0] === 0)
 }

@@ -6,9 +6,9 @@ import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { cases } from '../../support/volume.ts'
 
 /** A script has sent `body` for `base`, just after the note became `screen`. */
-function rebase(base: string, screen: string, body: string) {
+function rebase(base: string, screen: string, body: string, kind = 'live') {
   const revs = { base: 1, over: [2, 2] } as const
-  const since = { base, changes: [diff(base, screen)], kind: 'live', revs, rewrites: [] } as const
+  const since = { base, changes: [diff(base, screen)], kind, revs, rewrites: [] } as const
   return rebaseEdit(screen, body, since)
 }
 
@@ -50,6 +50,21 @@ test('[D11] two texts from one revision keep each new word, and make none up', a
       expect(result.filter((each) => !written.includes(each))).toEqual([])
       const added = written.filter((each) => !wordsOf(base).includes(each))
       expect(added.filter((each) => !result.includes(each))).toEqual([])
+    }),
+    cases(300),
+  )
+})
+
+test('a text from the revision before a typed line keeps the words of that line together', async () => {
+  const word = fc.constantFrom('tea', 'team', 'Ann', 'Anna', '2', '5', '15', '50', '2027-03-02')
+  const line = fc.array(word, { minLength: 1, maxLength: 2 }).map((words) => words.join(' '))
+  const noteOf = (lines: string[]) => `Plan\n${lines.map((each) => `- ${each}\n`).join('')}`
+  await fc.assert(
+    fc.property(line, fc.array(line, { minLength: 1, maxLength: 3 }), (typed, sent) => {
+      const screen = noteOf([typed])
+      const { changes } = rebase(noteOf([]), screen, noteOf(sent), 'own')
+      const whole = new RegExp(` ${typed.replace(' ', '( .*)? ')}( |$)`, 'm')
+      expect(splice(screen, changes)).toMatch(whole)
     }),
     cases(300),
   )

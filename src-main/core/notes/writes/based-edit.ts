@@ -141,6 +141,7 @@ function sinceBase(
     dataKind: dataKindOfDocument(document),
     changes: [first, ...rest],
     kind: isOffline ? 'apart' : isLocal ? 'own' : 'live',
+    pendingMethod: document.pendingMethod,
     revs: { base: baseRev, over: [baseRev + 1, revAfter(pending)] },
     rewrites: rewritesOf(document),
   }

@@ -114,6 +114,19 @@ test.each(Object.keys(paths))('three writers: %s', async (path) => {
   }
 })
 
+test('a script’s two checks keep the pending check of a day between them', async () => {
+  const base = '1. [ ] Water 2 plants 🔁 every week\n'
+  const steps = [[check(base, 2)], [check(check(base, 1), 3)]]
+  const { body } = await noteAfter('a script’s text beside pending edits', base, steps)
+  expect(body).toBe(check(check(check(base, 1), 2), 3))
+})
+
+test('a script’s longer word does not replace one that was typed', async () => {
+  const steps = [['Log\n- call Ann\n'], ['Log\n- call Anna\n']]
+  const { body } = await noteAfter('a script’s text beside pending edits', 'Log\n', steps)
+  expect(body).toBe('Log\n- call Ann\n- call Anna\n')
+})
+
 // These devices have no history, in which the last two paths would find the revision of their base.
 test.each(Object.keys(paths).slice(0, -2))(
   'two rewordings are reviewed with the next date: %s',

@@ -42,6 +42,31 @@ test('resending a longer text with the revision from a 202 does not duplicate it
   expect(desk.documents.openFor(fresh.id, 'w')?.text).toBe('brand new')
 })
 
+test.each([
+  ['a word that grows', 'Log\nThe cat sa\n', 'Log\nThe cat sat down\n'],
+  ['a word within the line', 'Log\n- buy milk\n', 'Log\n- buy oat milk\n'],
+  ['a line between two', 'Log\n- tea\n- figs\n', 'Log\n- tea\n- milk\n- figs\n'],
+  ['an old word that grows', 'Log\none two', 'myLog\none two three'],
+])('a text that is resent with %s does not duplicate it', async (_, first, second) => {
+  const { desk, id } = await deskWithNote('Log\n')
+  desk.hasLeader = false
+  for (const body of [first, second])
+    value(await desk.writes.putText(id, { body, baseRev: 1 }, now))
+  expect(desk.documents.openFor(id, 'w')?.text).toBe(second)
+})
+
+test.each([
+  ['- pay 5', '- pay 15'],
+  ['- buy milk', '- buy eggs\n- sell milk'],
+  ['- ran on 2027-03-02', '- ran on 2027-03-03\n- ran 2 miles'],
+])('a text that has only the letters of the pending line %j keeps it', async (one, other) => {
+  const { desk, id } = await deskWithNote('Log\n')
+  desk.hasLeader = false
+  for (const lines of [one, other])
+    value(await desk.writes.putText(id, { body: `Log\n${lines}\n`, baseRev: 1 }, now))
+  expect(desk.documents.openFor(id, 'w')?.text).toBe(`Log\n${one}\n${other}\n`)
+})
+
 test('a text that lacks the pending edits is merged with them and never replaces them', async () => {
   const { desk, id } = await deskWithNote('one')
   desk.hasLeader = false
