@@ -90,7 +90,8 @@ test('a later edit of the unmerged text follows the new label', () => {
 })
 
 test('a note that two devices create keeps both sources', () => {
-  const [theirs, mine] = ['Rain.[^1]\n\n[^1]: Smith\n', 'Sun.[^1]\n\n[^1]: Jones\n']
+  const theirs = 'Rain.[^1]\n\n[^1]: Smith\n'
+  const mine = 'Sun.[^1]\n\n[^1]: Jones\n'
   const { fromTheirs, fromMine } = union(theirs, mine, null)
   const text = 'Rain.[^1]\nSun.[^1-2]\n\n[^1]: Smith\n[^1-2]: Jones\n'
   expect([splice(theirs, fromTheirs), splice(mine, fromMine)]).toEqual([text, text])

@@ -9,9 +9,10 @@ import { diaryOf, faultsOf } from './diaries.ts'
 
 const note = (...paragraphs: string[]) => `${paragraphs.join('\n\n')}\n`
 const pill = (day: string) => `- [x] pill\n- ${day}`
-const [monday, tuesday, wednesday, thursday] = ['Monday', 'Tuesday', 'Wednesday', 'Thursday'].map(
-  pill,
-)
+const monday = pill('Monday')
+const tuesday = pill('Tuesday')
+const wednesday = pill('Wednesday')
+const thursday = pill('Thursday')
 
 function expectMerge(base: string, committed: string, ours: string, text: string): void {
   for (const lineBreak of ['\n', '\r\n']) {
@@ -179,8 +180,7 @@ test.each([
     ['Old.', 'Bob cooks.', `> ${same}`],
   ],
 ])('the same paragraph beside different others is a conflict: %j and %j', (one, other) => {
-  const [base, committed, ours] = [note('Old.'), note(...one), note(...other)]
-  const { text, conflicts } = merge(base, committed, ours)
+  const { text, conflicts } = merge(note('Old.'), note(...one), note(...other))
   expect(text.trim().split('\n\n').sort()).toEqual(
     [...one, ...other.filter((each) => each !== 'Old.')].sort(),
   )
