@@ -161,7 +161,6 @@ export interface DeletedSearchProgress {
 }
 
 /** What some devices wrote in a conflict. */
-export type ConflictVersion = Public<typeof conflictVersion>
 const conflictVersion = object(() => ({
   /** For the choice `{ version }`. */
   id: string,

@@ -44,7 +44,7 @@ interface Known {
   readonly removed: string
 }
 
-export interface PastRecord {
+interface PastRecord {
   readonly record: TextConflictRecord
   readonly isReviewed: boolean
 }
