@@ -81,7 +81,10 @@ export function chooseBase(
   // A merge from the older text could only put repeated lines in another order.
   if (onlyAddsNewLines(parts[index] ?? '', parts[last] ?? '', savedPart))
     return { index: last, isUnsure: false }
-  if (texts.slice(index + 1).every(({ isRead }) => isRead)) {
+  // Quire writes an unchanged text again when it renames the file, which is no edit.
+  const isQuiresEdit = ({ text, isRead }: SeenText, at: number) =>
+    at > index && !isRead && text !== texts[at - 1]?.text
+  if (!texts.some(isQuiresEdit)) {
     const seen = parts[index] ?? ''
     const latest = parts[last] ?? ''
     const isSecond =

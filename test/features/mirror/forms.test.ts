@@ -194,7 +194,22 @@ test('a canvas with the same cards and other words is a second note', async () =
   expect(texts()).toEqual([canvas('For Adler'), canvas('For Brandt')])
 })
 
-test.for(seedRange(20))(
+test.each([false, true])(
+  'a form that was cleared is filled in again (renamed in between: %s)',
+  async (isRenamed) => {
+    const letter = forms[1][1]
+    await begin(letter('Adler'))
+    await settled(write('Invoice.md', letter()))
+    if (isRenamed) await renameInQuire()
+    await settled(write(isRenamed ? 'Invoice Adler.md' : 'Invoice.md', letter('Brandt')))
+    expect(texts()).toEqual([letter('Brandt')])
+  },
+)
+
+/** A form is cleared, renamed in Quire, and filled in again. */
+const foundSeeds = [73156]
+
+test.for([...foundSeeds, ...seedRange(20)])(
   'forms that are filled in, renamed and written anew stay their own notes (seed %i)',
   async (seed) => {
     const [steps] = await fc.sample(formSteps, { seed, numRuns: 1 })
