@@ -18,7 +18,7 @@ import { changedRanges } from '../../../logic/edits/mapping.ts'
 import { type NoteHistory, textAt } from '../../../storage/history-files/note-history.ts'
 import type { Remerged } from '../remerge.ts'
 import type { Dispute, Excerpt } from './disputes.ts'
-import type { Merge } from './grouping.ts'
+import type { Merge } from './groups.ts'
 import { withNumberOf } from './passage-edits.ts'
 
 /** Shorter words are in a removed text by chance, such as in the numbers of a list. In UTF-16 units. */

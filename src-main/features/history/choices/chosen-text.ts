@@ -6,11 +6,12 @@
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { indentOf } from '../../../../src-shared/merging/segments.ts'
-import { rowOf } from '../../../../src-shared/merging/structures/table-readings.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import { type CountedList, firstNumberAt, renumberLists } from '../list-numbers.ts'
 import { changesOf, composeChanges, type Replacement } from '../replacements.ts'
+import { isBlock } from './disputes.ts'
+import { completeRow } from './groups.ts'
 import { reapplyEdits, separatorAt, withGaps, withNumberOf } from './passage-edits.ts'
 import { splitText } from './passages.ts'
 import type { CurrentSlot, CurrentVersion, Place } from './places.ts'
@@ -56,6 +57,44 @@ export function textIfChosen(text: string, place: Place, version: CurrentVersion
 
 /** The change of `text` that the choices make together. It also renumbers their lists. `chosen` is in the order of the text. */
 export function changesOfChoices(text: string, chosen: readonly ChosenPlace[]): Changes {
+  const block = chosen.find(({ place }) => chosen.some((other) => holds(place, other.place)))
+  if (block === undefined) return changesSideBySide(text, chosen)
+  // The choices within a block go first. To the block they are later edits, which each of its versions takes over.
+  const others = chosen.filter((each) => each !== block)
+  const first = changesOfChoices(text, others)
+  const between = splice(text, first)
+  return composeChanges(text, [first, changesSideBySide(between, [after(block, first, between)])])
+}
+
+function holds(outer: Place, inner: Place): boolean {
+  const isInside = (slot: Span): boolean =>
+    outer.slots.some((each) => isBlock(each) && each.from <= slot.from && slot.to <= each.to)
+  return outer !== inner && inner.slots.some(isInside)
+}
+
+/** The place and its choice in `text`, which the changes have made. */
+function after({ place, choice }: ChosenPlace, changes: Changes, text: string): ChosenPlace {
+  const all = new Set([...place.slots, ...place.versions.map(({ slot }) => slot)])
+  const slots = new Map(
+    [...all].map((slot) => {
+      const { from, to } = mapRange(slot, changes)
+      return [slot, { ...slot, from, to, now: text.slice(from, to) }]
+    }),
+  )
+  const movedSlot = (slot: CurrentSlot) => slots.get(slot) as CurrentSlot
+  const moved = (version: CurrentVersion) => ({ ...version, slot: movedSlot(version.slot) })
+  const now = {
+    ...place,
+    ...mapRange(place, changes),
+    slots: place.slots.map(movedSlot),
+    versions: place.versions.map(moved),
+  }
+  if (typeof choice !== 'string') return { place: now, choice: choice && moved(choice) }
+  const [old = '', edited = ''] = [place, now].map((each) => each.slots[0]?.now)
+  return { place: now, choice: reapplyEdits(old, edited, choice) ?? choice }
+}
+
+function changesSideBySide(text: string, chosen: readonly ChosenPlace[]): Changes {
   const sortsOut = chosen.some(({ place, choice }) => place.isInterleaved && choice !== null)
   const outcomes = chosen.flatMap(({ place, choice }) => {
     const outcome = outcomeOf(text, place, choice ?? (sortsOut ? gathered(text, place) : null))
@@ -161,25 +200,6 @@ function hasSubItems(text: string, { from, to, insert }: Replacement): boolean {
   const below = /[ \t]*\r?\n([^\n]*)/y
   below.lastIndex = to
   return insert === '' && indentOf(below.exec(text)?.[1] ?? '') > indentOf(text.slice(from, to))
-}
-
-/** The row with the cells that it left alone, and on which all that changed them agree. */
-function completeRow({ original = '', versions }: Place, { result }: CurrentVersion): string {
-  const own = rowOf(result).cells
-  const old = rowOf(original).cells
-  if (old.length !== own.length) return result
-  const rows = versions
-    .map((each) => rowOf(each.result).cells)
-    .filter(({ length }) => length === own.length)
-  const cells = own.map((cell, at) => {
-    const isOld = (each = ''): boolean => each.trim() === old[at]?.trim()
-    const [first, ...rest] = rows.flatMap((row) => (isOld(row[at]) ? [] : (row[at] as string)))
-    return isOld(cell) && rest.every((each) => each.trim() === first?.trim())
-      ? (first ?? cell)
-      : cell
-  })
-  if (cells.every((cell, at) => cell === own[at])) return result
-  return `${/^\s*/.exec(result)?.[0]}|${cells.join('|')}|`
 }
 
 /** The slot was retyped where `target` differs too. The new passages follow `target`, unless there is room for only one. */

@@ -3,54 +3,23 @@
  * an earlier conflict, or an edit of one. The code is pure, so that a worker thread can run it.
  */
 
-import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { overlap } from '../../../../src-shared/merging/merged-text.ts'
 import type { Changes } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Conflict, Remerged } from '../remerge.ts'
-import { isBlock, type Placement, type Slot } from './disputes.ts'
+import { isBlock } from './disputes.ts'
 import { follow } from './following.ts'
+import {
+  type Group,
+  type GroupedMerges,
+  isInUse,
+  type Merge,
+  slotKey,
+  type Version,
+} from './groups.ts'
+import { withInnerConflicts } from './inner-conflicts.ts'
 import { reapplyEdits, replacePassages, withNumberOf } from './passage-edits.ts'
 import { keyOf } from './passages.ts'
-import type { Side } from './sides.ts'
-
-export interface Merge extends Remerged {
-  /** The revision that it made. */
-  readonly rev: number
-  /** The revision that "mine" was written on. */
-  readonly base: number
-  /** For each conflict. */
-  readonly authors: readonly Readonly<Record<Side, readonly DeviceId[]>>[]
-}
-
-/** A slot's range in the result of the merge that made `rev`. Its `text` is what stood there when it was last in conflict. */
-export interface AnchoredSlot extends Slot {
-  readonly rev: number
-}
-
-export interface Version extends Placement {
-  readonly id: string
-  /** What its authors wrote. */
-  readonly text: string
-  readonly authors: readonly DeviceId[]
-  readonly slot: AnchoredSlot
-  /** The merges in which it was a side. */
-  readonly revs: readonly number[]
-}
-
-/** All conflicts about one passage. */
-export interface Group extends Pick<Conflict, 'original' | 'form' | 'keepsNumbers'> {
-  /** Oldest first. */
-  readonly versions: readonly Version[]
-  /** The merges that it comes from. */
-  readonly revs: readonly number[]
-}
-
-export interface GroupedMerges {
-  readonly groups: readonly Group[]
-  /** The result of each merge, by its revision. */
-  readonly texts: ReadonlyMap<number, string>
-}
 
 /** For a merge that is reviewed by itself, and whose sides have no names. */
 export function groupedAlone(merged: Remerged, rev = 0): GroupedMerges {
@@ -82,6 +51,7 @@ export function groupConflicts(merges: readonly Merge[]): readonly Group[] {
         groups = groups.map((each) => (each === earlier ? joined : each))
       }
     }
+    groups = withInnerConflicts(groups, merge, (slot) => inTheirs.get(slotKey(slot)))
     groups = anchoredAt(merge, groups, inTheirs)
   }
   return groups
@@ -102,15 +72,6 @@ function groupOf({ rev, conflicts, authors }: Merge, at: number): Group {
   })
   const { original, form, keepsNumbers = false } = conflict
   return { ...(original !== undefined && { original }), form, keepsNumbers, versions, revs: [rev] }
-}
-
-export function slotKey({ rev, from, to }: AnchoredSlot): string {
-  return `${rev} ${from} ${to}`
-}
-
-/** The merge left this version in its slot. */
-export function isInUse({ slot, result }: Version): boolean {
-  return keyOf(result) === keyOf(slot.text)
 }
 
 /** The range of each slot in `text`, by its key. The slots of newer merges have the first claim to a passage. */

@@ -4,14 +4,8 @@ import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { overlap } from '../../../../src-shared/merging/merged-text.ts'
 import type { Changes } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Slot } from './disputes.ts'
-import {
-  followSlots,
-  type Group,
-  type GroupedMerges,
-  isInUse,
-  slotKey,
-  type Version,
-} from './grouping.ts'
+import { followSlots } from './grouping.ts'
+import { type Group, type GroupedMerges, isInUse, slotKey, type Version } from './groups.ts'
 import { hullOf, keyOf } from './passages.ts'
 
 /** Its range is that in the current text. */

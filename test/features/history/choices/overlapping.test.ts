@@ -263,3 +263,69 @@ test.each([
     expect(await textAfter(devices, (review) => [choiceOf(review, day)])).toBe(texts[at])
   }
 })
+
+describe('a nested list that is listed whole, with later conflicts inside it', () => {
+  function reunited(): Devices {
+    const entries = [
+      ['Budget', '101'],
+      ['Rent', '108'],
+      ['Deposit', '115'],
+    ]
+    const devices = new Devices(shapes.parents(entries))
+    devices.replace(phone, '108', '122').replace(tablet, '108', '129').replace(tablet, '115', '136')
+    devices.meet(laptop, tablet, phone, desk)
+    devices.replace(laptop, '101', '143').replace(laptop, '129', '150\n- Museum is 157')
+    devices.replace(desk, '101', '164').replace(desk, '122', '171')
+    devices.replace(phone, '122', '178').replace(phone, '- Budget', '- Hotel is 185\n- Budget')
+    return devices.replace(tablet, '122', '192').meet(phone, tablet, laptop, desk)
+  }
+
+  test.each(['171', '178', '192'])('is one review, which leaves only the rent %s', async (rent) => {
+    for (const budget of ['143', '164']) {
+      const devices = reunited()
+      const [review, ...more] = await devices.reviews()
+      expect(more).toEqual([])
+      const choices = [choiceOf(review, rent), choiceOf(review, budget, 1)]
+      await devices.choose(laptop, review.id, 'done', choices)
+      const lines = devices.sync(laptop).text.split('\n')
+      expect(lines.filter((line) => line !== '- Museum is 157')).toEqual([
+        '- Hotel is 185',
+        `- Budget is ${budget}`,
+        '  - ask Ann',
+        '- Rent is 150',
+        `- Rent is ${rent}`,
+        '  - ask Ann',
+        '- Deposit is 136',
+        '  - ask Ann',
+        '',
+      ])
+      expect(lines).toContain('- Museum is 157')
+      expect(await devices.reviews()).toEqual([])
+    }
+  })
+
+  test('takes a choice within it over into a text that is typed for it', async () => {
+    const devices = reunited()
+    const [review] = await devices.reviews()
+    const retyped = (text: string) => text.replace(/- Rent is 1(?:78|92|71)\n/g, '')
+    const expected = retyped(devices.text).replace('- Budget is 143\n', '')
+    const choices = [{ text: retyped(review.places[0].now) }, choiceOf(review, '164', 1)]
+    await devices.choose(laptop, review.id, 'done', choices)
+    expect(devices.sync(laptop).text).toBe(expected)
+  })
+})
+
+test.each([
+  ['200', '- Rent is 200\n- Taxi is 550'],
+  ['300', '- Rent is 300, Taxi is 500'],
+  ['999', '- Rent is 999\n- Taxi is 550'],
+])('a third wording within lines that a device joined is one review: %s', async (value, lines) => {
+  const note = (items: string) => `Plan\n\n${items}\n- End\n`
+  const devices = new Devices(note('- Rent is 100\n- Taxi is 500'))
+  devices.write(laptop, note('- Rent is 200\n- Taxi is 550'))
+  devices.write(desk, note('- Rent is 300, Taxi is 500')).replace(phone, '100', '999')
+  const [review, ...more] = await devices.meet(laptop, desk, phone).reviews()
+  expect(more).toEqual([])
+  await devices.choose(laptop, review.id, 'done', [choiceOf(review, value)])
+  expect(devices.sync(laptop).text).toBe(note(lines))
+})

@@ -6,6 +6,9 @@ import { Devices, desk, laptop, phone, shapes, shownVersions, tablet } from './d
 
 const valuesIn = (text: string): string[] => text.match(/\b\d{3}\b/g) ?? []
 
+/** A later conflict about a disputed line of a nested list that is listed whole. */
+const foundSeeds = [7310716]
+
 class Story {
   readonly faults: string[] = []
   readonly events: string[] = []
@@ -174,7 +177,7 @@ class Story {
 }
 
 test('[H32] a review names the right devices, and leaves the chosen and the undisputed words', async () => {
-  const seeds = seedRange(100)
+  const seeds = [...foundSeeds, ...seedRange(100)]
   const failed: string[] = []
   let conflicts = 0
   for (const seed of seeds) {
