@@ -257,7 +257,7 @@ function hasPendingRename({ path, formerPaths, beforeChanges: before }: FileReco
   return before !== undefined && (path !== before.path || formerPaths !== before.formerPaths)
 }
 
-/** Follows the rule for paths. Failing that, the end of the path and then the bare name count, as in a link that was copied. */
+/** Follows the rule for paths. Failing that, a file's address, the end of the path and then the bare name count, as in a link that was copied. */
 function search<T>(
   index: PathIndex<T>,
   link: string,
@@ -271,12 +271,20 @@ function search<T>(
   const paths = readings.map(({ path }) => path)
   const item =
     index.find(paths, home, order) ??
+    findByAddress(index, paths) ??
     index.find(paths.map(withoutStart), home, order) ??
     index.find(paths.map(fileNameOf), home, order)
   if (item === null) return null
   const isItsName = ({ path }: Reading): boolean =>
     index.findByName(fileNameOf(path)).some((each) => each.item === item)
   return { reading: readings.find(isItsName) as Reading, item }
+}
+
+/** Only its address tells a file from another import's at the same path. */
+function findByAddress<T>(index: PathIndex<T>, paths: readonly string[]): T | undefined {
+  const keys = paths.map((path) => fileKey({ source: '', path }))
+  const namesakes = paths.flatMap((path) => index.findByName(fileNameOf(path)))
+  return namesakes.find((entry) => entry.source !== '' && keys.includes(fileKey(entry)))?.item
 }
 
 function withoutStart(path: string): string {

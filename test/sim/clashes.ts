@@ -25,6 +25,7 @@ export async function clashes(options: ReadonlyMap<string, string>): Promise<num
     for (const kind of new Set(faults.map((fault) => fault.kind)))
       seedsByFault[kind] = [...(seedsByFault[kind] ?? []), seed]
     if (faults.length > 0) failed++
+    if (counts['only reported'] > 0) console.log(`seed ${seed}: a link is only reported`)
   }
   for (const [kind, seeds] of Object.entries(seedsByFault))
     console.log(`${kind}: ${seeds.length} of ${runs} seeds (${seeds.join(' ')})`)

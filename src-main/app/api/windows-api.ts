@@ -65,11 +65,12 @@ export class WindowsApi {
     const unread = waking === null ? null : ((await waking) ?? member.self.writeBlocker())
     if (unread !== null) return fail(unread)
     const before = member.documents.get(request.id)
-    const pushed = member.documents.push(request, window)
+    const pushed = member.documents.push(request, window, (was, is) =>
+      member.links.keeper.onTyped(was, is),
+    )
     if (pushed.ok) {
       const after = member.documents.get(request.id)
       if (before !== undefined && after !== undefined) {
-        member.links.keeper.onTyped(before, after)
         member.links.titles.onTyped(before, after, window)
         // If this is refused, the note only keeps a tag; a failed disk shows below.
         if (droppedTags(before, after).length > 0)

@@ -84,7 +84,6 @@ export class GuestLifecycle {
     this.catchUp()
     carrier.onConnectionChange(hostId)
     if (this.#isCurrent) attachments.onPeerConnected()
-    this.#parts.links.keeper.wake()
     options.events.status()
   }
 

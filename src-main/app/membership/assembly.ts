@@ -28,7 +28,6 @@ export async function openAssembled<Assembled extends { readonly machineEvents: 
 ): Promise<Outcome<Assembled, RecoverError>> {
   let member: Assembled | null = null
   const events: MachineEvents = {
-    beforeApply: (entries) => member?.machineEvents.beforeApply?.(entries) ?? null,
     applied: (applied, at) => member?.machineEvents.applied(applied, at),
     settled: () => member?.machineEvents.settled(),
     members: (change, confState, index) => member?.machineEvents.members(change, confState, index),

@@ -86,7 +86,7 @@ export function createFeatureParts(
   const attachments = createAttachments(parts, {
     changed: () => {
       pdfs.filesChanged()
-      links.keeper.wake()
+      links.keeper.onFilesChanged()
     },
     changing: (files, work) => links.keeper.changingFiles(files, work),
   })
@@ -148,12 +148,10 @@ export function createFeatureParts(
     log,
     disk,
     random: parts.options.random,
-    peers: parts.carriers,
     history: (id) => historyView.whole(id),
     frames: (id) => history.frames(id),
     report: async (report) => void (await events.linkChanged?.(report)),
     unapplied: () => entriesAfter(parts.files.storage, machine.index),
-    released: (id) => parts.proposer.proposeHeld(id),
     attachments,
     derived,
     retagged: (id) => events.notes([id]),

@@ -24,7 +24,6 @@ export function machineEvents(
   const { events, log } = member.options
   const allNotesChanged = () => events.notes(machine.state.notes.keys())
   return {
-    beforeApply: (entries) => member.links.keeper.beforeArrival(entries),
     applied: (applied, at) => emitApplied(applied, at, member, views),
     settled: () => {
       member.documents.log.finishBatch()
@@ -76,7 +75,6 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   events.entry?.(applied, at.index)
   if (applied.kind === 'rename') member.renames.lateTexts.check()
   documents.log.onApplied(applied)
-  member.links.keeper.onApplied(applied, at.index)
   member.eraser?.onApplied(applied)
   if (applied.kind === 'device' || applied.kind === 'rename') events.status()
   if (applied.kind === 'files') attachments.onFilesApplied(applied.result)

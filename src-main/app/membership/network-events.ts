@@ -63,7 +63,6 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       member.ticker.wake()
       if (online) member.attachments.onPeerConnected()
       if (online) member.fetcher.onPeerConnected()
-      if (online) member.links.keeper.wake()
       member.logs.onPresence(id, online)
       if (online) member.commitExchange.onConnected(id)
       if (online) member.chosenVoters.onConnected(id)

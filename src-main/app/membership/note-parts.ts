@@ -64,7 +64,6 @@ export function createNoteParts(
       reachMajority: () => replica.probe(catchUpTicks),
       isContactProven: () => parts.contact.isProven,
       isRenaming: () => renames.isRenaming,
-      isHeld: (id) => keeper().isHeld(id),
     }),
     blocked: (reason) => {
       parts.blocked('outbox', reason)
@@ -115,7 +114,6 @@ export function createNoteParts(
     isCutOff: () => parts.contact.isCutOff,
     mayWrite: () => writeBlocker() === null && mayCarry(),
     maySend: () => self.maySend() && mayCarry(),
-    beforeArrival: () => keeper().beforeArrival(),
     arrived: (from, ids) => events.arrivedDirectly?.(from, ids),
   })
   const presence: PresenceExchange = new PresenceExchange({
@@ -156,7 +154,7 @@ export function createNoteParts(
       proposalBlocker,
       by,
       ...hooks,
-      onWrite: (change, how) => keeper().onWrite(change, { ...how, by: connection }),
+      onWrite: (change, step) => keeper().onWrite(change, { step, by: connection }),
       inBatch: (work) => keeper().inBatch(work),
       record: connection && recorder && ((planned) => recorder.record(connection, planned)),
       purged: () => recorder?.sweep(),

@@ -9,7 +9,7 @@ import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKey, NameTable } from '../../../src-shared/links/name-table.ts'
-import { deepCopy, type TextInfo, unpackLink } from '../../../src-shared/links/note-links.ts'
+import { deepCopy, type TextInfo } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, type TextNames } from '../../../src-shared/links/text-names.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
@@ -169,21 +169,21 @@ export class LinkIndex implements NoteObserver {
     )
   }
 
-  /** Whether one of the note's links, as last read, would find a note in the trash from this place. Errs towards true. */
-  mayLinkToTrash(from: NoteNames): boolean {
-    const links = this.#notes.get(from.id)?.text?.links
-    return links?.some((link) => this.trashedNames.resolve(from, unpackLink(link)) !== null) ?? true
+  /** Makes the names current, if that is quick. False: it takes `waitForNames`. */
+  hasNames(): boolean {
+    this.#fill()
+    if (this.#unnamed.size > unreadScannedMax) return false
+    for (const id of this.#unnamed.ids()) {
+      const naming = this.#unnamed.finish(id)
+      naming?.catch(this.#ports.failed)
+      if (naming !== null) return false
+    }
+    return true
   }
 
   /** Whether another note, also in the trash, may have one of these names. Answers at once, and errs towards true. */
   mayShareName(note: NoteNames): boolean {
-    this.#fill()
-    if (this.#unnamed.size > unreadScannedMax) return true
-    for (const id of this.#unnamed.ids()) {
-      const naming = id === note.id ? null : this.#unnamed.finish(id)
-      naming?.catch(this.#ports.failed)
-      if (naming !== null) return true
-    }
+    if (!this.hasNames()) return true
     return this.names.hasNamesakeOf(note) || this.trashedNames.hasNamesakeOf(note)
   }
 

@@ -42,6 +42,7 @@ const evidence = [
   [1],
   [2],
   [3],
+  [],
 ]
 
 /** None in a note with more than `noteLinksMax` links. */

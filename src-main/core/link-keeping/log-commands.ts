@@ -2,23 +2,6 @@
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Entry } from '../../consensus/raft/entry.ts'
 import { type Decoded, decodeEntry } from '../../logic/replicated/command-codec.ts'
-import { isSoleMember } from '../../logic/replicated/members/table.ts'
-import type { NotesState } from '../../logic/replicated/state.ts'
-
-/** What a guest writes reaches a single device as parcels first. */
-export function hasOthersCommand(
-  entries: readonly Entry[],
-  state: NotesState,
-  selfId: DeviceId,
-): boolean {
-  if (isSoleMember(state.members) && state.members.has(selfId)) return false
-  return entries.some((entry) => {
-    const decoded = contentOf(entry)
-    if (decoded === null || decoded.kind === 'data-notes') return false
-    const { client } = 'part' in decoded ? decoded.part : decoded.command
-    return client !== selfId
-  })
-}
 
 /** The notes that other devices' entries may move to Trash. A bundle does not show its commands until it is whole. */
 export function maybeTrashedBy(entries: readonly Entry[], selfId: DeviceId): ReadonlySet<NoteId> {

@@ -1,97 +1,70 @@
-/** What this device remembers for its links, and the file that holds it: its own changes of names, and the targets that it keeps. */
+/** What this device remembers for its links, and the file that holds it. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { StoredList } from '../notes/stored-list.ts'
-import { KeptLinks } from './kept-links.ts'
 import {
   meaningsFile,
   type NameChange,
   type NoteNameChange,
   type StoredItem,
+  type UnwrittenPin,
 } from './meanings-file.ts'
 import type { KeepingPorts } from './ports.ts'
-
-/** How far a change has been looked into. It is not stored: a start looks again. */
-export interface Progress {
-  /** The links that this device had when it made the change may be concerned. */
-  mayAffect: boolean
-  /** Something came from another device before the change was committed. */
-  hasMetOthers: boolean
-  /** The links that this device had were compared. */
-  isCompared: boolean
-  /** The change is yet to be made, or is being typed. */
-  isUnderWay: boolean
-}
+import type { Target } from './targets.ts'
+import { Timeline } from './timeline.ts'
 
 export class Memory {
-  readonly links: KeptLinks
-  /** Oldest first. */
-  readonly changes = new Map<NameChange, Progress>()
+  /** This device's changes of names, oldest first, until they are committed and the links that they concern are seen to. */
+  readonly changes = new Set<NameChange>()
+  /** Pins that are not in their notes: those of a note in Trash, which is never written, and those that a join or the mirror has given. */
+  readonly unwrittenPins = new Map<NoteId, readonly UnwrittenPin[]>()
+  /** The targets that Activity has said are missed, by the note with the link. */
+  readonly reported = new Map<NoteId, readonly Target[]>()
+  readonly #ports: KeepingPorts
   readonly #list: StoredList<StoredItem>
-  readonly #byNote = new Map<NoteId, NoteNameChange[]>()
-  /** Those of `changes` that may affect links. A large rename asks for them at each write. */
+  readonly #byNote = new Map<NoteId, readonly NoteNameChange[]>()
+  /** The changes that may redirect a link. Without one of them, none is stored. */
   readonly #affecting = new Set<NameChange>()
   #step = 0
+  #timeline: {
+    readonly namesVersion: number
+    readonly files: unknown
+    readonly value: Timeline
+  } | null = null
   /** The save that has not begun yet. */
   #nextSave: Promise<boolean> | null = null
-  #lastSave: Promise<boolean> = Promise.resolve(true)
-  #storedChanges = 0
-  /** The disk has refused the last save, so the file may hold anything. */
-  #isStale = false
-  /** What differs from the file. */
-  readonly unsaved = { links: false, changes: false }
 
   constructor(ports: KeepingPorts) {
+    this.#ports = ports
     this.#list = new StoredList(ports, meaningsFile)
-    this.links = new KeptLinks(ports.notes, ports.selfId, () => {
-      this.unsaved.links = true
-    })
   }
 
   async open(): Promise<void> {
     await this.#list.open()
     for (const item of this.#list.items) {
-      if (item.kind === 'links') this.links.load(item.id, item.links)
-      else this.add({ ...item }, { mayAffect: true, hasMetOthers: true })
-      const steps = item.kind === 'links' ? item.links.map(({ kept }) => kept?.step) : [item.step]
-      for (const step of steps) this.#step = Math.max(this.#step, step ?? 0)
+      if (item.kind === 'pins') this.unwrittenPins.set(item.id, item.pins)
+      else if (item.kind === 'reported') this.reported.set(item.id, item.targets)
+      else this.add({ ...item }, true)
     }
-    this.#storedChanges = this.changes.size
-    Object.assign(this.unsaved, { links: false, changes: false })
-  }
-
-  get isEmpty(): boolean {
-    return this.changes.size + this.links.size === 0 && !this.#isStale
-  }
-
-  /** Whether a change that may redirect a link is not committed yet. */
-  get isAnyWaiting(): boolean {
-    for (const { index } of this.#affecting) if (index === null) return true
-    return false
   }
 
   nextStep(): number {
     return ++this.#step
   }
 
-  add(change: NameChange, known: Partial<Progress>): Progress {
-    const unknown = { mayAffect: false, hasMetOthers: false, isCompared: false, isUnderWay: false }
-    const progress = { ...unknown, ...known }
-    this.changes.set(change, progress)
-    if (progress.mayAffect) this.#affecting.add(change)
-    if (change.kind === 'note') this.#byNote.set(change.id, [...this.changesOf(change.id), change])
-    this.unsaved.changes = true
-    return progress
-  }
-
-  markAffecting(change: NameChange, progress: Progress): void {
-    progress.mayAffect = true
-    this.#affecting.add(change)
+  add(change: NameChange, mayAffect: boolean): void {
+    this.changes.add(change)
+    if (mayAffect) this.#affecting.add(change)
+    if (change.kind === 'note' && !this.changesOf(change.id).includes(change))
+      this.#byNote.set(change.id, [...this.changesOf(change.id), change])
+    this.#step = Math.max(this.#step, change.step)
+    this.#timeline = null
   }
 
   remove(change: NameChange): void {
     this.changes.delete(change)
     this.#affecting.delete(change)
-    this.unsaved.changes = this.#storedChanges + this.changes.size > 0
+    this.#timeline = null
     if (change.kind === 'file') return
     const left = this.changesOf(change.id).filter((each) => each !== change)
     if (left.length > 0) this.#byNote.set(change.id, left)
@@ -108,25 +81,39 @@ export class Memory {
     return first?.before === null ? first.step : undefined
   }
 
-  /** Resolves when all so far is durable, or the disk has refused it. The outbox then still has what a start needs most. */
-  async save(): Promise<void> {
-    if (this.#nextSave === null && (this.unsaved.links || this.unsaved.changes || this.#isStale)) {
-      this.#nextSave = this.#list.update(() => {
-        this.#nextSave = null
-        this.#storedChanges = this.changes.size
-        Object.assign(this.unsaved, { links: false, changes: false })
-        return [...this.changes.keys(), ...this.links.items]
-      })
-      this.#lastSave = this.#nextSave
-    }
-    this.#isStale = !(await this.#lastSave)
+  /** Of the present names and the remembered changes. */
+  get timeline(): Timeline {
+    const { namesVersion } = this.#ports.index
+    const files = this.#ports.attachments.names
+    if (this.#timeline?.namesVersion !== namesVersion || this.#timeline.files !== files)
+      this.#timeline = { namesVersion, files, value: new Timeline(this.#ports, [...this.changes]) }
+    return this.#timeline.value
+  }
+
+  /** Resolves when all so far is durable. False: the disk refuses. The outbox then still has what a start needs most. */
+  async save(): Promise<boolean> {
+    if (this.#nextSave !== null) return this.#nextSave
+    await this.#list.settled()
+    if (isSameValue(this.#items(), this.#list.items)) return true
+    this.#nextSave ??= this.#list.update(() => {
+      this.#nextSave = null
+      return this.#items()
+    })
+    return this.#nextSave
+  }
+
+  #items(): readonly StoredItem[] {
+    return [
+      ...(this.#affecting.size > 0 ? Array.from(this.changes, (change) => ({ ...change })) : []),
+      ...Array.from(this.unwrittenPins, ([id, pins]) => ({ kind: 'pins', id, pins }) as const),
+      ...Array.from(this.reported, ([id, targets]) => ({ kind: 'reported', id, targets }) as const),
+    ]
   }
 
   /** Resolves when no file holds what is forgotten. False: the disk refuses. */
   async eraseForgotten(): Promise<boolean> {
     await this.#list.removeUnfinished()
-    if (this.#storedChanges > 0 || this.#isStale) await this.save()
-    return !this.#isStale
+    return this.save()
   }
 
   /** Resolves when no write is under way. */

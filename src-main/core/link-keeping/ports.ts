@@ -3,12 +3,9 @@ import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { Entry } from '../../consensus/raft/entry.ts'
 import type { Document } from '../../logic/edits/document.ts'
-import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
-import type { Peers } from '../../network/transport/peer-requests.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import type { Attachments } from '../attachments/attachments.ts'
-import type { GuestPeers } from '../cluster/guest-peers.ts'
 import type { IndexedNotes } from '../link-index/indexed-notes.ts'
 import type { Documents } from '../notes/documents/documents.ts'
 import type { StoredListPorts } from '../notes/stored-list.ts'
@@ -24,15 +21,11 @@ export interface LinkReport {
 
 export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   readonly selfId: DeviceId
-  readonly isGuest: boolean
   readonly clock: Clock
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Pick<Documents, 'pending' | 'withPending'>
   readonly attachments: Attachments
-  readonly conditions: ConditionWaiter
-  /** With the guests. */
-  readonly peers: Peers
-  readonly guests: Pick<GuestPeers, 'isAdmitted'>
+  isLeader(): boolean
   /** Of the renames. `running`: the id of the one that is making its edits. */
   readonly runner: {
     readonly running: string | null
@@ -51,6 +44,4 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   frames(id: NoteId): Promise<readonly HistoryFrame[]>
   /** Resolves when Activity has written it. A guest has no Activity. */
   report(report: LinkReport): Promise<void>
-  /** The note's commands are no longer held back. */
-  released(id: NoteId): void
 }

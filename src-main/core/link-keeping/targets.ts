@@ -1,42 +1,60 @@
-/** A target is a link's meaning in a form that outlasts changes of names: a note's id, or an attachment's address and content. */
-import { fileNameOf } from '../../../src-shared/basics/paths.ts'
-import { addHashSuffix } from '../../../src-shared/files/choosing.ts'
-import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
+/** A target is a link's meaning in a form that outlasts changes of names, and holds no name. */
+import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { isNoteId } from '../../../src-shared/basics/ids.ts'
+import { withoutHashSuffix } from '../../../src-shared/files/choosing.ts'
+import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
+import type { FileNames } from '../../../src-shared/files/links.ts'
 import { isSamePath } from '../../../src-shared/links/note-names.ts'
+import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
+import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { originalField } from '../../logic/matching/mirrored-files.ts'
 import type { Destination, Meaning } from './meanings.ts'
-import type { Target } from './meanings-file.ts'
-import { nameKeyOf } from './name-changes.ts'
 import type { KeepingPorts } from './ports.ts'
 
+/** A note's id, or the first digits of the hashes of an attachment's address and of its content, with a dot between them. */
+export type Target = string
+
 type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments'>
-type FileTarget = Exclude<Target, string>
+type Addressed = Pick<NamedFile, 'source' | 'path'>
+
+const hashDigits = 12
 
 export function targetOf(meaning: Meaning | undefined): Target | null {
   if (typeof meaning !== 'object') return meaning ?? null
   // A pending rename may yet be dropped.
-  const { source, path, hash } = meaning.beforeChanges ?? meaning
-  return { source, path, hash }
+  return fileTarget(meaning.beforeChanges ?? meaning)
+}
+
+export function fileTarget(file: Addressed & Pick<NamedFile, 'hash'>): Target {
+  return `${hashOfAddress(file)}.${file.hash.slice(0, hashDigits)}`
+}
+
+function hashOfAddress(file: Addressed): string {
+  return textHash(fileKey(file)).slice(0, hashDigits)
+}
+
+export function hasContentOf({ hash }: Pick<NamedFile, 'hash'>, target: Target): boolean {
+  return target.endsWith(`.${hash.slice(0, hashDigits)}`)
 }
 
 /** Whether a link with this meaning opens the target. */
 export function opens(ports: Ports, meaning: Meaning | undefined, target: Target): boolean {
   if (meaning === undefined) return false
-  if (typeof target === 'string') return meaning === target
+  if (isNoteId(target)) return meaning === target
   // The attachment may have become a canvas or a view spec that is a note.
   const file = typeof meaning === 'string' ? ports.attachments.dataFiles.of(meaning) : meaning
   if (file === null) return false
-  if (file.hash === target.hash) return true
+  if (hasContentOf(file, target)) return true
   const present = findFile(ports, target)
   return present !== undefined && fileKey(present) === fileKey(file)
 }
 
-/** Undefined: the target is a note in Trash, or is gone. */
+/** Undefined: the target is a note in Trash, is gone, or has not arrived. */
 export function destinationOf(ports: Ports, target: Target): Destination | undefined {
-  if (typeof target !== 'string') return findFile(ports, target)
+  if (!isNoteId(target)) return findFile(ports, target)
   const { index, notes, attachments } = ports
   // A mirror's duplicate is succeeded by the note that it was folded into.
-  const chain = new Set([target])
+  const chain = new Set([presentId(target, (id) => index.get(id) !== undefined)])
   for (const id of chain) {
     const names = index.names.get(id)
     if (names !== undefined) return attachments.dataFiles.of(id) ?? names
@@ -48,27 +66,40 @@ export function destinationOf(ports: Ports, target: Target): Destination | undef
 
 /** Whether the user has merged the target into the note that the link opens now. That note then has its path, with its time, as a former one. */
 export function isMergedInto({ index }: Ports, target: Target, now: Meaning | undefined): boolean {
-  const merged = typeof target === 'string' ? index.trashedNames.get(target) : undefined
+  const merged = index.trashedNames.get(target)
   const formerNames = typeof now === 'string' ? index.names.get(now)?.formerNames : undefined
   if (merged === undefined || formerNames === undefined) return false
   return formerNames.some((former) => former.since === merged.since && isSamePath(former, merged))
 }
 
-/** The attachment today. Its own content counts first: another under its name is a replacement only if the content has no other name. */
-function findFile({ attachments }: Ports, target: FileTarget): FileRecord | undefined {
-  const key = fileKey(target)
-  const pathsOf = ({ path, formerPaths = [] }: FileRecord) => [path, ...formerPaths]
-  const hasHadPath = (file: FileRecord) =>
-    pathsOf(file).some((path) => fileKey({ ...file, path }) === key)
-  const fallback = addHashSuffix(fileNameOf(target.path), target.hash)
-  const namesakes = attachments.names.withName(fileNameOf(target.path)).filter(hasHadPath)
-  const isFallback = (file: FileRecord) =>
-    file.hash === target.hash &&
-    pathsOf(file).some((path) => nameKeyOf(path) === nameKeyOf(fallback))
+/** The attachment today. Its own content counts first: another at its address is a replacement only if the content has no other name. */
+function findFile(ports: Ports, target: Target): FileRecord | undefined {
+  const [address = ''] = target.split('.')
+  const files = filesByAddress(ports).get(address) ?? []
+  const hasHadIt = (file: FileRecord) =>
+    pathsOf(file).some((path) => hashOfAddress({ ...file, path }) === address)
   return (
-    namesakes.find(({ hash }) => hash === target.hash) ??
-    attachments.names.withName(fallback).find(isFallback) ??
-    namesakes.find((file) => fileKey(file) === key) ??
-    namesakes[0]
+    files.find((file) => hasContentOf(file, target)) ??
+    files.find((file) => hashOfAddress(file) === address) ??
+    files.find(hasHadIt)
   )
+}
+
+const knownAddresses = new WeakMap<FileNames, ReadonlyMap<string, readonly FileRecord[]>>()
+
+/** By the hash of each address that they have had, or have asked for: of two files that claim one, the later gets a suffix. */
+function filesByAddress({ attachments }: Ports): ReadonlyMap<string, readonly FileRecord[]> {
+  const known = knownAddresses.get(attachments.names)
+  if (known !== undefined) return known
+  const files = new Map<string, FileRecord[]>()
+  for (const file of attachments.records()) {
+    const paths = pathsOf(file).flatMap((path) => [path, withoutHashSuffix(path, file.hash)])
+    for (const path of new Set(paths)) pushTo(files, hashOfAddress({ ...file, path }), file)
+  }
+  knownAddresses.set(attachments.names, files)
+  return files
+}
+
+export function pathsOf({ path, formerPaths = [] }: FileRecord): readonly string[] {
+  return [path, ...formerPaths]
 }

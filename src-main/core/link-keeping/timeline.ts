@@ -1,4 +1,4 @@
-/** Resolves links as they were before some changes of names. It holds for one state of the names, so each pass makes a new one. */
+/** Resolves links as they were before some changes of names. It holds for one state of the names. */
 import { pushTo } from '../../../src-shared/basics/collections.ts'
 import { dataKindOfPath, splitDataEnding } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
@@ -6,21 +6,15 @@ import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import type { NameTable } from '../../../src-shared/links/name-table.ts'
-import { isSamePath, type NoteNames } from '../../../src-shared/links/note-names.ts'
+import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { placeholderMetadata } from '../attachments/bring-files.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type LinkPlace, type Meaning, meaningOf } from './meanings.ts'
-import type {
-  FileNameChange,
-  NameChange,
-  NamedNote,
-  NoteNameChange,
-  Target,
-} from './meanings-file.ts'
-import { keysOfChange, nameKeyOf, withoutNames } from './name-changes.ts'
+import type { FileNameChange, NameChange, NamedNote } from './meanings-file.ts'
+import { isMove, keysOfNotes, nameKeyOf, withoutNames } from './name-changes.ts'
 import type { KeepingPorts } from './ports.ts'
 
 type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments'>
@@ -29,6 +23,8 @@ type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments'>
 export interface PlacedLink {
   readonly id: NoteId
   readonly link: MarkdownLink
+  /** The names that this note is about to get. */
+  readonly named?: NamedNote | null | undefined
 }
 
 export class Timeline {
@@ -48,33 +44,29 @@ export class Timeline {
     // A half-typed first line is no name yet.
     const held = [...index.heldNames.keys()].flatMap((id) => index.names.get(id) ?? [])
     this.#names = index.names.with(held.map((note) => ({ ...note, title: note.name })))
-    // A note that has moved back stands where it stood before its first move, which must be undone too.
-    const moved = new Set(
-      changes.flatMap((change) =>
-        change.kind === 'note' && isMove(change.before, index.get(change.id)) ? change.id : [],
-      ),
-    )
-    // A note's changes concern the same links: a name that it had only in between is undone by a change that does not mention it.
-    const noteKeys = new Map<NoteId, readonly string[]>()
     for (const change of changes) {
-      if (change.kind === 'note')
-        noteKeys.set(change.id, [
-          ...(noteKeys.get(change.id) ?? []),
-          ...keysOfChange(index, change),
-        ])
+      if (change.kind === 'file') pushTo(this.#byKey, nameKeyOf(change.name), change)
     }
-    for (const change of changes) {
-      const keys = change.kind === 'note' ? noteKeys.get(change.id) : keysOfChange(index, change)
-      for (const key of new Set(keys)) pushTo(this.#byKey, key, change)
-      if (change.kind !== 'note' || change.before === null) continue
-      if (change.before.trashed || moved.has(change.id)) pushTo(this.#moves, change.id, change)
+    const ofNotes = changes.filter((change) => change.kind === 'note')
+    // A note's changes concern the same links: a name that it had only in between is undone by a change that does not mention it.
+    for (const [id, own] of Map.groupBy(ofNotes, (change) => change.id)) {
+      const now = index.get(id) ?? null
+      const earlier = own.map(({ before }) => before)
+      for (const key of new Set(keysOfNotes(now, ...earlier)))
+        for (const change of own) pushTo(this.#byKey, key, change)
+      if (earlier.some((before) => before?.trashed || isMove(before, now))) this.#moves.set(id, own)
     }
   }
 
-  /** The changes that may concern the link, oldest first. */
-  changesFor({ id, link }: PlacedLink): readonly NameChange[] {
+  /** The changes after a step that may concern the link, oldest first. */
+  changesFor({ id, link }: PlacedLink, step = 0): readonly NameChange[] {
     const all = [...(this.#byKey.get(nameKeyOf(link.path)) ?? []), ...(this.#moves.get(id) ?? [])]
-    return [...new Set(all)].sort((a, b) => a.step - b.step)
+    return [...new Set(all)].filter((change) => change.step > step).sort((a, b) => a.step - b.step)
+  }
+
+  /** What the link meant after this step, or else what it came alive with. */
+  meaningSince(placed: PlacedLink, step: number): Meaning | undefined {
+    return this.firstMeaning(placed, this.changesFor(placed, step))
   }
 
   /** `undone`: oldest first. */
@@ -84,29 +76,12 @@ export class Timeline {
 
   /** What the link meant before these changes, or else what it came alive with. */
   firstMeaning(placed: PlacedLink, changes: readonly NameChange[]): Meaning | undefined {
-    for (const undone of undoings(changes)) {
+    for (const first of new Set(changes.map(({ step }) => step))) {
+      const undone = changes.filter(({ step }) => step >= first)
       const meaning = this.meaning(placed, undone)
       if (meaning !== undefined) return meaning
     }
     return this.meaning(placed)
-  }
-
-  /**
-   * The note that a rename at this step has respelled a link for, where the link opened it as `before`. The new spelling cannot tell:
-   * a namesake may have arrived since the rename was planned. Undefined: the link did not follow a note to another path.
-   */
-  followedAt(step: number, placed: PlacedLink, before: MarkdownLink): NoteId | undefined {
-    const isRenamedThen = (change: NameChange): change is NoteNameChange => {
-      if (change.kind !== 'note' || change.step !== step || change.before === null) return false
-      const now = this.#names.get(change.id)
-      return now !== undefined && !isSamePath(change.before.names, now)
-    }
-    const renamed = this.changesFor(placed).filter(isRenamedThen)
-    if (renamed.length === 0) return undefined
-    const earlier = { id: placed.id, link: before }
-    const undone = this.changesFor(earlier).filter((change) => change.step >= step)
-    const meant = this.meaning(earlier, undone)
-    return renamed.find(({ id }) => id === meant)?.id
   }
 
   /** The note in Trash that a link without a target had waited for, before these changes. */
@@ -124,15 +99,6 @@ export class Timeline {
     return meaningOf(placed.link, { ...this.place(placed, undone), names })
   }
 
-  /** Whether a link that leads nowhere needs no keeping: its target is gone, or is the one note in Trash that it would open. */
-  awaits(placed: PlacedLink, target: Target): boolean {
-    const { index } = this.#ports
-    if (typeof target !== 'string' || index.get(target) === undefined) return true
-    return (
-      index.trashedNames.get(target) !== undefined && this.trashedMeaning(placed, []) === target
-    )
-  }
-
   /** The newest note that a mirror has made of a file at this path. */
   mirroredAt(path: string): NoteId | undefined {
     const { index, notes } = this.#ports
@@ -145,9 +111,10 @@ export class Timeline {
     )?.id
   }
 
-  place({ id, link }: PlacedLink, undone: readonly NameChange[] = []): LinkPlace {
+  place({ id, link, named }: PlacedLink, undone: readonly NameChange[] = []): LinkPlace {
     const { index, notes, attachments } = this.#ports
-    const before = statesBefore(undone)
+    const before = new Map(statesBefore(undone))
+    if (named) before.set(id, named)
     const earlier = [...before].flatMap(([each, note]) => {
       const names = note?.names ?? index.get(each)?.names
       if (names === undefined) return []
@@ -160,7 +127,9 @@ export class Timeline {
       undone.some(({ kind }) => kind === 'file') || earlier.some(({ dataKind }) => dataKind)
     return {
       names: earlier.length === 0 ? this.#names : this.#namesWith(earlier),
-      files: isFileUndone ? this.#filesBefore(nameKeyOf(link.path), undone) : attachments.names,
+      files: isFileUndone
+        ? this.#filesBefore(nameKeyOf(link.path), undone, before)
+        : attachments.names,
       location: before.get(id)?.names ?? index.get(id)?.names ?? { id, source: '', folder: '' },
       home: homeOfNote(notes.note(id)?.origin ?? null),
     }
@@ -187,19 +156,23 @@ export class Timeline {
   }
 
   /** Only those that a link with this key may find. */
-  #filesBefore(key: string, undone: readonly NameChange[]): FileNames {
+  #filesBefore(
+    key: string,
+    undone: readonly NameChange[],
+    notes: ReadonlyMap<NoteId, NamedNote | null>,
+  ): FileNames {
     const changes = undone.filter((change): change is FileNameChange => change.kind === 'file')
     const earlier = (changes[0]?.before ?? []).map(
       (file): FileRecord => ({ ...placeholderMetadata, size: 0, type: '', ...file }),
     )
     const known = new Set([...earlier, ...changes].map(({ hash }) => hash))
-    const others = this.attachmentsWith(key).filter(({ hash }) => !known.has(hash))
-    const dataFiles = this.#ports.attachments.dataFiles.recordsAs(statesBefore(undone))
+    const others = this.#attachmentsWith(key).filter(({ hash }) => !known.has(hash))
+    const dataFiles = this.#ports.attachments.dataFiles.recordsAs(notes)
     return new FileNames([...earlier, ...others, ...dataFiles])
   }
 
   /** Those that have a name with this key, or have had one. */
-  attachmentsWith(key: string): readonly FileRecord[] {
+  #attachmentsWith(key: string): readonly FileRecord[] {
     if (this.#attachments === undefined) {
       this.#attachments = new Map()
       for (const file of this.#ports.attachments.records()) {
@@ -209,16 +182,6 @@ export class Timeline {
     }
     return this.#attachments.get(key) ?? []
   }
-}
-
-/** For each step, oldest first: the changes from that step on. */
-export function undoings(changes: readonly NameChange[]): readonly (readonly NameChange[])[] {
-  const steps = new Set(changes.map(({ step }) => step))
-  return Array.from(steps, (first) => changes.filter(({ step }) => step >= first))
-}
-
-export function isMove(before: NamedNote | null, now: NamedNote | undefined): boolean {
-  return before !== null && now !== undefined && before.names.folder !== now.names.folder
 }
 
 /** Each note as it was before the first of its changes. */

@@ -37,8 +37,6 @@ import { allLoaded, frozenRecords } from './frozen-records.ts'
 import { type StateHash, StateHashes } from './state-hashes.ts'
 
 export interface MachineEvents {
-  /** These entries, or else a snapshot, take effect when the result has resolved; null: at once. */
-  beforeApply?(entries?: readonly Entry[]): Promise<void> | null
   /** One committed entry was applied. Each command of a bundle is reported by itself, at its own position, when the state has them all. */
   applied(applied: Applied, at: LogPosition): void
   /** All entries that were committed together are applied. */
@@ -129,8 +127,6 @@ export class StateMachine implements Machine {
   }
 
   async apply(entries: readonly Entry[]): Promise<void> {
-    const preparing = this.#events.beforeApply?.(entries)
-    if (preparing) await preparing
     for (const entry of entries) {
       const assembling = this.#assembling(entry)
       const assembled = assembling === null ? undefined : await assembling
@@ -190,7 +186,6 @@ export class StateMachine implements Machine {
   ): Promise<void> {
     const restoring = this.restoring(isLocal)
     for await (const record of records) restoring.addRecord(record)
-    await this.#events.beforeApply?.()
     restoring.finish(metadata)
   }
 

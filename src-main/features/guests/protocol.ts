@@ -4,7 +4,6 @@ import { offerRequest as filesOfferRequest } from '../../core/attachments/carrie
 import { chunkRequest } from '../../core/attachments/content-requests.ts'
 import { lackingRequest } from '../../core/attachments/holders.ts'
 import { logRequest, snapshotRequest } from '../../core/cluster/catch-up/log-server.ts'
-import { keptLinksRequest, linkReportRequest } from '../../core/link-keeping/other-keepers.ts'
 import { offerRequest, putRequest } from '../../core/notes/carrying/parcel-sender.ts'
 import { unloggedRequest } from '../../core/notes/renaming/rename-feed.ts'
 import { clusterIdSchema, deviceIdSchema } from '../../network/identity/schemas.ts'
@@ -96,8 +95,6 @@ export const carryingRequests: ReadonlySet<string> = new Set([
   putRequest,
   filesOfferRequest,
   chunkRequest,
-  keptLinksRequest,
-  linkReportRequest,
 ])
 
 // None is `unknown-ask`, after which a sender of 0.8.0 would not ask again on this connection.

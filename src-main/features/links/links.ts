@@ -62,8 +62,7 @@ export interface Links
 
 export interface LinksPorts
   extends Pick<RenamesPorts, 'progressed'>,
-    Pick<KeepingPorts, 'disk' | 'peers' | 'guests' | 'history' | 'frames' | 'report' | 'released'>,
-    Pick<KeepingPorts, 'unapplied'> {
+    Pick<KeepingPorts, 'disk' | 'history' | 'frames' | 'report' | 'unapplied'> {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly random: Random
@@ -71,7 +70,7 @@ export interface LinksPorts
   readonly offload: Offload
   readonly self: Pick<
     LocalMember,
-    'isClosed' | 'isGuest' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'
+    'isClosed' | 'leaderId' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'
   >
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
@@ -176,7 +175,7 @@ export function createLinks(member: LinksPorts): Links {
     ...ports,
     runner,
     withFormerName: (before, after, at) => withFormerName({ index }, before, after, at),
-    isGuest: member.self.isGuest,
+    isLeader: () => member.self.leaderId === member.selfId,
     isClosed: () => member.self.isClosed,
   })
   return {

@@ -31,8 +31,6 @@ export interface CarrierPorts extends Omit<SenderPorts, 'isSealDue'> {
   isRemoved(id: DeviceId): boolean
   /** Whether this peer may bring that author's parcels. Absent: any peer may. */
   mayBring?(from: DeviceId, author: DeviceId): boolean
-  /** Parcels are taken when the result has resolved. */
-  beforeArrival?(): Promise<void> | null
   /** Parcels of these notes are durable here now. */
   arrived(from: DeviceId, ids: readonly NoteId[]): void
   failed(error: unknown): void
@@ -122,8 +120,7 @@ export class Carrier {
     }
     const shipments = shipmentsIn(before + part.text)
     if (shipments === null) return malformed
-    const { notes, mayBring, beforeArrival } = this.#ports
-    await beforeArrival?.()
+    const { notes, mayBring } = this.#ports
     const mayTake = (author: DeviceId) =>
       this.#acceptsFrom(from) && (mayBring?.(from, author) ?? true)
     const receiving = shipments.map((each) =>

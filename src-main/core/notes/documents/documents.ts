@@ -140,10 +140,11 @@ export class Documents {
     for (const id of [...this.#notes.byId.keys()]) this.closeFor(id, window)
   }
 
-  /** Applies the steps that a window has typed, and starts saving them. `whenDurable` tells when they are on disk. */
+  /** Applies the steps that a window has typed, and starts saving them. `whenDurable` tells when they are on disk. `amend` adds what is saved with them. */
   push(
     request: StepBatch,
     window: WindowId,
+    amend = (_before: Document, after: Document): Document => after,
   ): Outcome<{ readonly version: number }, PushError | { readonly kind: 'no-note' }> {
     const open = this.find(request.id)
     if (open === null) return fail({ kind: 'no-note' })
@@ -156,7 +157,7 @@ export class Documents {
       return pushed
     }
     open.windows.add(window)
-    this.#notes.setDocument(open, pushed.value)
+    this.#notes.setDocument(open, amend(open.document, pushed.value))
     open.lastKeystroke = { at: this.#ports.clock.now(), version: open.document.version }
     this.#lastKeystroke = open.lastKeystroke
     this.#saveKeystroke(open)

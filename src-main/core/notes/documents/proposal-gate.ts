@@ -16,8 +16,6 @@ export interface ProposalGatePorts {
   isContactProven(): boolean
   /** A rename made on this device must reach the log before any further use of a name. */
   isRenaming(): boolean
-  /** The note's change of names is being stored, for the repair of links. */
-  isHeld?(id: NoteId): boolean
 }
 
 type Check = 'catchUp' | 'reachMajority'
@@ -44,7 +42,6 @@ export class ProposalGate {
 
   /** Whether the commands may be proposed now. If not, `retry` may be called, and the caller tries again at its next tick. */
   admits({ noteId, note }: Document, commands: readonly NoteCommand[], retry: () => void): boolean {
-    if (this.#ports.isHeld?.(noteId)) return false
     if (this.#ports.isRenaming() && commands.some(usesNames)) return false
     const state = this.#ports.state()
     if (commands.some(isMove)) {

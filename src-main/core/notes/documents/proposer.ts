@@ -194,12 +194,9 @@ export class Proposer {
     this.#resend(open)
   }
 
-  /** Tries the commands that the gate has held back, without waiting for the next tick. With `id`, only that note's. */
-  proposeHeld(id?: NoteId): void {
-    for (const each of id === undefined ? this.#pending.keys() : [id]) {
-      const open = this.#pending.get(each)
-      if (open !== undefined) this.#propose(open)
-    }
+  /** Tries the commands that the gate has held back, without waiting for the next tick. */
+  proposeHeld(): void {
+    for (const open of this.#pending.values()) this.#propose(open)
   }
 
   /** Call after entries were applied. Proposes the next parts of a long bundle once the log has those before them. */

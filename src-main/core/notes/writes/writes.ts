@@ -48,11 +48,11 @@ export interface WritesPorts {
   readonly by?: WindowId
   /** Adds what must be saved together with an edit of a text or a title. */
   amend?(before: Document, after: Document, at: string): Document
-  /** Called when a note has an edit, so that links keep their targets. */
-  onWrite?(change: NoteChange, how: WriteManner): void
+  /** Learns of each edit, and adds what keeps links on their targets. `step`: that of the edit's batch. */
+  onWrite?(change: NoteChange, step: number | undefined): Document
   /** Gives `work` the step that its writes share. */
   inBatch?<T>(work: (step: number) => Promise<T>): Promise<T>
-  /** Each change must pass `checkWithin` for these, and the repair of links changes only notes in them. */
+  /** Each change must pass `checkWithin` for these. */
   readonly notebooks?: NotebookLimit
   /** Why the change would reach beyond the notebooks; null: it would not. */
   checkWithin?(planned: NoteChange, notebooks: NotebookLimit): Promise<ApiError | null>
@@ -60,11 +60,6 @@ export interface WritesPorts {
   readonly record?: RecordChange | undefined
   /** Called when a permanent deletion is durable in the outbox. */
   purged?(): void
-}
-
-interface WriteManner {
-  readonly step?: number | undefined
-  readonly notebooks?: NotebookLimit
 }
 
 type Result = Outcome<Written, ApiError>
@@ -326,10 +321,8 @@ export class Writes {
   }
 
   #submitChange(open: OpenNote, change: NoteChange, wait: Wait): Promise<Result> {
-    const { onWrite, notebooks } = this.#ports
-    const submitting = this.#submit(open, change.after, wait)
-    if (change.before !== change.after) onWrite?.(change, { step: this.#step, notebooks })
-    return submitting
+    const pinned = change.before === change.after ? null : this.#ports.onWrite?.(change, this.#step)
+    return this.#submit(open, pinned ?? change.after, wait)
   }
 
   /** Saves the edited document, and waits up to `wait.ms` for the group to apply it. */

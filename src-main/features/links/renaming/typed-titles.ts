@@ -35,12 +35,12 @@ const unchanged: Result = ok({ updated: [], undo: null })
 export class TypedTitles {
   readonly #ports: Pick<RenamesPorts, 'index' | 'notes' | 'write' | 'warn'>
   readonly #renames: NoteRenames
-  readonly #keeper: Pick<LinkKeeper, 'record'>
+  readonly #keeper: Pick<LinkKeeper, 'pinAll'>
   readonly #typing = new Map<NoteId, Typing>()
   /** Notes whose typed name is being turned into a rename. */
   readonly #leaving = new Set<NoteId>()
 
-  constructor(ports: RenamesPorts, renames: NoteRenames, keeper: Pick<LinkKeeper, 'record'>) {
+  constructor(ports: RenamesPorts, renames: NoteRenames, keeper: Pick<LinkKeeper, 'pinAll'>) {
     this.#ports = ports
     this.#renames = renames
     this.#keeper = keeper
@@ -121,7 +121,7 @@ export class TypedTitles {
     }
     // The links that were typed so far are for the old name, and those that the rename writes are for the new one.
     const planned = async () => {
-      await this.#keeper.record()
+      await this.#keeper.pinAll()
       this.#ports.index.hold(id, null)
     }
     const renamed = await this.#renames.change([{ id }], { undo, planned })

@@ -1,0 +1,98 @@
+/** A pin records the target of one link. A note's pins are note fields, which every release stores and replicates without knowing them. Pure. */
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import type { FieldMap, FieldSetting } from '../../../src-shared/notes/replicated/field-map.ts'
+import { deviceField, RewriteGraph, rewritesIn } from '../../logic/edits/rewrites/records.ts'
+import { type Anchor, type IsRewrite, pairLinks, type Site } from './anchors.ts'
+import type { Target } from './targets.ts'
+
+export interface Pin extends Anchor {
+  /** Null: the link opened nothing when it was written, so no older pin is for it. */
+  readonly target: Target | null
+  /** A later claim has a higher one. `inferred`: the link's author has made none. */
+  readonly rank: number
+}
+
+export const inferred = 0
+
+const prefix = 'pins'
+/** So that a field stays within `fieldLengthMax`. */
+const pinsPerField = 50
+const fieldLetters = [...'ABCDEFGHIJKLMNOPQRST']
+/** For one note and device. The links at the end of a longer note have no pin. */
+export const pinsMax = pinsPerField * fieldLetters.length
+
+const pinPattern = /([0-9a-f]{6})([0-9a-f]{16}):(\d{1,9}):([0-9a-f.]*)/g
+
+export function encodePin({ mark, around, rank, target }: Pin): string {
+  const words = around.map((hash) => hash.toString(16).padStart(4, '0')).join('')
+  return `${mark}${words}:${rank}:${target ?? ''}`
+}
+
+function decodePins(value: FieldMap[string] = ''): readonly Pin[] {
+  return Array.from(String(value).matchAll(pinPattern), ([, mark = '', words, rank, target]) => ({
+    mark,
+    around: Array.from(words?.match(/..../g) ?? [], (hash) => Number.parseInt(hash, 16)),
+    rank: Number(rank),
+    target: target || null,
+  }))
+}
+
+export function isPinField(field: string): boolean {
+  return field.startsWith(prefix)
+}
+
+export function hasPins(fields: FieldMap): boolean {
+  return Object.keys(fields).some(isPinField)
+}
+
+/** Each device has fields of its own, so that no pin is lost when two write at once. */
+function fieldsOf(device: DeviceId): readonly string[] {
+  const start = deviceField(prefix, device)
+  return fieldLetters.map((letter) => start + letter)
+}
+
+/** The pins of one note. */
+export class NotePins {
+  readonly all: readonly Pin[]
+  /** Those that this device has written. */
+  readonly own: readonly Pin[]
+  readonly isRewrite: IsRewrite
+  readonly #fields: FieldMap
+  readonly #ownFields: readonly string[]
+
+  /** `unwritten`: this device's pins that are not in the note yet. */
+  constructor(fields: FieldMap, selfId: DeviceId, unwritten: readonly Pin[] = []) {
+    const graph = new RewriteGraph(rewritesIn(fields))
+    const ownFields = fieldsOf(selfId)
+    const others = Object.keys(fields).filter(
+      (each) => isPinField(each) && !ownFields.includes(each),
+    )
+    this.own = [...unwritten, ...ownFields.flatMap((field) => decodePins(fields[field]))]
+    this.all = [...this.own, ...others.flatMap((field) => decodePins(fields[field]))]
+    this.isRewrite = (before, after) => graph.explains(before, after)
+    this.#fields = fields
+    this.#ownFields = ownFields
+  }
+
+  get nextRank(): number {
+    return this.all.reduce((highest, { rank }) => Math.max(highest, rank), inferred) + 1
+  }
+
+  /** The pin of each link that has one. An author's goes before an inferred one, however well that fits. */
+  find(sites: readonly Site[]): ReadonlyMap<Site, Pin> {
+    const byRank = this.all.toSorted((one, other) => other.rank - one.rank)
+    const authored = byRank.filter(({ rank }) => rank !== inferred)
+    const found = pairLinks(authored, sites, this.isRewrite)
+    const left = sites.filter((site) => !found.has(site))
+    return new Map([...found, ...pairLinks(byRank.slice(authored.length), left, this.isRewrite)])
+  }
+
+  /** The settings that make these the pins of this device. */
+  settingsFor(pins: readonly Pin[]): readonly FieldSetting[] {
+    return this.#ownFields.flatMap((field, at) => {
+      const part = pins.slice(at * pinsPerField, (at + 1) * pinsPerField)
+      const value = part.map(encodePin).join(' ') || null
+      return value === (this.#fields[field] ?? null) ? [] : { field, value }
+    })
+  }
+}
