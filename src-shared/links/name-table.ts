@@ -59,6 +59,8 @@ export class NameTable {
   readonly #entries = new Map<string, readonly Entry[]>()
 
   readonly #underlying: NameTable | null
+  /** Notes of the underlying table that this one does not show. */
+  readonly #hidden = new Set<NoteId>()
 
   /** With an `underlying` table, this one shows that table's notes except where it has its own: names as they would be after a rename. */
   constructor(underlying: NameTable | null = null) {
@@ -66,7 +68,7 @@ export class NameTable {
   }
 
   get(id: NoteId): NoteNames | undefined {
-    return this.#notes.get(id) ?? this.#underlying?.get(id)
+    return this.#notes.get(id) ?? (this.#hidden.has(id) ? undefined : this.#underlying?.get(id))
   }
 
   /** Without those of an underlying table. */
@@ -90,6 +92,11 @@ export class NameTable {
         this.#ownersOf(key).filter((other) => other !== note),
       )
     }
+  }
+
+  hide(id: NoteId): void {
+    this.delete(id)
+    this.#hidden.add(id)
   }
 
   /** The table after these notes have got new names. It follows later changes of this one. */
@@ -206,7 +213,9 @@ export class NameTable {
     const entries = this.#entries.get(key) ?? this.#makeEntries(key)
     if (this.#underlying === null) return entries
     return [
-      ...this.#underlying.#lookUp(key).filter(({ note }) => !this.#notes.has(note.id)),
+      ...this.#underlying
+        .#lookUp(key)
+        .filter(({ note }) => !this.#notes.has(note.id) && !this.#hidden.has(note.id)),
       ...entries,
     ]
   }

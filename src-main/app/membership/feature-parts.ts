@@ -86,9 +86,9 @@ export function createFeatureParts(
   const attachments = createAttachments(parts, {
     changed: () => {
       pdfs.filesChanged()
-      links.keeper.onFilesChanged()
+      links.keeper.wake()
     },
-    changing: (files, work) => links.keeper.changingFiles(files, work),
+    beforeNaming: (files) => links.keeper.beforeNaming(files),
   })
   const pdfs: AttachmentTexts = new AttachmentTexts({
     disk,
@@ -253,7 +253,7 @@ async function* versionsOf(
 
 function createAttachments(
   parts: NoteParts,
-  { changed, changing }: Pick<AttachmentsPorts, 'changed' | 'changing'>,
+  { changed, beforeNaming }: Pick<AttachmentsPorts, 'changed' | 'beforeNaming'>,
 ): Attachments {
   const { options, machine, self, selfId, conditions, peers, replica } = parts
   const { disk, contents, clock, log, events } = options
@@ -295,7 +295,7 @@ function createAttachments(
     isCutOff: () => parts.contact.isCutOff,
     catchUp: async () => (await replica.read(catchUpTicks)).ok,
     propose: (entry) => replica.propose(entry),
-    changing,
+    beforeNaming,
     dropped: (change) => events.droppedChange?.(change),
     changed: () => {
       parts.ticker.wakeIfIsolated()

@@ -65,8 +65,7 @@ export class FileMarks {
     if (waiting !== null) return fail(notNow(waiting.reason))
     if (as === 'purged' && !(await renames.purgeLeftovers(record))) return fail(notCommitted)
     const mark = () => pending.naming.mark(record, as)
-    const purge = () => this.#ports.changing([record], () => purges.runUserPurge(record, mark))
-    const isDone = await (as === 'purged' ? purge() : mark())
+    const isDone = await (as === 'purged' ? purges.runUserPurge(record, mark) : mark())
     return isDone ? ok(null) : fail(notCommitted)
   }
 }

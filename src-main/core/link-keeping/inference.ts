@@ -1,95 +1,110 @@
-/** Works out the target of a link without a pin: what it opened before this device's changes of names. */
-import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+/** Gives a pin to each link that has lost its target since the last round, and has none that counts. */
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { textAt, versionsOf } from '../../storage/history-files/note-history.ts'
 import { pairLinks, type Site, sitesIn } from './anchors.ts'
-import type { NameChange } from './meanings-file.ts'
+import type { Baseline } from './baseline.ts'
+import type { Meaning } from './meanings.ts'
 import type { Memory } from './memory.ts'
+import { NameView } from './name-view.ts'
+import { inferred, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
-import { opens, type Target, targetOf } from './targets.ts'
-import type { PlacedLink } from './timeline.ts'
+import { isStale } from './stale-pins.ts'
+import { destinationOf, isMergedInto, opens, type Target, targetOf } from './targets.ts'
 
-/** For the links of one text of a note. */
 export class Inference {
   readonly #ports: KeepingPorts
-  readonly #memory: Memory
+  readonly #baseline: Baseline
   readonly #id: NoteId
-  readonly #sites: readonly Site[]
-  /** By a log index. */
-  readonly #present = new Map<number, ReadonlySet<Site> | null>()
+  #sites: readonly Site[] = []
+  #older: Promise<ReadonlySet<Site>> | undefined
 
-  constructor(ports: KeepingPorts, memory: Memory, id: NoteId, sites: readonly Site[]) {
+  constructor(ports: KeepingPorts, baseline: Baseline, id: NoteId) {
     this.#ports = ports
-    this.#memory = memory
+    this.#baseline = baseline
     this.#id = id
-    this.#sites = sites
   }
 
-  /** Null: the changes have not redirected the link, or have given it its first target. */
-  async targetOf(site: Site): Promise<Target | null> {
-    const placed = { id: this.#id, link: site.link }
-    const createdAt = this.#memory.creationOf(this.#id)
-    const changes = this.#memory.timeline.changesFor(placed, createdAt ?? 0)
-    if (changes.every((_change, at) => this.#missedTarget(placed, changes.slice(at)) === null))
-      return null
-    const later: NameChange[] = []
-    for (const change of changes) {
-      const isOlder = createdAt !== undefined || (await this.#isOlder(site, change))
-      if (isOlder && !(await this.#isOfSameImport(change))) later.push(change)
+  async addPins(memory: Memory): Promise<void> {
+    const ports = this.#ports
+    const id = this.#id
+    const markdown = (await ports.notes.markdown(id)) ?? ''
+    this.#sites = sitesIn(markdown)
+    const pins = memory.pinsOf(id)
+    const found = pins.find(this.#sites)
+    const added: Pin[] = []
+    for (const site of this.#sites) {
+      const { mark, around, link } = site
+      const pin = found.get(site)
+      const now = new NameView(ports).meaning(id, link)
+      if (pin?.awaited || (pin?.target && opens(ports, now, pin.target))) continue
+      const spelling = markdown.slice(link.pathSpan.from - 1, link.pathSpan.to)
+      const isVoid = pin?.target && isStale(await ports.frames(id), pin, spelling)
+      if (pin?.target && !isVoid && !this.#isGone(pin.target, now)) continue
+      const target = (await this.#missedTarget(site)) ?? (isVoid ? targetOf(now) : undefined)
+      if (target !== undefined)
+        added.push({ mark, around, target, rank: pin ? pins.nextRank : inferred })
     }
-    return this.#missedTarget(placed, later)
+    if (added.length > 0) memory.addPins(id, added)
   }
 
-  #missedTarget(placed: PlacedLink, undone: readonly NameChange[]): Target | null {
-    const { timeline } = this.#memory
-    if (undone.length === 0) return null
-    const now = timeline.meaning(placed)
-    const wasDead = timeline.meaning(placed, undone) === undefined
-    const awaited = wasDead ? timeline.trashedMeaning(placed, undone) : undefined
-    const target = targetOf(awaited ?? timeline.firstMeaning(placed, undone))
-    if (target === null || opens(this.#ports, now, target)) return null
-    // A link to a note in Trash needs no pin if it will find that note again.
-    const isWaiting =
-      now === undefined && isNoteId(target) && timeline.trashedMeaning(placed, []) === target
-    return isWaiting ? null : target
+  #isGone(target: Target, now: Meaning | undefined): boolean {
+    const ports = this.#ports
+    const isPurged = ports.machine.state.purged.has(target) && !destinationOf(ports, target)
+    return isPurged || isMergedInto(ports, target, now)
+  }
+
+  /** Null: the link has kept its target, or has got its first one. */
+  async #missedTarget(site: Site): Promise<Target | null> {
+    const ports = this.#ports
+    const { view, groupView, arrived } = this.#baseline
+    const now = new NameView(ports).meaningWithTrash(this.#id, site.link)
+    const missedIn = (earlier: NameView | null): Target | null => {
+      const target = earlier && targetOf(earlier.meaningWithTrash(this.#id, site.link))
+      return target && !opens(ports, now, target) ? target : null
+    }
+    const authorsView = arrived.has(this.#id) ? groupView : null
+    if ((missedIn(view) ?? missedIn(authorsView)) === null) return null
+    this.#older ??= this.#olderLinks()
+    const earlier = (await this.#older).has(site) ? view : authorsView
+    const target = missedIn(earlier)
+    if (earlier === null || target === null || isMergedInto(ports, target, now)) return null
+    // The name may have been half of a word. Only the device on which it was typed can tell.
+    if (now === undefined && arrived.has(target)) return null
+    return (await this.#isOfSameImport(now, earlier)) ? null : target
+  }
+
+  /** Those that the note had at the last round. If that version is not to be had, all count. */
+  async #olderLinks(): Promise<ReadonlySet<Site>> {
+    const { view, arrived, seen } = this.#baseline
+    // A note that has changed without this run seeing it is from before the start.
+    const isWritten = arrived.has(this.#id) || !view.notes.has(this.#id)
+    const isNewer = (this.#ports.machine.state.notes.get(this.#id)?.index ?? 0) > seen
+    const history = isWritten && isNewer ? await this.#ports.history(this.#id) : null
+    const versions = history === null ? [] : versionsOf(history)
+    const version = versions.find(({ index }) => index <= seen)
+    if (view.notes.get(this.#id) === null || (!version && versions.at(-1)?.rev === 1))
+      return new Set()
+    const text = history && version && textAt(history, version.rev)
+    if (typeof text !== 'string') return new Set(this.#sites)
+    const kind = this.#ports.index.get(this.#id)?.names.dataKind ?? null
+    return new Set(pairLinks(sitesIn(asMarkdown(kind, text)), this.#sites).keys())
   }
 
   /** An import may come in several parts, and its links mean what they mean in its folder. */
-  async #isOfSameImport(change: NameChange): Promise<boolean> {
-    const { index, notes, attachments } = this.#ports
+  async #isOfSameImport(now: Meaning | undefined, earlier: NameView): Promise<boolean> {
+    const { index, notes } = this.#ports
     const source = index.get(this.#id)?.names.source ?? ''
-    if (source === '' || source === mirrorSource) return false
+    if (source === '' || source === mirrorSource || now === undefined) return false
     const isAdded =
-      change.kind === 'note'
-        ? change.before === null && index.get(change.id)?.names.source === source
-        : change.before.every(({ hash }) => hash !== change.hash) &&
-          attachments.names
-            .withName(change.name)
-            .some((it) => it.hash === change.hash && it.source === source)
+      typeof now === 'string'
+        ? index.get(now)?.names.source === source && earlier.notes.get(now) === null
+        : now.source === source &&
+          earlier.files.withName(fileNameOf(now.path)).every(({ hash }) => hash !== now.hash)
     const imported = notes.note(this.#id)?.origin?.imported.text
     return isAdded && imported === textHash((await notes.text(this.#id)) ?? '')
-  }
-
-  /** A link that was committed after a change was written with it in sight, or is its author's business. */
-  async #isOlder(site: Site, { index }: NameChange): Promise<boolean> {
-    const last = this.#ports.machine.state.notes.get(this.#id)?.index ?? 0
-    if (index === null || index >= last) return true
-    if (!this.#present.has(index)) this.#present.set(index, await this.#presentAt(index))
-    return this.#present.get(index)?.has(site) ?? true
-  }
-
-  /** The links that the note had in this spelling at a log index. Null: that version is not to be had. */
-  async #presentAt(index: number): Promise<ReadonlySet<Site> | null> {
-    const history = await this.#ports.history(this.#id)
-    const versions = history === null ? [] : versionsOf(history)
-    const version = versions.find((each) => each.index <= index)
-    if (history === null || version === undefined)
-      return versions.at(-1)?.rev === 1 ? new Set() : null
-    const text = textAt(history, version.rev)
-    if (text === null) return null
-    const kind = this.#ports.index.get(this.#id)?.names.dataKind ?? null
-    return new Set(pairLinks(sitesIn(asMarkdown(kind, text)), this.#sites).keys())
   }
 }

@@ -2,8 +2,10 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
-import type { FileNames } from '../../../src-shared/files/links.ts'
+import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
+import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
+import { commonStart } from '../../../src-shared/merging/common-ends.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
@@ -11,12 +13,13 @@ import type { NoteChange } from '../notes/writes/recorder.ts'
 import { mayChangeLinks, type Site, sitesIn } from './anchors.ts'
 import { type Handover, handOver, type Renamed, takeOver } from './handover.ts'
 import type { Meaning } from './meanings.ts'
+import type { NamedNote } from './meanings-file.ts'
 import { Memory } from './memory.ts'
-import { isNameChange, namedNoteOf } from './name-changes.ts'
-import { type Author, OwnChanges } from './own-changes.ts'
+import { indexedNames, isNameChange, mayRedirect, namedNoteOf } from './name-changes.ts'
+import { NameView } from './name-view.ts'
 import { type TextWrite, withNewPins } from './pinning.ts'
-import { NotePins } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
+import { Repairs } from './repairs.ts'
 import { Rounds } from './rounds.ts'
 import { targetOf } from './targets.ts'
 
@@ -27,31 +30,34 @@ const retryMsMax = 60_000
 /** The links that are typed into a longer note get their pins at the next pause, so that no key waits for a parse. */
 export const pinnedAtOnceLengthMax = 20_000
 
+/** A start looks at what this many of the last entries have changed, since the run before it may not have got to them. */
+export const recheckedEntries = 200
+
 export interface DeclaredLink extends Site {
   readonly meaning?: Meaning
   /** In place of a meaning: the path of a file in the mirror that is about to become a note. */
   readonly awaited?: string
 }
 
-interface Batch {
-  readonly step: number
-  /** As they were when it began. */
-  readonly files: FileNames
+interface Author {
+  readonly by: AssistantConnection | undefined
+  readonly isInBatch: boolean
 }
 
 export class LinkKeeper implements NoteObserver {
   readonly #ports: KeepingPorts
   readonly #memory: Memory
-  readonly #changes: OwnChanges
+  readonly #repairs: Repairs
   readonly #rounds: Rounds
   readonly #timer: QuietTimer
-  readonly #batches = new Set<Batch>()
   /** The first write of each note whose links get their pins in the next round. */
   readonly #unpinned = new Map<NoteId, TextWrite>()
-  /** The keys that a window has typed into one note since anything else happened. */
-  #typed: NoteChange | null = null
-  #job: { readonly id: string; readonly step: number } | null = null
+  #batches = 0
+  /** The note in whose properties the last key was typed. Half of an alias is no name. */
+  #typing: NoteId | null = null
   #state: 'new' | 'open' | 'started' = 'new'
+  /** Until a round has run, the link index may lack any note. */
+  #hasRun = false
   #nextRound: Promise<void> | null = null
   #retryMs = roundTimes.quietMs
   #cancelRetry: () => void = () => undefined
@@ -59,8 +65,8 @@ export class LinkKeeper implements NoteObserver {
   constructor(ports: KeepingPorts) {
     this.#ports = ports
     this.#memory = new Memory(ports)
-    this.#changes = new OwnChanges(ports, this.#memory)
-    this.#rounds = new Rounds(ports, this.#memory, this.#changes)
+    this.#repairs = new Repairs(ports, this.#memory)
+    this.#rounds = new Rounds(ports, this.#memory, this.#repairs)
     this.#timer = new QuietTimer(ports.clock, roundTimes, () => this.#runRound())
   }
 
@@ -68,7 +74,7 @@ export class LinkKeeper implements NoteObserver {
   async open(): Promise<void> {
     await this.#memory.open()
     this.#state = 'open'
-    this.#changes.resume()
+    this.#onAppliedAfter(this.#ports.machine.index - recheckedEntries)
   }
 
   /** Repairs begin once the membership is the device's own. */
@@ -83,7 +89,6 @@ export class LinkKeeper implements NoteObserver {
     this.#cancelRetry()
     if (this.#state === 'new') return
     this.#state = 'open'
-    this.#takeTyped()
     await this.#memory.save()
   }
 
@@ -91,123 +96,108 @@ export class LinkKeeper implements NoteObserver {
     return this.#memory.settled()
   }
 
-  /** A change holds a note's former names. This forgets the committed ones without waiting for a pause. False: the disk refuses. */
+  /** A change holds a note's former names. This forgets them without waiting for a pause. False: the disk refuses. */
   async eraseDeleted(): Promise<boolean> {
-    if (this.#memory.changes.size > 0) await this.#runRound()
+    if (this.#memory.baselines.some(({ ownChanges }) => ownChanges.length > 0))
+      await this.#runRound()
     return this.#memory.eraseForgotten()
   }
 
-  /** Call for each write of this device, before it is saved. Returns the document to save. `step`: that of the write's batch. */
-  onWrite(change: NoteChange, { step, by }: Partial<Author>): Document {
-    this.#takeTyped()
-    const isInBatch = step !== undefined
-    const author = { step: step ?? this.#nextStep(), by, isInBatch }
+  /** Call for each write of this device, before it is saved. Returns the document to save. */
+  onWrite({ before, after }: NoteChange, { by, isInBatch }: Author): Document {
+    const { index, runner } = this.#ports
+    const { noteId: id } = after
+    const { baseline, baselines } = this.#memory
+    const was = before && (index.heldNames.has(id) ? indexedNames(index, id) : namedNoteOf(before))
+    const now = namedNoteOf(after)
+    const isRenamed = isNameChange(was, now)
+    for (const each of baselines) each.remember(id, was)
+    // Namesakes within an import redirect no link, so its own notes need not be read yet.
+    const isCreatedInBatch = isInBatch && was === null
+    if (
+      isRenamed &&
+      (isCreatedInBatch ? baseline.view.hasNamesakeOf(now) : mayRedirect(index, was, now))
+    ) {
+      baseline.addOwn(id, by)
+      void this.#memory.save()
+      queueMicrotask(() => void this.#runRound())
+    }
     // A batch may create a whole collection. Its links get pins only when they are in danger.
-    const needsPins = !this.#rounds.isRepair(change.after) && !(isInBatch && change.before === null)
-    const isRewrite = this.#ports.runner.running !== null
-    const after = needsPins
-      ? this.#pin(change, { step: author.step, isRewrite }, isInBatch)
-      : change.after
-    if (this.#changes.addNote(change, author)) queueMicrotask(() => void this.#runRound())
-    return after
+    if (isCreatedInBatch || this.#repairs.hasWritten(after)) return after
+    const write = { before: before?.text ?? '', isRewrite: runner.running !== null }
+    return this.#pin(after, write, isInBatch, isRenamed ? now : null)
   }
 
   /** The same for a window's keys. */
   onTyped(before: Document, after: Document): Document {
-    if (this.#typed?.after.noteId !== after.noteId) this.#takeTyped()
-    this.#typed = { before: this.#typed?.before ?? before, after }
+    const isInProperties =
+      commonStart(before.text, after.text) < (frontMatterOf(after.text)?.end ?? 0)
+    this.#typing = isInProperties ? after.noteId : null
     const isLong = after.text.length > pinnedAtOnceLengthMax
-    return this.#pin(
-      { before, after },
-      { step: this.#memory.nextStep(), isRewrite: false, isTyped: true },
-      isLong,
-    )
+    return this.#pin(after, { before: before.text, isRewrite: false }, isLong, null)
   }
 
-  #pin({ before, after }: NoteChange, how: Omit<TextWrite, 'before'>, isLater: boolean): Document {
+  /** `named`: the names that the write gives the note. */
+  #pin(after: Document, write: TextWrite, isLater: boolean, named: NamedNote | null): Document {
     const { index, clock } = this.#ports
-    const write = { before: before?.text ?? '', ...how }
     if (this.#unpinned.has(after.noteId) || !mayChangeLinks(write.before, after.text)) return after
-    if (!isLater && index.hasNames()) {
-      const named = write.isTyped ? null : namedNoteOf(after)
-      const isKnown = named === null || !isNameChange(index.get(after.noteId) ?? null, named)
-      return withNewPins(
-        this.#memory,
-        after,
-        { ...write, named: isKnown ? null : named },
-        clock.wall(),
-      )
+    if (isLater || !index.hasNames()) {
+      this.#unpinned.set(after.noteId, write)
+      return after
     }
-    this.#unpinned.set(after.noteId, write)
-    return after
+    const view = new NameView(this.#ports)
+    if (named !== null) view.set(after.noteId, named)
+    return withNewPins(this.#memory, view, after, write, clock.wall())
   }
 
   /** Resolves when the links that were written so far have their pins. */
   async pinAll(): Promise<void> {
-    const { index, write } = this.#ports
-    for (const [id, first] of this.#unpinned) {
-      await index.waitForNames()
-      await write(id, (document, at) => {
-        this.#unpinned.delete(id)
-        return ok(withNewPins(this.#memory, document, first, at))
+    for (const [id, write] of this.#unpinned) {
+      await this.#ports.index.waitForNames()
+      await this.#ports.write(id, (document, at) => {
+        return ok(withNewPins(this.#memory, new NameView(this.#ports), document, write, at))
       })
+      this.#unpinned.delete(id)
     }
   }
 
-  /** `work` gives these files their names, or takes them away. */
-  async changingFiles<T>(files: readonly NamedFile[], work: () => Promise<T>): Promise<T> {
-    this.#takeTyped()
-    const { underWay } = this.#changes
-    const batch = [...this.#batches].at(-1)
-    const names = batch?.files ?? this.#ports.attachments.names
-    const added = this.#changes.addFiles(files, names, batch?.step ?? this.#nextStep())
-    for (const change of added) underWay.add(change)
-    try {
-      if (added.some(({ before }) => before.length > 0)) await this.#memory.save()
-      return await work()
-    } finally {
-      for (const change of added) underWay.delete(change)
-      this.#timer.onChanged()
-    }
+  /** Call before these files get their names, or lose them. */
+  async beforeNaming(files: readonly NamedFile[]): Promise<void> {
+    if (this.#memory.baselines.at(-1)?.addFiles(files)) await this.#memory.save()
   }
 
-  /** The links that `work` writes at the given step mean what they mean when it has ended. */
-  async inBatch<T>(work: (step: number) => Promise<T>): Promise<T> {
-    this.#takeTyped()
-    const batch = { step: this.#memory.nextStep(), files: this.#ports.attachments.names }
-    this.#batches.add(batch)
+  /** The links that `work` writes mean what they mean when it has ended. */
+  async inBatch<T>(work: () => Promise<T>): Promise<T> {
+    this.#batches++
     try {
       await this.#ports.index.waitForNames()
-      return await work(batch.step)
+      return await work()
     } finally {
-      this.#batches.delete(batch)
+      this.#batches--
       void this.#runRound()
     }
   }
 
   /** Says what the note's new links were written for, where that need not be what they open. Resolves when that is durable. */
   async declare(id: NoteId, links: readonly DeclaredLink[]): Promise<void> {
-    const { unwrittenPins } = this.#memory
-    const rank = this.#pinsOf(id).nextRank
+    const rank = this.#memory.pinsOf(id).nextRank
     const pins = links.map(({ mark, around, meaning, awaited }) => {
-      return { mark, around, rank, target: targetOf(meaning), ...(awaited && { awaited }) }
+      return { mark, around, rank, awaited, target: targetOf(meaning) }
     })
-    unwrittenPins.set(id, [...pins, ...(unwrittenPins.get(id) ?? [])])
+    this.#memory.addPins(id, pins)
     this.#unpinned.delete(id)
     await this.#memory.save()
   }
 
-  #pinsOf(id: NoteId): NotePins {
-    const { notes, selfId } = this.#ports
-    return new NotePins(notes.note(id)?.fields ?? {}, selfId, this.#memory.unwrittenPins.get(id))
-  }
-
+  /** The link index has not read the change yet, so it still has the names before. */
   changed(id: NoteId, layer: 'applied' | 'pending'): void {
-    const { machine, selfId } = this.#ports
+    const { index, machine, selfId } = this.#ports
     const note = layer === 'applied' ? machine.state.notes.get(id) : undefined
-    if (note !== undefined) this.#changes.follow(id)
-    this.#rounds.onChanged(id, note !== undefined && note.seqs[selfId]?.index !== note.index)
-    this.#timer.onChanged()
+    const before = indexedNames(index, id) ?? (this.#hasRun ? null : undefined)
+    for (const baseline of this.#memory.baselines) baseline.remember(id, before)
+    if (note !== undefined && note.seqs[selfId]?.index !== note.index)
+      this.#memory.baselines.at(-1)?.onArrived(id)
+    this.wake()
   }
 
   purged(id: NoteId): void {
@@ -215,12 +205,16 @@ export class LinkKeeper implements NoteObserver {
   }
 
   reset(): void {
-    this.#rounds.onReplaced()
-    this.#timer.onChanged()
+    this.#onAppliedAfter(this.#memory.baselines.at(-1)?.seen ?? Number.POSITIVE_INFINITY)
   }
 
-  onFilesChanged(): void {
-    this.#rounds.onFilesChanged()
+  #onAppliedAfter(index: number): void {
+    for (const note of this.#ports.machine.state.notes.values())
+      if (note.index > index) this.changed(note.id, 'applied')
+  }
+
+  /** Names may have changed. */
+  wake(): void {
     this.#timer.onChanged()
   }
 
@@ -228,7 +222,7 @@ export class LinkKeeper implements NoteObserver {
   async linkIn(ids: readonly NoteId[], mark: string): Promise<string | undefined> {
     for (const id of ids) {
       const sites = sitesIn((await this.#ports.notes.markdown(id)) ?? '')
-      const pins = this.#pinsOf(id)
+      const pins = this.#memory.pinsOf(id)
       const found = pins.find(sites)
       const alike = sites.filter((each) => each.mark === mark || pins.isRewrite(mark, each.mark))
       // Two links of one spelling may have been rewritten differently since.
@@ -242,43 +236,28 @@ export class LinkKeeper implements NoteObserver {
 
   /** What the links of these notes mean, for the membership that follows this one. */
   handOver(ids: Iterable<NoteId>): Promise<Handover> {
-    this.#takeTyped()
-    return handOver(this.#ports, this.#memory, ids)
+    return handOver(this.#ports, this.#memory, [...ids])
   }
 
   /** Call before the notes are brought over. Resolves when it is durable. */
   async takeOver(handover: Handover, renamed?: Renamed): Promise<void> {
-    await takeOver(this.#ports, this.#memory, this.#changes, handover, renamed)
+    await takeOver(this.#ports, this.#memory, handover, renamed)
     await this.#memory.save()
-  }
-
-  /** A rename's writes share a step, because no link was written for the names in between. */
-  #nextStep(): number {
-    const { running } = this.#ports.runner
-    if (running === null) return this.#memory.nextStep()
-    if (this.#job?.id !== running) this.#job = { id: running, step: this.#memory.nextStep() }
-    return this.#job.step
-  }
-
-  #takeTyped(): void {
-    const typed = this.#typed
-    this.#typed = null
-    if (typed !== null)
-      this.#changes.addNote(typed, { step: this.#memory.nextStep(), isTyped: true })
   }
 
   /** Rounds take their turn with the renames, and wait for the end of a batch. */
   #runRound(): Promise<void> {
     const { runner, warn } = this.#ports
-    const isDue = () => this.#state === 'started' && this.#batches.size === 0
+    const isDue = () => this.#state === 'started' && this.#batches === 0
     if (!isDue()) return Promise.resolve()
     this.#nextRound ??= runner
       .inTurn(async () => {
         this.#nextRound = null
         if (!isDue()) return
-        this.#takeTyped()
         await this.pinAll()
-        this.#planRetry(await this.#rounds.run())
+        await this.#ports.index.waitForNames()
+        this.#hasRun = true
+        this.#planRetry(await this.#rounds.run(this.#typing))
       })
       .catch(warn)
     return this.#nextRound

@@ -27,10 +27,8 @@ const namedNote = z.object({
 })
 
 const change = z.object({
-  /** Orders this device's changes. What one write or one batch has made shares a step. */
-  step: z.int(),
-  /** The log index at which it took effect. Null: it has not yet. */
-  index: z.int().nullable(),
+  /** The log index that was applied when the names were still as they were before it. */
+  seen: z.int(),
   /** The assistant's connection for which repairs are recorded. */
   by: z.object({ id: z.string().regex(connectionIdPattern), client: z.string() }).optional(),
 })
@@ -38,16 +36,14 @@ const change = z.object({
 /** `before` null: the note is new. */
 const noteChange = change.extend({ kind: z.literal('note'), id, before: namedNote.nullable() })
 
-/** The content `hash` gets the file name `name`, or loses it. `before`: the attachments that had or had had that name. */
+/** The content `hash` gets a file name, or loses it. `before`: the attachments that had or had had that name. */
 const fileChange = change.extend({
   kind: z.literal('file'),
-  name: z.string(),
   hash: z.string(),
   before: z.array(file.extend({ formerPaths: strings })).readonly(),
 })
 
 const anchor = z.object({ mark: z.string(), around: z.array(z.int()).readonly() })
-/** `awaited`: the target is the note that the mirror is about to make of the file at this path. */
 const pin = anchor.extend({
   target: z.string().nullable(),
   rank: z.int(),
@@ -97,4 +93,3 @@ export type NamedNote = Readonly<z.infer<typeof namedNote>>
 export type NoteNameChange = z.infer<typeof noteChange>
 export type FileNameChange = z.infer<typeof fileChange>
 export type NameChange = NoteNameChange | FileNameChange
-export type UnwrittenPin = Readonly<z.infer<typeof pin>>

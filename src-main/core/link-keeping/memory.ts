@@ -2,35 +2,21 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { StoredList } from '../notes/stored-list.ts'
-import {
-  meaningsFile,
-  type NameChange,
-  type NoteNameChange,
-  type StoredItem,
-  type UnwrittenPin,
-} from './meanings-file.ts'
+import { Baseline, pendingChanges } from './baseline.ts'
+import { meaningsFile, type StoredItem } from './meanings-file.ts'
+import { NotePins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
-import type { Target } from './targets.ts'
-import { Timeline } from './timeline.ts'
+import { mirroredAt, type Target } from './targets.ts'
 
 export class Memory {
-  /** This device's changes of names, oldest first, until they are committed and the links that they concern are seen to. */
-  readonly changes = new Set<NameChange>()
+  /** The present one, and before it the one that a round is working with. */
+  baselines: readonly Baseline[] = []
   /** Pins that are not in their notes: those of a note in Trash, which is never written, and those that a join or the mirror has given. */
-  readonly unwrittenPins = new Map<NoteId, readonly UnwrittenPin[]>()
+  readonly unwrittenPins = new Map<NoteId, readonly Pin[]>()
   /** The targets that Activity has said are missed, by the note with the link. */
   readonly reported = new Map<NoteId, readonly Target[]>()
   readonly #ports: KeepingPorts
   readonly #list: StoredList<StoredItem>
-  readonly #byNote = new Map<NoteId, readonly NoteNameChange[]>()
-  /** The changes that may redirect a link. Without one of them, none is stored. */
-  readonly #affecting = new Set<NameChange>()
-  #step = 0
-  #timeline: {
-    readonly namesVersion: number
-    readonly files: unknown
-    readonly value: Timeline
-  } | null = null
   /** The save that has not begun yet. */
   #nextSave: Promise<boolean> | null = null
 
@@ -39,62 +25,49 @@ export class Memory {
     this.#list = new StoredList(ports, meaningsFile)
   }
 
+  /** A kill may have come before the last changes were stored. The outbox has them. */
   async open(): Promise<void> {
     await this.#list.open()
-    for (const item of this.#list.items) {
+    const changes = this.#list.items.flatMap((item) => {
       if (item.kind === 'pins') this.unwrittenPins.set(item.id, item.pins)
-      else if (item.kind === 'reported') this.reported.set(item.id, item.targets)
-      else this.add({ ...item }, true)
+      if (item.kind === 'reported') this.reported.set(item.id, item.targets)
+      return item.kind === 'note' || item.kind === 'file' ? item : []
+    })
+    this.baselines = [new Baseline(this.#ports, [...changes, ...pendingChanges(this.#ports)])]
+  }
+
+  get baseline(): Baseline {
+    return this.baselines.at(-1) as Baseline
+  }
+
+  addPins(id: NoteId, pins: readonly Pin[]): void {
+    this.unwrittenPins.set(id, [...pins, ...(this.unwrittenPins.get(id) ?? [])])
+  }
+
+  dropPins(id: NoteId, pins: readonly Pin[]): void {
+    const left = this.unwrittenPins.get(id)?.filter((pin) => !pins.includes(pin)) ?? []
+    if (left.length > 0) this.unwrittenPins.set(id, left)
+    else this.unwrittenPins.delete(id)
+  }
+
+  /** Gives the pins that wait for a file of the mirror the note that it has become. */
+  resolveAwaited(): void {
+    const resolved = ({ awaited, ...pin }: Pin): Pin => {
+      const target = awaited && mirroredAt(this.#ports, awaited)
+      return target ? { ...pin, target } : { ...pin, awaited }
     }
+    for (const [id, pins] of this.unwrittenPins)
+      if (pins.some(({ awaited }) => awaited)) this.unwrittenPins.set(id, pins.map(resolved))
   }
 
-  nextStep(): number {
-    return ++this.#step
+  pinsOf(id: NoteId, fields = this.#ports.notes.note(id)?.fields ?? {}): NotePins {
+    return new NotePins(fields, this.#ports.selfId, this.unwrittenPins.get(id))
   }
 
-  add(change: NameChange, mayAffect: boolean): void {
-    this.changes.add(change)
-    if (mayAffect) this.#affecting.add(change)
-    if (change.kind === 'note' && !this.changesOf(change.id).includes(change))
-      this.#byNote.set(change.id, [...this.changesOf(change.id), change])
-    this.#step = Math.max(this.#step, change.step)
-    this.#timeline = null
-  }
-
-  remove(change: NameChange): void {
-    this.changes.delete(change)
-    this.#affecting.delete(change)
-    this.#timeline = null
-    if (change.kind === 'file') return
-    const left = this.changesOf(change.id).filter((each) => each !== change)
-    if (left.length > 0) this.#byNote.set(change.id, left)
-    else this.#byNote.delete(change.id)
-  }
-
-  changesOf(id: NoteId): readonly NoteNameChange[] {
-    return this.#byNote.get(id) ?? []
-  }
-
-  /** The step at which this device has created the note, while that is remembered. */
-  creationOf(id: NoteId): number | undefined {
-    const [first] = this.changesOf(id)
-    return first?.before === null ? first.step : undefined
-  }
-
-  /** Of the present names and the remembered changes. */
-  get timeline(): Timeline {
-    const { namesVersion } = this.#ports.index
-    const files = this.#ports.attachments.names
-    if (this.#timeline?.namesVersion !== namesVersion || this.#timeline.files !== files)
-      this.#timeline = { namesVersion, files, value: new Timeline(this.#ports, [...this.changes]) }
-    return this.#timeline.value
-  }
-
-  /** Resolves when all so far is durable. False: the disk refuses. The outbox then still has what a start needs most. */
+  /** Resolves when all so far is durable. False: the disk refuses. */
   async save(): Promise<boolean> {
-    if (this.#nextSave !== null) return this.#nextSave
-    await this.#list.settled()
-    if (isSameValue(this.#items(), this.#list.items)) return true
+    if (this.#nextSave === null) await this.#list.settled()
+    if (this.#nextSave === null && isSameValue(this.#items(), this.#list.items)) return true
     this.#nextSave ??= this.#list.update(() => {
       this.#nextSave = null
       return this.#items()
@@ -104,7 +77,7 @@ export class Memory {
 
   #items(): readonly StoredItem[] {
     return [
-      ...(this.#affecting.size > 0 ? Array.from(this.changes, (change) => ({ ...change })) : []),
+      ...this.baselines.flatMap(({ ownChanges }) => ownChanges),
       ...Array.from(this.unwrittenPins, ([id, pins]) => ({ kind: 'pins', id, pins }) as const),
       ...Array.from(this.reported, ([id, targets]) => ({ kind: 'reported', id, targets }) as const),
     ]

@@ -1,8 +1,9 @@
 /** Tells what a write changes in a note's names, and whether that may matter to a link. */
 import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { entriesOf } from '../../../src-shared/links/name-entries.ts'
 import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
-import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
+import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { LinkIndex } from '../link-index/link-index.ts'
@@ -23,8 +24,11 @@ export function withoutPending(document: Document): Document {
   return { ...document, text: pending.baseText, pending: { ...pending, commands: [] } }
 }
 
-export function withoutNames(note: NoteNames): NoteNames {
-  return { ...note, ...noTextNames, name: '', title: '', formerNames: [] }
+/** Null: the link index does not have the note. A half-typed first line is no name yet. */
+export function indexedNames(index: LinkIndex, id: NoteId): NamedNote | null {
+  const { names, trashed = false } = index.get(id) ?? {}
+  if (names === undefined) return null
+  return { names: index.heldNames.has(id) ? { ...names, title: names.name } : names, trashed }
 }
 
 /** A note in Trash has no names, but its own links start at its notebook. */

@@ -10,6 +10,8 @@ export interface Pin extends Anchor {
   readonly target: Target | null
   /** A later claim has a higher one. `inferred`: the link's author has made none. */
   readonly rank: number
+  /** Only of an unwritten pin: its target is the note that the mirror is about to make of the file at this path. */
+  readonly awaited?: string | undefined
 }
 
 export const inferred = 0
@@ -56,6 +58,7 @@ export class NotePins {
   readonly all: readonly Pin[]
   /** Those that this device has written. */
   readonly own: readonly Pin[]
+  readonly nextRank: number
   readonly isRewrite: IsRewrite
   readonly #fields: FieldMap
   readonly #ownFields: readonly string[]
@@ -69,13 +72,10 @@ export class NotePins {
     )
     this.own = [...unwritten, ...ownFields.flatMap((field) => decodePins(fields[field]))]
     this.all = [...this.own, ...others.flatMap((field) => decodePins(fields[field]))]
+    this.nextRank = this.all.reduce((highest, { rank }) => Math.max(highest, rank), inferred) + 1
     this.isRewrite = (before, after) => graph.explains(before, after)
     this.#fields = fields
     this.#ownFields = ownFields
-  }
-
-  get nextRank(): number {
-    return this.all.reduce((highest, { rank }) => Math.max(highest, rank), inferred) + 1
   }
 
   /** The pin of each link that has one. An author's goes before an inferred one, however well that fits. */

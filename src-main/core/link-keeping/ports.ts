@@ -25,7 +25,6 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Pick<Documents, 'pending' | 'withPending'>
   readonly attachments: Attachments
-  isLeader(): boolean
   /** Of the renames. `running`: the id of the one that is making its edits. */
   readonly runner: {
     readonly running: string | null

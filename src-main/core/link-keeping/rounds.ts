@@ -1,113 +1,75 @@
-/** Collects what has changed, and checks the notes whose links that may concern. */
+/** One round: find the links that may have been redirected since the last one, pin those without a pin, and repair. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import type { Document } from '../../logic/edits/document.ts'
+import { Baseline } from './baseline.ts'
+import { Inference } from './inference.ts'
 import { maybeTrashedBy } from './log-commands.ts'
-import type { NamedNote } from './meanings-file.ts'
 import type { Memory } from './memory.ts'
-import { checkNote } from './note-check.ts'
-import type { OwnChanges } from './own-changes.ts'
 import { hasPins } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
+import type { Repairs } from './repairs.ts'
 import { findSuspects } from './suspects.ts'
-
-/** A start checks what this many of the last entries have changed, since the run before it may not have got to them. */
-export const recheckedEntries = 200
-/** With unwritten pins for more notes, as after a large join, only the links that miss get theirs. */
-export const pinnedNotesMax = 200
 
 export class Rounds {
   readonly #ports: KeepingPorts
   readonly #memory: Memory
-  readonly #changes: OwnChanges
-  readonly #repaired = new WeakSet<Document>()
-  /** Since the last round, each with the names that it had then. */
-  #changed = new Map<NoteId, NamedNote | null>()
-  /** The notes that the next round checks in any case. */
-  #due = new Set<NoteId>()
-  /** The log index at the last round. Null: there has been none. */
-  #index: number | null = null
-  #haveFilesChanged = false
-  #isReplaced = true
+  readonly #repairs: Repairs
+  /** The notes whose pins are still to be compared with their links. */
+  readonly #due = new Set<NoteId>()
 
-  constructor(ports: KeepingPorts, memory: Memory, changes: OwnChanges) {
+  constructor(ports: KeepingPorts, memory: Memory, repairs: Repairs) {
     this.#ports = ports
     this.#memory = memory
-    this.#changes = changes
+    this.#repairs = repairs
   }
 
-  isRepair(document: Document): boolean {
-    return this.#repaired.has(document)
-  }
-
-  /** Call before the link index has read the change. `isForeign`: another device may have written links. */
-  onChanged(id: NoteId, isForeign: boolean): void {
-    const known = this.#ports.index.get(id)
-    if (!this.#changed.has(id))
-      this.#changed.set(id, known ? { names: known.names, trashed: known.trashed } : null)
-    const isPinned = isForeign && hasPins(this.#ports.machine.state.notes.get(id)?.fields ?? {})
-    if (isPinned || this.#memory.unwrittenPins.has(id)) this.#due.add(id)
-  }
-
-  onFilesChanged(): void {
-    this.#haveFilesChanged = true
-  }
-
-  /** A snapshot has replaced the state. */
-  onReplaced(): void {
-    this.#isReplaced = true
-  }
-
-  /** Resolves to true if another round has to follow, even if nothing changes here. */
-  async run(): Promise<boolean> {
-    const { machine, documents, index, slices, isClosed, writeBlocker } = this.#ports
+  /** The names must be current. `typing`: a note whose names are still being typed. Resolves to true if another round has to follow, even if nothing changes. */
+  async run(typing: NoteId | null): Promise<boolean> {
+    const ports = this.#ports
     const memory = this.#memory
-    if (writeBlocker() !== null) return writeBlocker()?.kind === 'stopped'
-    const since = this.#index ?? machine.index - recheckedEntries
-    if (this.#isReplaced) {
-      for (const note of machine.state.notes.values())
-        if (note.index > since) this.onChanged(note.id, true)
-      for (const { noteId } of documents.withPending()) this.#due.add(noteId)
+    const earlier = memory.baseline
+    const next = new Baseline(ports)
+    if (typing !== null) next.remember(typing, earlier.view.notes.get(typing))
+    memory.baselines = [earlier, next]
+    memory.resolveAwaited()
+    try {
+      await this.#infer(earlier)
+    } finally {
+      memory.baselines = [next]
     }
-    // Only what is committed by now is certain to be among the names that this round sees.
-    const committed = this.#changes.committed()
-    const made = [...this.#changes.unchecked].filter((each) => !this.#changes.underWay.has(each))
-    const news = {
-      notes: this.#changed,
-      filesAfter: this.#haveFilesChanged || this.#isReplaced ? since : null,
-      changes: [...new Set([...made, ...committed])],
-    }
-    const due = this.#due
-    this.#changed = new Map()
-    this.#due = new Set()
-    this.#index = machine.index
-    this.#haveFilesChanged = this.#isReplaced = false
-    for (const change of made) this.#changes.unchecked.delete(change)
-
-    await index.waitForNames()
-    for (const id of await findSuspects(this.#ports, memory, news)) due.add(id)
-    if (news.changes.length > 0 || since < 0 || memory.changes.size === 0)
-      for (const id of memory.unwrittenPins.keys()) due.add(id)
-    const ports = {
-      ...this.#ports,
-      exempt: (document: Document) => this.#repaired.add(document),
-      writesAllPins: memory.unwrittenPins.size <= pinnedNotesMax,
-    }
+    const assistant = earlier.ownChanges.findLast(({ by }) => by !== undefined)?.by
     // A start may know less of the log to be committed than the run before it did.
     const trashed = maybeTrashedBy(ports.unapplied(), ports.selfId)
-    const slice = slices()
-    let isComplete = true
-    for (const id of due) {
-      await index.waitForNames()
-      if (isClosed()) return false
-      if (trashed.has(id) || !(await checkNote(ports, memory, id))) {
-        this.#due.add(id)
-        isComplete = false
-      }
+    const slice = ports.slices()
+    for (const id of ports.writeBlocker() === null ? this.#due : []) {
+      await ports.index.waitForNames()
+      if (ports.isClosed()) return false
+      if (!trashed.has(id) && (await this.#repairs.check(id, assistant))) this.#due.delete(id)
       await slice()
     }
-    for (const change of isComplete ? committed : [])
-      if (change.index !== null) memory.remove(change)
     await memory.save()
-    return !isComplete
+    return this.#due.size > 0
+  }
+
+  async #infer(baseline: Baseline): Promise<void> {
+    const ports = this.#ports
+    const memory = this.#memory
+    const { view, groupView, arrived } = baseline
+    const isPinned = (id: NoteId) =>
+      memory.unwrittenPins.has(id) || hasPins(ports.notes.note(id)?.fields ?? {})
+    const suspects = new Set([
+      ...(await findSuspects(ports, view)),
+      ...[...(groupView === null ? [] : await findSuspects(ports, groupView))].filter((id) =>
+        arrived.has(id),
+      ),
+      ...[...arrived].filter(isPinned),
+    ])
+    const slice = ports.slices()
+    for (const id of suspects) {
+      const isNewHere = view.notes.get(id) === null && !arrived.has(id)
+      if (!isNewHere) await new Inference(ports, baseline, id).addPins(memory)
+      if (isPinned(id)) this.#due.add(id)
+      await slice()
+    }
+    for (const id of memory.unwrittenPins.keys()) this.#due.add(id)
   }
 }

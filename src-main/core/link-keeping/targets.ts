@@ -1,20 +1,23 @@
 /** A target is a link's meaning in a form that outlasts changes of names, and holds no name. */
 import { pushTo } from '../../../src-shared/basics/collections.ts'
-import { isNoteId } from '../../../src-shared/basics/ids.ts'
+import { dataKindOfPath, splitDataEnding } from '../../../src-shared/basics/data-kind.ts'
+import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { withoutHashSuffix } from '../../../src-shared/files/choosing.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
 import { isSamePath } from '../../../src-shared/links/note-names.ts'
+import { notebookOfPath, splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
-import { originalField } from '../../logic/matching/mirrored-files.ts'
+import { mirrorSource, originalField } from '../../logic/matching/mirrored-files.ts'
 import type { Destination, Meaning } from './meanings.ts'
 import type { KeepingPorts } from './ports.ts'
 
 /** A note's id, or the first digits of the hashes of an attachment's address and of its content, with a dot between them. */
 export type Target = string
 
-type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments'>
+type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments' | 'machine'>
 type Addressed = Pick<NamedFile, 'source' | 'path'>
 
 const hashDigits = 12
@@ -33,7 +36,7 @@ function hashOfAddress(file: Addressed): string {
   return textHash(fileKey(file)).slice(0, hashDigits)
 }
 
-export function hasContentOf({ hash }: Pick<NamedFile, 'hash'>, target: Target): boolean {
+function hasContentOf({ hash }: Pick<NamedFile, 'hash'>, target: Target): boolean {
   return target.endsWith(`.${hash.slice(0, hashDigits)}`)
 }
 
@@ -64,12 +67,28 @@ export function destinationOf(ports: Ports, target: Target): Destination | undef
   return undefined
 }
 
+/** Of a target without a destination: it is a note in Trash or a deleted file, and not one that has yet to arrive. */
+export function isDeleted({ notes, machine }: Ports, target: Target): boolean {
+  if (isNoteId(target)) return notes.note(target) !== null
+  return [...machine.state.files.values()].some((file) => hasContentOf(file, target))
+}
+
 /** Whether the user has merged the target into the note that the link opens now. That note then has its path, with its time, as a former one. */
 export function isMergedInto({ index }: Ports, target: Target, now: Meaning | undefined): boolean {
   const merged = index.trashedNames.get(target)
   const formerNames = typeof now === 'string' ? index.names.get(now)?.formerNames : undefined
   if (merged === undefined || formerNames === undefined) return false
   return formerNames.some((former) => former.since === merged.since && isSamePath(former, merged))
+}
+
+/** The newest note that a mirror has made of a file at this path. */
+export function mirroredAt({ index, notes }: Ports, path: string): NoteId | undefined {
+  const split = dataKindOfPath(path) === null ? splitNoteEnding : splitDataEnding
+  const { stem, ending } = split(fileNameOf(path))
+  const sharing = index.names.at({ folder: notebookOfPath(path) ?? '', name: stem }, ending)
+  return sharing.findLast(
+    ({ id, source }) => source === mirrorSource && notes.note(id)?.origin?.path === path,
+  )?.id
 }
 
 /** The attachment today. Its own content counts first: another at its address is a replacement only if the content has no other name. */

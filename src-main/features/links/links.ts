@@ -68,10 +68,7 @@ export interface LinksPorts
   readonly random: Random
   readonly log: Log
   readonly offload: Offload
-  readonly self: Pick<
-    LocalMember,
-    'isClosed' | 'leaderId' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'
-  >
+  readonly self: Pick<LocalMember, 'isClosed' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'>
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
   readonly derived: DerivedCache
@@ -175,7 +172,6 @@ export function createLinks(member: LinksPorts): Links {
     ...ports,
     runner,
     withFormerName: (before, after, at) => withFormerName({ index }, before, after, at),
-    isLeader: () => member.self.leaderId === member.selfId,
     isClosed: () => member.self.isClosed,
   })
   return {

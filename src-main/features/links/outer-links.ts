@@ -20,7 +20,7 @@ import { foldName } from '../../../src-shared/notes/scope.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { NamedNote } from '../../core/link-keeping/meanings-file.ts'
-import { namedNoteOf, withoutNames } from '../../core/link-keeping/name-changes.ts'
+import { namedNoteOf } from '../../core/link-keeping/name-changes.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { Repair } from '../../core/notes/renaming/rename-job.ts'
 import type { NoteChange } from '../../core/notes/writes/recorder.ts'
@@ -78,9 +78,10 @@ export async function outerLinkError(
   const before = { names: index.names, files: attachments.names }
   const withTrash = { ...before, names: index.names.with(trashedWith(ports, keys)) }
   const after = {
-    names: index.names.with([changed.trashed ? withoutNames(changed.names) : changed.names]),
+    names: index.names.with([changed.names]),
     files: filesWith(ports, dataFiles),
   }
+  if (changed.trashed) after.names.hide(id)
   const slice = slices()
   for (const linker of linkers.flatMap((each) => index.get(each) ?? [])) {
     for (const link of linker.text?.links.map(unpackLink) ?? []) {

@@ -48,7 +48,7 @@ export class ImportBench {
     this.desk = desk
     const { clock, machine, conditions, disk } = desk
     this.attachments = new Attachments({
-      changing: (_files, work) => work(),
+      beforeNaming: async () => undefined,
       disk,
       clock,
       conditions,

@@ -24,7 +24,7 @@ function alone(
 ): PendingChanges {
   const clock = new ManualClock()
   const ports = {
-    changing: (_files, work) => work(),
+    beforeNaming: async () => undefined,
     disk,
     clock,
     selfId: '1',

@@ -46,7 +46,7 @@ function newWorld(first = fileWith(0), ports = {}) {
         device.disk = device.disk.crash(() => false)
         const pending = new PendingChanges(
           {
-            changing: (_files, work) => work(),
+            beforeNaming: async () => undefined,
             ...ports,
             catchUp: async () => device.index === world.log.length + 1,
             disk: device.disk,

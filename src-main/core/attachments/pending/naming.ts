@@ -292,8 +292,8 @@ export class Naming implements Store {
   async #assign(files: readonly NamedFile[], at = this.#ports.clock.wall()): Promise<Pending> {
     const { clock, selfId } = this.#ports
     const command: AddFiles = { kind: 'files.add', client: selfId, at, files }
-    const save = async () => this.#track(await this.#queue.save(command), command)
-    const pending = await this.#ports.changing(files, save)
+    await this.#ports.beforeNaming(files)
+    const pending = this.#track(await this.#queue.save(command), command)
     if (this.#ports.mayPropose()) {
       pending.proposedAt = clock.now()
       proposeCommand(this.#ports, command)

@@ -63,8 +63,8 @@ export interface PendingPorts {
   /** Once this is true nothing may be written, because another membership may have taken over the directory. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
-  /** Runs `work`, which gives these files their names or takes them away, so that links keep their targets. */
-  changing<T>(files: readonly NamedFile[], work: () => Promise<T>): Promise<T>
+  /** Call before these files get their names or lose them, so that links keep their targets. */
+  beforeNaming(files: readonly NamedFile[]): Promise<void>
   dropped?(change: DroppedChange): void
   /** Called when the files that are shown, or their holders, have changed. */
   changed(): void

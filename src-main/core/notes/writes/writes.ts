@@ -48,10 +48,10 @@ export interface WritesPorts {
   readonly by?: WindowId
   /** Adds what must be saved together with an edit of a text or a title. */
   amend?(before: Document, after: Document, at: string): Document
-  /** Learns of each edit, and adds what keeps links on their targets. `step`: that of the edit's batch. */
-  onWrite?(change: NoteChange, step: number | undefined): Document
-  /** Gives `work` the step that its writes share. */
-  inBatch?<T>(work: (step: number) => Promise<T>): Promise<T>
+  /** Learns of each edit, and adds what keeps links on their targets. */
+  onWrite?(change: NoteChange, isInBatch: boolean): Document
+  /** Lets the repair of links wait for the end of `work`. */
+  inBatch?<T>(work: () => Promise<T>): Promise<T>
   /** Each change must pass `checkWithin` for these. */
   readonly notebooks?: NotebookLimit
   /** Why the change would reach beyond the notebooks; null: it would not. */
@@ -70,8 +70,7 @@ type Result = Outcome<Written, ApiError>
  */
 export class Writes {
   readonly #ports: WritesPorts
-  /** Of the batch that is under way. */
-  #step: number | undefined
+  #isInBatch = false
 
   constructor(ports: WritesPorts) {
     this.#ports = ports
@@ -124,14 +123,13 @@ export class Writes {
   }
 
   /** The writes that `work` makes here count as one, so their links mean what they mean when it has ended. */
-  inBatch<T>(work: () => Promise<T>): Promise<T> {
-    const atStep = (step?: number): Promise<T> => {
-      this.#step = step
-      return work().finally(() => {
-        this.#step = undefined
-      })
+  async inBatch<T>(work: () => Promise<T>): Promise<T> {
+    this.#isInBatch = true
+    try {
+      return await (this.#ports.inBatch?.(work) ?? work())
+    } finally {
+      this.#isInBatch = false
     }
-    return this.#ports.inBatch?.(atStep) ?? atStep()
   }
 
   /** Idempotent: the caller chooses the id, so a retry creates no second note. */
@@ -321,7 +319,8 @@ export class Writes {
   }
 
   #submitChange(open: OpenNote, change: NoteChange, wait: Wait): Promise<Result> {
-    const pinned = change.before === change.after ? null : this.#ports.onWrite?.(change, this.#step)
+    const pinned =
+      change.before === change.after ? null : this.#ports.onWrite?.(change, this.#isInBatch)
     return this.#submit(open, pinned ?? change.after, wait)
   }
 

@@ -183,7 +183,7 @@ export class CarryingDevice {
     }
     this.peers = new Peers({ online: () => met().map(({ id }) => id), request })
     this.attachments = new Attachments({
-      changing: (_files, work) => work(),
+      beforeNaming: async () => undefined,
       disk,
       clock,
       selfId: this.id,
