@@ -2,7 +2,6 @@ import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
-import { entriesAfter } from '../../consensus/replica/stored-log.ts'
 import { Attachments } from '../../core/attachments/attachments.ts'
 import type { AttachmentsPorts } from '../../core/attachments/attachments-ports.ts'
 import { MajorityWatch } from '../../core/cluster/majority-watch.ts'
@@ -151,7 +150,7 @@ export function createFeatureParts(
     history: (id) => historyView.whole(id),
     frames: (id) => history.frames(id),
     report: async (report) => void (await events.linkChanged?.(report)),
-    unapplied: () => entriesAfter(parts.files.storage, machine.index),
+    isBehind: () => parts.files.storage.lastIndex() > machine.index,
     attachments,
     derived,
     retagged: (id) => events.notes([id]),

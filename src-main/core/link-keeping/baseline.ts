@@ -1,13 +1,15 @@
 /** The names as they were at the last round, when every link was right. They tell what a link without a pin means. */
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
+import type { Document } from '../../logic/edits/document.ts'
 import { placeholderMetadata } from '../attachments/bring-files.ts'
 import { isRenameMarker, parseMarker } from '../attachments/former-paths.ts'
-import type { FileNameChange, NameChange, NamedNote, NoteNameChange } from './meanings-file.ts'
-import { namedNoteOf, withoutPending } from './name-changes.ts'
+import type { NameChange, NamedNote } from './meanings-file.ts'
+import { namedBefore } from './name-changes.ts'
 import { NameView } from './name-view.ts'
 import type { KeepingPorts } from './ports.ts'
 
@@ -37,7 +39,7 @@ export class Baseline {
   }
 
   /** Call after `remember`. `by`: the assistant that has changed the note. */
-  addOwn(id: NoteId, by?: NoteNameChange['by']): void {
+  addOwn(id: NoteId, by?: NameChange['by']): void {
     const before = deepCopy(this.view.notes.get(id) ?? null)
     this.ownChanges.push({ kind: 'note', id, before, seen: this.seen, ...(by && { by }) })
   }
@@ -68,24 +70,27 @@ export class Baseline {
   }
 }
 
-/** What the outbox and the attachments' stores hold. */
-export function pendingChanges({
+/** A kill may have come before the last write was stored as a change. The outbox has it. */
+export function lastWrite({ documents, machine }: KeepingPorts): readonly NameChange[] {
+  const timeOf = ({ pending }: Document): string => pending.commands.at(-1)?.at ?? ''
+  const [last] = [...documents.withPending()].sort((a, b) => compareCodeUnits(timeOf(b), timeOf(a)))
+  if (last === undefined) return []
+  return [
+    { kind: 'note', id: last.noteId, before: namedBefore(last, timeOf(last)), seen: machine.index },
+  ]
+}
+
+function pendingChanges({
   documents,
   attachments,
-  machine,
+  machine: { index: seen },
 }: KeepingPorts): readonly NameChange[] {
-  const seen = machine.index
-  const notes = Array.from(documents.withPending(), (document): NoteNameChange => {
-    return {
-      kind: 'note',
-      id: document.noteId,
-      before: namedNoteOf(withoutPending(document)),
-      seen,
-    }
+  const notes = Array.from(documents.withPending(), (document): NameChange => {
+    return { kind: 'note', id: document.noteId, before: namedBefore(document), seen }
   })
-  const files = attachments.naming.unshared
-    .filter((file) => !machine.state.files.has(fileKey(file)))
-    .map(({ hash }): FileNameChange => ({ kind: 'file', hash, before: [], seen }))
+  const files = attachments.naming.unshared.map(
+    ({ hash }): NameChange => ({ kind: 'file', hash, before: [], seen }),
+  )
   return [...notes, ...files]
 }
 

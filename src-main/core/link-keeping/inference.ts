@@ -42,7 +42,8 @@ export class Inference {
       const now = new NameView(ports).meaning(id, link)
       if (pin?.awaited || (pin?.target && opens(ports, now, pin.target))) continue
       const spelling = markdown.slice(link.pathSpan.from - 1, link.pathSpan.to)
-      const isVoid = pin?.target && isStale(await ports.frames(id), pin, spelling)
+      const isVoid =
+        pin?.target && pin.mark === mark && isStale(await ports.frames(id), pin, spelling)
       if (pin?.target && !isVoid && !this.#isGone(pin.target, now)) continue
       const target = (await this.#missedTarget(site)) ?? (isVoid ? targetOf(now) : undefined)
       if (target !== undefined)
@@ -66,7 +67,8 @@ export class Inference {
       const target = earlier && targetOf(earlier.meaningWithTrash(this.#id, site.link))
       return target && !opens(ports, now, target) ? target : null
     }
-    const authorsView = arrived.has(this.#id) ? groupView : null
+    const isForeign = arrived.has(this.#id) && groupView?.notes.get(this.#id) !== null
+    const authorsView = isForeign ? groupView : null
     if ((missedIn(view) ?? missedIn(authorsView)) === null) return null
     this.#older ??= this.#olderLinks()
     const earlier = (await this.#older).has(site) ? view : authorsView
@@ -74,7 +76,7 @@ export class Inference {
     if (earlier === null || target === null || isMergedInto(ports, target, now)) return null
     // The name may have been half of a word. Only the device on which it was typed can tell.
     if (now === undefined && arrived.has(target)) return null
-    return (await this.#isOfSameImport(now, earlier)) ? null : target
+    return (await this.#awaitsImport(target, now, earlier)) ? null : target
   }
 
   /** Those that the note had at the last round. If that version is not to be had, all count. */
@@ -94,17 +96,22 @@ export class Inference {
     return new Set(pairLinks(sitesIn(asMarkdown(kind, text)), this.#sites).keys())
   }
 
-  /** An import may come in several parts, and its links mean what they mean in its folder. */
-  async #isOfSameImport(now: Meaning | undefined, earlier: NameView): Promise<boolean> {
+  /** An import may come in several parts. Its links mean what they mean in its folder, and not what they open until the rest is there. */
+  async #awaitsImport(
+    target: Target,
+    now: Meaning | undefined,
+    earlier: NameView,
+  ): Promise<boolean> {
     const { index, notes } = this.#ports
     const source = index.get(this.#id)?.names.source ?? ''
-    if (source === '' || source === mirrorSource || now === undefined) return false
-    const isAdded =
-      typeof now === 'string'
-        ? index.get(now)?.names.source === source && earlier.notes.get(now) === null
-        : now.source === source &&
-          earlier.files.withName(fileNameOf(now.path)).every(({ hash }) => hash !== now.hash)
     const imported = notes.note(this.#id)?.origin?.imported.text
-    return isAdded && imported === textHash((await notes.text(this.#id)) ?? '')
+    if (source === mirrorSource || imported !== textHash((await notes.text(this.#id)) ?? ''))
+      return false
+    if (earlier !== this.#baseline.view)
+      return destinationOf(this.#ports, target)?.source !== source
+    if (typeof now === 'string')
+      return index.get(now)?.names.source === source && earlier.notes.get(now) === null
+    const namesakes = earlier.files.withName(fileNameOf(now?.path ?? ''))
+    return now?.source === source && namesakes.every(({ hash }) => hash !== now.hash)
   }
 }

@@ -1,15 +1,17 @@
 /** [E39] Sees to it that a link opens what it opened. It pins the links that this device writes, and starts the rounds; see README.md. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { commonStart } from '../../../src-shared/merging/common-ends.ts'
-import type { Document } from '../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument } from '../../logic/edits/document.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
+import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { mayChangeLinks, type Site, sitesIn } from './anchors.ts'
 import { type Handover, handOver, type Renamed, takeOver } from './handover.ts'
 import type { Meaning } from './meanings.ts'
@@ -25,8 +27,8 @@ import { targetOf } from './targets.ts'
 
 /** A round begins after this long without a change, or after `waitMsMax` if they do not stop. */
 const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
-/** A round that could not finish is repeated after twice the last pause, up to this. */
-const retryMsMax = 60_000
+/** A round that has left notes unchecked, as on a full disk, is repeated after this long. */
+const retryMs = 2_000
 /** The links that are typed into a longer note get their pins at the next pause, so that no key waits for a parse. */
 export const pinnedAtOnceLengthMax = 20_000
 
@@ -59,7 +61,6 @@ export class LinkKeeper implements NoteObserver {
   /** Until a round has run, the link index may lack any note. */
   #hasRun = false
   #nextRound: Promise<void> | null = null
-  #retryMs = roundTimes.quietMs
   #cancelRetry: () => void = () => undefined
 
   constructor(ports: KeepingPorts) {
@@ -140,7 +141,9 @@ export class LinkKeeper implements NoteObserver {
   /** `named`: the names that the write gives the note. */
   #pin(after: Document, write: TextWrite, isLater: boolean, named: NamedNote | null): Document {
     const { index, clock } = this.#ports
-    if (this.#unpinned.has(after.noteId) || !mayChangeLinks(write.before, after.text)) return after
+    const before = asMarkdown(dataKindOfDocument(after), write.before)
+    if (this.#unpinned.has(after.noteId) || !mayChangeLinks(before, markdownOfDocument(after)))
+      return after
     if (isLater || !index.hasNames()) {
       this.#unpinned.set(after.noteId, write)
       return after
@@ -257,17 +260,11 @@ export class LinkKeeper implements NoteObserver {
         await this.pinAll()
         await this.#ports.index.waitForNames()
         this.#hasRun = true
-        this.#planRetry(await this.#rounds.run(this.#typing))
+        this.#cancelRetry()
+        if ((await this.#rounds.run(this.#typing)) && isDue())
+          this.#cancelRetry = this.#ports.clock.after(retryMs, () => this.wake())
       })
       .catch(warn)
     return this.#nextRound
-  }
-
-  #planRetry(isWaiting: boolean): void {
-    const ms = this.#retryMs
-    this.#cancelRetry()
-    this.#retryMs = isWaiting ? Math.min(2 * ms, retryMsMax) : roundTimes.quietMs
-    if (isWaiting && this.#state === 'started')
-      this.#cancelRetry = this.#ports.clock.after(ms, () => void this.#runRound())
   }
 }

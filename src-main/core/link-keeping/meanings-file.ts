@@ -90,6 +90,4 @@ export const meaningsFile = {
 
 export type StoredItem = z.infer<typeof item>
 export type NamedNote = Readonly<z.infer<typeof namedNote>>
-export type NoteNameChange = z.infer<typeof noteChange>
-export type FileNameChange = z.infer<typeof fileChange>
-export type NameChange = NoteNameChange | FileNameChange
+export type NameChange = z.infer<typeof noteChange | typeof fileChange>

@@ -2,7 +2,7 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { StoredList } from '../notes/stored-list.ts'
-import { Baseline, pendingChanges } from './baseline.ts'
+import { Baseline, lastWrite } from './baseline.ts'
 import { meaningsFile, type StoredItem } from './meanings-file.ts'
 import { NotePins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
@@ -25,7 +25,6 @@ export class Memory {
     this.#list = new StoredList(ports, meaningsFile)
   }
 
-  /** A kill may have come before the last changes were stored. The outbox has them. */
   async open(): Promise<void> {
     await this.#list.open()
     const changes = this.#list.items.flatMap((item) => {
@@ -33,7 +32,7 @@ export class Memory {
       if (item.kind === 'reported') this.reported.set(item.id, item.targets)
       return item.kind === 'note' || item.kind === 'file' ? item : []
     })
-    this.baselines = [new Baseline(this.#ports, [...changes, ...pendingChanges(this.#ports)])]
+    this.baselines = [new Baseline(this.#ports, [...changes, ...lastWrite(this.#ports)])]
   }
 
   get baseline(): Baseline {

@@ -1,7 +1,6 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
-import type { Entry } from '../../consensus/raft/entry.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
@@ -36,8 +35,8 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   /** Adds to an edit the record of the name that it takes from the note. */
   withFormerName(before: Document, after: Document, at: string): Document
   warn(error: unknown): void
-  /** The entries of the log that are not applied yet. */
-  unapplied(): readonly Entry[]
+  /** Whether the log has entries that are not applied yet. */
+  isBehind(): boolean
   /** As whole as it can be fetched. Null: the note's creation is pending. */
   history(id: NoteId): Promise<NoteHistory | null>
   frames(id: NoteId): Promise<readonly HistoryFrame[]>

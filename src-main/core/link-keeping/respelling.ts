@@ -3,11 +3,18 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import { numberedName } from '../../../src-shared/links/link-spelling.ts'
-import { linkKey } from '../../../src-shared/links/name-table.ts'
+import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
 import type { FormerName, NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { type Destination, type LinkPlace, pathEdit, pathTo, reaching } from './meanings.ts'
+import {
+  type Destination,
+  type LinkPlace,
+  meaningOf,
+  pathEdit,
+  pathTo,
+  reaching,
+} from './meanings.ts'
 
 export type Respelling =
   | { readonly kind: 'respelled'; readonly edits: readonly Edit[] }
@@ -28,7 +35,7 @@ export function respellingOf(
     (each) => noteInLink(each) === null && reaches(each),
   )
   if (path === undefined) return 'id' in to ? takingNumber(to, place) : null
-  const label = 'id' in to ? labelEdits(markdown, link, to, path) : []
+  const label = 'id' in to ? labelEdits(markdown, link, to, place) : []
   return { kind: 'respelled', edits: [pathEdit(link, path, to), ...label] }
 }
 
@@ -37,11 +44,12 @@ function labelEdits(
   markdown: string,
   link: MarkdownLink,
   to: NoteNames,
-  path: string,
+  place: LinkPlace,
 ): readonly Edit[] {
   if (link.kind !== 'wiki' || link.isEmbed || link.labelSpan !== null) return []
-  const names = [path, ...to.formerNames.map(({ name }) => name)]
-  if (names.some((name) => linkKey(name) === linkKey(link.path))) return []
+  const isSame = (name: string): boolean => linkKey(name) === linkKey(link.path)
+  const wasAlias = meaningOf(link, place) === undefined && !keysOf(to).has(linkKey(link.path))
+  if (isSame(to.name) || !(wasAlias || to.aliases.some(isSame))) return []
   const line = markdown.slice(markdown.lastIndexOf('\n', link.from) + 1, link.from)
   const bar = /^[\s>]*\|/.test(line) ? '\\|' : '|'
   const end = link.to - ']]'.length

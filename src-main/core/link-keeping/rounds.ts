@@ -2,7 +2,6 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { Baseline } from './baseline.ts'
 import { Inference } from './inference.ts'
-import { maybeTrashedBy } from './log-commands.ts'
 import type { Memory } from './memory.ts'
 import { hasPins } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
@@ -37,13 +36,14 @@ export class Rounds {
       memory.baselines = [next]
     }
     const assistant = earlier.ownChanges.findLast(({ by }) => by !== undefined)?.by
-    // A start may know less of the log to be committed than the run before it did.
-    const trashed = maybeTrashedBy(ports.unapplied(), ports.selfId)
+    // Entries that are not applied yet may have repaired a note, or moved it to Trash. Only a clash that was made here does not wait for them.
+    const mayWrite =
+      ports.writeBlocker() === null && (earlier.ownChanges.length > 0 || !ports.isBehind())
     const slice = ports.slices()
-    for (const id of ports.writeBlocker() === null ? this.#due : []) {
+    for (const id of mayWrite ? this.#due : []) {
       await ports.index.waitForNames()
       if (ports.isClosed()) return false
-      if (!trashed.has(id) && (await this.#repairs.check(id, assistant))) this.#due.delete(id)
+      if (await this.#repairs.check(id, assistant)) this.#due.delete(id)
       await slice()
     }
     await memory.save()
@@ -71,5 +71,8 @@ export class Rounds {
       await slice()
     }
     for (const id of memory.unwrittenPins.keys()) this.#due.add(id)
+    // A reported link may have followed another note to a name that its target never had.
+    for (const [id, targets] of memory.reported)
+      if (targets.some((target) => view.notes.has(target))) this.#due.add(id)
   }
 }

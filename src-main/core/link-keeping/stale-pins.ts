@@ -10,7 +10,7 @@ import { encodePin, type Pin } from './pins.ts'
 export function isStale(frames: readonly HistoryFrame[], pin: Pin, spelling: string): boolean {
   const encoded = encodePin(pin)
   let text: string | null = null
-  let isSet = false
+  let state: 'unset' | 'set' | 'stale' = 'unset'
   for (const frame of frames) {
     if (frame.kind !== 'step') {
       text = frame.kind === 'text' ? frame.body : null
@@ -21,8 +21,8 @@ export function isStale(frames: readonly HistoryFrame[], pin: Pin, spelling: str
     else if (command.kind === 'note.change' && text !== null) {
       const hadLink: boolean = text.includes(spelling)
       text = splice(text, command.changes)
-      if (isSet && hadLink && !text.includes(spelling)) return true
-    } else if (command.kind === 'note.set') isSet ||= String(command.value).includes(encoded)
+      if (state === 'set' && hadLink && !text.includes(spelling)) state = 'stale'
+    } else if (command.kind === 'note.set' && String(command.value).includes(encoded)) state = 'set'
   }
-  return false
+  return state === 'stale'
 }

@@ -62,7 +62,7 @@ export interface Links
 
 export interface LinksPorts
   extends Pick<RenamesPorts, 'progressed'>,
-    Pick<KeepingPorts, 'disk' | 'history' | 'frames' | 'report' | 'unapplied'> {
+    Pick<KeepingPorts, 'disk' | 'history' | 'frames' | 'report' | 'isBehind'> {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly random: Random
