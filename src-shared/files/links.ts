@@ -147,6 +147,7 @@ interface FileAtPath {
 
 /** An index of the files, for resolving links. */
 export class FileNames {
+  readonly files: readonly FileRecord[]
   readonly #index = new PathIndex<FileRecord>()
   /** Also has the former paths. Null: there are none. */
   readonly #withFormer: PathIndex<FileAtPath> | null = null
@@ -161,6 +162,7 @@ export class FileNames {
   /** `leftKey`: the former `fileKey` of a file that is being renamed, until its links are rewritten. */
   constructor(records: Iterable<FileRecord>, leftKey: string | null = null) {
     const files = [...records].filter(({ state }) => state !== 'purged')
+    this.files = files
     if (files.some(({ formerPaths }) => formerPaths?.length)) this.#withFormer = new PathIndex()
     for (const file of files) {
       this.#index.add(file, file)

@@ -147,7 +147,6 @@ export function createFeatureParts(
     log,
     disk,
     random: parts.options.random,
-    history: (id) => historyView.whole(id),
     frames: (id) => history.frames(id),
     report: async (report) => void (await events.linkChanged?.(report)),
     isBehind: () => parts.files.storage.lastIndex() > machine.index,

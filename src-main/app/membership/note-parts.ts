@@ -154,7 +154,7 @@ export function createNoteParts(
       proposalBlocker,
       by,
       ...hooks,
-      onWrite: (change, isInBatch) => keeper().onWrite(change, { isInBatch, by: connection }),
+      onWrite: (change, isInBatch) => keeper().onWrite(change, isInBatch),
       inBatch: (work) => keeper().inBatch(work),
       record: connection && recorder && ((planned) => recorder.record(connection, planned)),
       purged: () => recorder?.sweep(),

@@ -105,7 +105,6 @@ export class FileRenames implements Job {
     if (!(await this.#purge(inTheWay))) return fail(notCommitted)
     const header = { client: selfId, at: clock.wall() }
     const command = { kind: 'files.add', ...header, files: [renamed, marker] } as const
-    await this.#ports.beforeNaming([file, renamed])
     await this.#commit([command], () => state().files.has(fileKey(marker)))
     await this.#purge(this.#files.paths.markers)
     const now = this.#files.at(address)

@@ -1,9 +1,9 @@
 /** [E39] Sees to it that a link opens what it opened. It pins the links that this device writes, and starts the rounds; see README.md. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
-import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { commonStart } from '../../../src-shared/merging/common-ends.ts'
@@ -13,17 +13,16 @@ import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { mayChangeLinks, type Site, sitesIn } from './anchors.ts'
-import { type Handover, handOver, type Renamed, takeOver } from './handover.ts'
-import type { Meaning } from './meanings.ts'
+import { type Handover, handOver, takeOver } from './handover.ts'
 import type { NamedNote } from './meanings-file.ts'
 import { Memory } from './memory.ts'
 import { indexedNames, isNameChange, mayRedirect, namedNoteOf } from './name-changes.ts'
 import { NameView } from './name-view.ts'
 import { type TextWrite, withNewPins } from './pinning.ts'
+import type { Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { Repairs } from './repairs.ts'
 import { Rounds } from './rounds.ts'
-import { targetOf } from './targets.ts'
 
 /** A round begins after this long without a change, or after `waitMsMax` if they do not stop. */
 const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
@@ -31,20 +30,6 @@ const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
 const retryMs = 2_000
 /** The links that are typed into a longer note get their pins at the next pause, so that no key waits for a parse. */
 export const pinnedAtOnceLengthMax = 20_000
-
-/** A start looks at what this many of the last entries have changed, since the run before it may not have got to them. */
-export const recheckedEntries = 200
-
-export interface DeclaredLink extends Site {
-  readonly meaning?: Meaning
-  /** In place of a meaning: the path of a file in the mirror that is about to become a note. */
-  readonly awaited?: string
-}
-
-interface Author {
-  readonly by: AssistantConnection | undefined
-  readonly isInBatch: boolean
-}
 
 export class LinkKeeper implements NoteObserver {
   readonly #ports: KeepingPorts
@@ -55,6 +40,8 @@ export class LinkKeeper implements NoteObserver {
   /** The first write of each note whose links get their pins in the next round. */
   readonly #unpinned = new Map<NoteId, TextWrite>()
   #batches = 0
+  /** Of the last command that has changed a note. */
+  #applied = 0
   /** The note in whose properties the last key was typed. Half of an alias is no name. */
   #typing: NoteId | null = null
   #state: 'new' | 'open' | 'started' = 'new'
@@ -75,12 +62,13 @@ export class LinkKeeper implements NoteObserver {
   async open(): Promise<void> {
     await this.#memory.open()
     this.#state = 'open'
-    this.#onAppliedAfter(this.#ports.machine.index - recheckedEntries)
+    this.#applied = this.#ports.machine.index
   }
 
   /** Repairs begin once the membership is the device's own. */
   start(): void {
     this.#state = 'started'
+    this.#rounds.recheck()
     this.#timer.start()
   }
 
@@ -105,22 +93,20 @@ export class LinkKeeper implements NoteObserver {
   }
 
   /** Call for each write of this device, before it is saved. Returns the document to save. */
-  onWrite({ before, after }: NoteChange, { by, isInBatch }: Author): Document {
+  onWrite({ before, after }: NoteChange, isInBatch: boolean): Document {
     const { index, runner } = this.#ports
     const { noteId: id } = after
-    const { baseline, baselines } = this.#memory
     const was = before && (index.heldNames.has(id) ? indexedNames(index, id) : namedNoteOf(before))
     const now = namedNoteOf(after)
     const isRenamed = isNameChange(was, now)
-    for (const each of baselines) each.remember(id, was)
-    // Namesakes within an import redirect no link, so its own notes need not be read yet.
     const isCreatedInBatch = isInBatch && was === null
-    if (
-      isRenamed &&
-      (isCreatedInBatch ? baseline.view.hasNamesakeOf(now) : mayRedirect(index, was, now))
-    ) {
-      baseline.addOwn(id, by)
-      void this.#memory.save()
+    this.#memory.remember(id, was)
+    // Namesakes within an import redirect no link, so its own notes need not be read yet.
+    const mayClash = isCreatedInBatch
+      ? this.#memory.baselines.at(-1)?.view.hasNamesakeOf(now)
+      : isRenamed && mayRedirect(index, was, now)
+    if (mayClash) {
+      this.#memory.addOwn({ kind: 'note', id, before: was })
       queueMicrotask(() => void this.#runRound())
     }
     // A batch may create a whole collection. Its links get pins only when they are in danger.
@@ -154,7 +140,7 @@ export class LinkKeeper implements NoteObserver {
   }
 
   /** Resolves when the links that were written so far have their pins. */
-  async pinAll(): Promise<void> {
+  async #pinAll(): Promise<void> {
     for (const [id, write] of this.#unpinned) {
       await this.#ports.index.waitForNames()
       await this.#ports.write(id, (document, at) => {
@@ -164,9 +150,12 @@ export class LinkKeeper implements NoteObserver {
     }
   }
 
-  /** Call before these files get their names, or lose them. */
+  /** Call before these files get their names. */
   async beforeNaming(files: readonly NamedFile[]): Promise<void> {
-    if (this.#memory.baselines.at(-1)?.addFiles(files)) await this.#memory.save()
+    const names = this.#memory.baselines.at(-1)?.view.files
+    const clashing = files.filter(({ path, hash }) => names?.isNameOfOther(fileNameOf(path), hash))
+    for (const { hash } of clashing) this.#memory.addOwn({ kind: 'file', hash })
+    if (clashing.length > 0) await this.#memory.save()
   }
 
   /** The links that `work` writes mean what they mean when it has ended. */
@@ -176,18 +165,18 @@ export class LinkKeeper implements NoteObserver {
       await this.#ports.index.waitForNames()
       return await work()
     } finally {
-      this.#batches--
+      if (--this.#batches === 0) this.#memory.begin()
       void this.#runRound()
     }
   }
 
   /** Says what the note's new links were written for, where that need not be what they open. Resolves when that is durable. */
-  async declare(id: NoteId, links: readonly DeclaredLink[]): Promise<void> {
+  async declare(id: NoteId, links: readonly Omit<Pin, 'rank'>[]): Promise<void> {
     const rank = this.#memory.pinsOf(id).nextRank
-    const pins = links.map(({ mark, around, meaning, awaited }) => {
-      return { mark, around, rank, awaited, target: targetOf(meaning) }
-    })
-    this.#memory.addPins(id, pins)
+    this.#memory.addPins(
+      id,
+      links.map((link) => ({ ...link, rank })),
+    )
     this.#unpinned.delete(id)
     await this.#memory.save()
   }
@@ -196,10 +185,10 @@ export class LinkKeeper implements NoteObserver {
   changed(id: NoteId, layer: 'applied' | 'pending'): void {
     const { index, machine, selfId } = this.#ports
     const note = layer === 'applied' ? machine.state.notes.get(id) : undefined
-    const before = indexedNames(index, id) ?? (this.#hasRun ? null : undefined)
-    for (const baseline of this.#memory.baselines) baseline.remember(id, before)
+    this.#memory.remember(id, indexedNames(index, id) ?? (this.#hasRun ? null : undefined))
     if (note !== undefined && note.seqs[selfId]?.index !== note.index)
-      this.#memory.baselines.at(-1)?.onArrived(id)
+      for (const baseline of this.#memory.baselines) baseline.onArrived(id)
+    this.#applied = Math.max(this.#applied, note?.index ?? 0)
     this.wake()
   }
 
@@ -208,12 +197,9 @@ export class LinkKeeper implements NoteObserver {
   }
 
   reset(): void {
-    this.#onAppliedAfter(this.#memory.baselines.at(-1)?.seen ?? Number.POSITIVE_INFINITY)
-  }
-
-  #onAppliedAfter(index: number): void {
-    for (const note of this.#ports.machine.state.notes.values())
-      if (note.index > index) this.changed(note.id, 'applied')
+    const applied = this.#applied
+    for (const { id, index } of this.#ports.machine.state.notes.values())
+      if (index > applied) this.changed(id, 'applied')
   }
 
   /** Names may have changed. */
@@ -243,9 +229,8 @@ export class LinkKeeper implements NoteObserver {
   }
 
   /** Call before the notes are brought over. Resolves when it is durable. */
-  async takeOver(handover: Handover, renamed?: Renamed): Promise<void> {
-    await takeOver(this.#ports, this.#memory, handover, renamed)
-    await this.#memory.save()
+  takeOver(handover: Handover, idOf = (id: NoteId): NoteId => id): Promise<void> {
+    return takeOver(this.#ports, this.#memory, handover, idOf)
   }
 
   /** Rounds take their turn with the renames, and wait for the end of a batch. */
@@ -257,7 +242,7 @@ export class LinkKeeper implements NoteObserver {
       .inTurn(async () => {
         this.#nextRound = null
         if (!isDue()) return
-        await this.pinAll()
+        await this.#pinAll()
         await this.#ports.index.waitForNames()
         this.#hasRun = true
         this.#cancelRetry()

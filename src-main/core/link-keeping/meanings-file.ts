@@ -1,7 +1,6 @@
 /** The stored form of what this device remembers for its links. The property names are part of the file format. */
 import { z } from 'zod'
 import { isNoteId } from '../../../src-shared/basics/ids.ts'
-import { connectionIdPattern } from '../../../src-shared/ipc/assistants.ts'
 import { listFile } from '../notes/stored-list.ts'
 import { fileTarget } from './targets.ts'
 
@@ -26,22 +25,11 @@ const namedNote = z.object({
   trashed: z.boolean(),
 })
 
-const change = z.object({
-  /** The log index that was applied when the names were still as they were before it. */
-  seen: z.int(),
-  /** The assistant's connection for which repairs are recorded. */
-  by: z.object({ id: z.string().regex(connectionIdPattern), client: z.string() }).optional(),
-})
-
 /** `before` null: the note is new. */
-const noteChange = change.extend({ kind: z.literal('note'), id, before: namedNote.nullable() })
+const noteChange = z.object({ kind: z.literal('note'), id, before: namedNote.nullable() })
 
-/** The content `hash` gets a file name, or loses it. `before`: the attachments that had or had had that name. */
-const fileChange = change.extend({
-  kind: z.literal('file'),
-  hash: z.string(),
-  before: z.array(file.extend({ formerPaths: strings })).readonly(),
-})
+/** The content `hash` gets a name that another has too. */
+const fileChange = z.object({ kind: z.literal('file'), hash: z.string() })
 
 const anchor = z.object({ mark: z.string(), around: z.array(z.int()).readonly() })
 const pin = anchor.extend({

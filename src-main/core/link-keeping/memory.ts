@@ -1,16 +1,17 @@
 /** What this device remembers for its links, and the file that holds it. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
+import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { StoredList } from '../notes/stored-list.ts'
 import { Baseline, lastWrite } from './baseline.ts'
-import { meaningsFile, type StoredItem } from './meanings-file.ts'
+import { meaningsFile, type NameChange, type NamedNote, type StoredItem } from './meanings-file.ts'
 import { NotePins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { mirroredAt, type Target } from './targets.ts'
 
 export class Memory {
-  /** The present one, and before it the one that a round is working with. */
-  baselines: readonly Baseline[] = []
+  /** Oldest first. A round begins a new one, and so does the end of a batch. */
+  readonly baselines: Baseline[] = []
   /** Pins that are not in their notes: those of a note in Trash, which is never written, and those that a join or the mirror has given. */
   readonly unwrittenPins = new Map<NoteId, readonly Pin[]>()
   /** The targets that Activity has said are missed, by the note with the link. */
@@ -32,11 +33,23 @@ export class Memory {
       if (item.kind === 'reported') this.reported.set(item.id, item.targets)
       return item.kind === 'note' || item.kind === 'file' ? item : []
     })
-    this.baselines = [new Baseline(this.#ports, [...changes, ...lastWrite(this.#ports)])]
+    this.begin([...changes, ...lastWrite(this.#ports)])
+    this.begin()
   }
 
-  get baseline(): Baseline {
-    return this.baselines.at(-1) as Baseline
+  begin(changes?: readonly NameChange[]): void {
+    this.baselines.push(new Baseline(this.#ports, changes))
+  }
+
+  /** Call before a note changes. */
+  remember(id: NoteId, before: NamedNote | null | undefined): void {
+    for (const baseline of this.baselines) baseline.remember(id, before)
+  }
+
+  /** Starts to store the change. */
+  addOwn(change: NameChange): void {
+    this.baselines.at(-1)?.ownChanges.push(deepCopy(change))
+    void this.save()
   }
 
   addPins(id: NoteId, pins: readonly Pin[]): void {

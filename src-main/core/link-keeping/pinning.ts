@@ -11,7 +11,7 @@ import { targetOf } from './targets.ts'
 export interface TextWrite {
   /** The note's text before it. */
   readonly before: string
-  /** A rename has respelled the links, so each keeps its target. */
+  /** Quire has respelled the links, so each keeps its target. */
   readonly isRewrite: boolean
 }
 
@@ -29,40 +29,35 @@ export function withNewPins(
   const pins = memory.pinsOf(id, shownNoteOf(document)?.fields)
   const earlier = sitesOf(document, write.before)
   const sites = sitesOf(document, document.text)
-  const origins = pairLinks(earlier, sites, pins.isRewrite)
+  const isInPlace = write.isRewrite && earlier.length === sites.length
+  const origins = isInPlace
+    ? new Map(sites.map((site, at) => [site, earlier[at]]))
+    : pairLinks(earlier, sites, pins.isRewrite)
   const earlierPins = pins.find(earlier)
   const leftoverPins = pins.find(sites)
-  const claims = sites.map((site): Claim | undefined => {
+  const claimOf = (site: Site): Claim | undefined => {
     const origin = origins.get(site)
     const pin = origin && earlierPins.get(origin)
     if (origin?.mark === site.mark)
       return pin && pins.own.includes(pin) && !pin.awaited ? pin : undefined
-    if (origin !== undefined && write.isRewrite) {
-      const meaning = memory.baseline.view.meaning(id, origin.link) ?? view.meaning(id, site.link)
-      return pin?.target ? pin : { target: targetOf(meaning), rank: inferred }
-    }
     const target = targetOf(view.meaning(id, site.link))
-    return target !== null || leftoverPins.has(site) ? { target, rank: pins.nextRank } : undefined
+    if (origin === undefined || !write.isRewrite || !pins.isRewrite(origin.mark, site.mark))
+      return target !== null || leftoverPins.has(site) ? { target, rank: pins.nextRank } : undefined
+    const meant = memory.baselines.at(-1)?.view.meaning(id, origin.link)
+    return pin?.target ? pin : { target: targetOf(meant) ?? target, rank: inferred }
+  }
+  const own = sites.flatMap((site): Pin | [] => {
+    const claim = claimOf(site)
+    return claim === undefined
+      ? []
+      : { mark: site.mark, around: site.around, target: claim.target, rank: claim.rank }
   })
-  return withPins(document, sites, claims, at)
-}
-
-/** Replaces this device's pins of the note, with one claim or none for each link. The words around a link alone cause no write. */
-export function withPins(
-  document: Document,
-  sites: readonly Site[],
-  claims: readonly (Claim | undefined)[],
-  at: string,
-): Document {
   const written = new NotePins(shownNoteOf(document)?.fields ?? {}, document.client)
-  const pins = sites.flatMap(({ mark, around }, position): Pin | [] => {
-    const claim = claims[position]
-    return claim === undefined ? [] : { mark, around, target: claim.target, rank: claim.rank }
-  })
+  // The words around a link alone cause no write.
   const claimsOf = (all: readonly Pin[]) =>
     JSON.stringify(all.map(({ mark, target, rank }) => [mark, target, rank]))
-  if (claimsOf(pins) === claimsOf(written.own)) return document
-  const pinned = withMetadataEdits(document, written.settingsFor(pins).map(settingEdit), at)
+  if (claimsOf(own) === claimsOf(written.own)) return document
+  const pinned = withMetadataEdits(document, written.settingsFor(own).map(settingEdit), at)
   return pinned.ok ? pinned.value : document
 }
 

@@ -1,9 +1,7 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
-import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
-import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import type { IndexedNotes } from '../link-index/indexed-notes.ts'
 import type { Documents } from '../notes/documents/documents.ts'
@@ -30,15 +28,13 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
     inTurn<T>(work: () => Promise<T>): Promise<T>
   }
   /** Resolves when the edit is saved here. */
-  write(id: NoteId, edit: Edit, by?: AssistantConnection): Result<unknown>
+  write(id: NoteId, edit: Edit): Result<unknown>
   writeBlocker(): ApiError | null
   /** Adds to an edit the record of the name that it takes from the note. */
   withFormerName(before: Document, after: Document, at: string): Document
   warn(error: unknown): void
   /** Whether the log has entries that are not applied yet. */
   isBehind(): boolean
-  /** As whole as it can be fetched. Null: the note's creation is pending. */
-  history(id: NoteId): Promise<NoteHistory | null>
   frames(id: NoteId): Promise<readonly HistoryFrame[]>
   /** Resolves when Activity has written it. A guest has no Activity. */
   report(report: LinkReport): Promise<void>

@@ -2,7 +2,6 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { sourceEdits } from '../../../src-shared/canvas/projection.ts'
-import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { type FormerName, remembering } from '../../../src-shared/links/note-names.ts'
 import { type Document, dataKindOfDocument } from '../../logic/edits/document.ts'
 import { readDocument } from '../link-index/note-reader.ts'
@@ -12,7 +11,7 @@ import { type Site, sitesIn } from './anchors.ts'
 import { leadsTo } from './meanings.ts'
 import type { Memory } from './memory.ts'
 import { NameView } from './name-view.ts'
-import { sitesOf, withPins } from './pinning.ts'
+import { sitesOf, withNewPins } from './pinning.ts'
 import type { Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { type Respelling, respellingOf } from './respelling.ts'
@@ -48,8 +47,8 @@ export class Repairs {
     return this.#written.has(document)
   }
 
-  /** `by`: the assistant whose undo takes the repair back. Resolves to false if the note has changed meanwhile. */
-  async check(id: NoteId, by?: AssistantConnection): Promise<boolean> {
+  /** Resolves to false if the note has changed meanwhile. */
+  async check(id: NoteId): Promise<boolean> {
     const { notes } = this.#ports
     const { unwrittenPins, reported } = this.#memory
     const note = notes.note(id)
@@ -57,8 +56,7 @@ export class Repairs {
     if (note === null || note.trashed) return true
     const markdown = (await notes.markdown(id)) ?? ''
     const sites = sitesIn(markdown)
-    const pins = this.#memory.pinsOf(id)
-    const found = pins.find(sites)
+    const found = this.#memory.pinsOf(id).find(sites)
     const links = sites.map((site) => {
       const pin = found.get(site)
       return { site, pin, verdict: this.#judge(id, markdown, site, pin) }
@@ -68,14 +66,7 @@ export class Repairs {
       verdict.kind === 'respelled' ||
       (unwritten.includes(pin as Pin) &&
         (verdict.kind !== 'right' || unwrittenPins.size <= pinnedNotesMax))
-    const claims = links.map(({ pin, verdict }) =>
-      pin && (pins.own.includes(pin) || verdict.kind === 'respelled') && !pin.awaited
-        ? pin
-        : undefined,
-    )
-    const result = links.some(needsWrite)
-      ? await this.#write(id, note.stamp, links, claims, by)
-      : 'done'
+    const result = links.some(needsWrite) ? await this.#write(id, note.stamp, links) : 'done'
     if (result === 'changed') return false
     for (const { verdict } of links)
       if (verdict.kind === 'named') await this.#name(verdict.id, verdict.name)
@@ -104,14 +95,7 @@ export class Repairs {
     return respellingOf(markdown, link, to, view.place(id)) ?? { kind: 'missing' }
   }
 
-  /** `claims`: this device's pins afterwards, one place for each link. */
-  async #write(
-    id: NoteId,
-    stamp: number,
-    links: readonly JudgedLink[],
-    claims: readonly (Pin | undefined)[],
-    by?: AssistantConnection,
-  ): Promise<WriteResult> {
+  async #write(id: NoteId, stamp: number, links: readonly JudgedLink[]): Promise<WriteResult> {
     const ports = this.#ports
     const edits = links.flatMap(({ verdict }) =>
       verdict.kind === 'respelled' ? verdict.edits : [],
@@ -126,12 +110,14 @@ export class Repairs {
       const sites = rewritten.ok ? sitesOf(rewritten.value, rewritten.value.text) : []
       result = 'refused'
       if (!rewritten.ok || sites.length !== links.length) return ok(document)
-      const after = withPins(ports.withFormerName(document, rewritten.value, at), sites, claims, at)
+      const named = ports.withFormerName(document, rewritten.value, at)
+      const write = { before: document.text, isRewrite: true }
+      const after = withNewPins(this.#memory, new NameView(ports), named, write, at)
       this.#written.add(after)
       result = 'done'
       return ok(after)
     }
-    return (await ports.write(id, edit, by)).ok ? result : 'changed'
+    return (await ports.write(id, edit)).ok ? result : 'changed'
   }
 
   async #name(id: NoteId, name: FormerName): Promise<void> {

@@ -1,12 +1,15 @@
 /** One round: find the links that may have been redirected since the last one, pin those without a pin, and repair. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { Baseline } from './baseline.ts'
+import type { Baseline } from './baseline.ts'
 import { Inference } from './inference.ts'
 import type { Memory } from './memory.ts'
 import { hasPins } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import type { Repairs } from './repairs.ts'
 import { findSuspects } from './suspects.ts'
+
+/** A start checks the pins of the notes that this many of the last entries have changed, since the run before it may not have got to them. */
+export const recheckedEntries = 200
 
 export class Rounds {
   readonly #ports: KeepingPorts
@@ -21,29 +24,31 @@ export class Rounds {
     this.#repairs = repairs
   }
 
+  /** Call at the start. */
+  recheck(): void {
+    const { index, state } = this.#ports.machine
+    for (const note of state.notes.values())
+      if (note.index > index - recheckedEntries && hasPins(note.fields)) this.#due.add(note.id)
+  }
+
   /** The names must be current. `typing`: a note whose names are still being typed. Resolves to true if another round has to follow, even if nothing changes. */
   async run(typing: NoteId | null): Promise<boolean> {
     const ports = this.#ports
     const memory = this.#memory
-    const earlier = memory.baseline
-    const next = new Baseline(ports)
-    if (typing !== null) next.remember(typing, earlier.view.notes.get(typing))
-    memory.baselines = [earlier, next]
+    const earlier = [...memory.baselines]
+    memory.begin()
+    if (typing !== null) memory.remember(typing, earlier[0]?.view.notes.get(typing))
     memory.resolveAwaited()
-    try {
-      await this.#infer(earlier)
-    } finally {
-      memory.baselines = [next]
-    }
-    const assistant = earlier.ownChanges.findLast(({ by }) => by !== undefined)?.by
+    for (const baseline of earlier) await this.#infer(baseline)
+    memory.baselines.splice(0, earlier.length)
+    const hasClashed = earlier.some(({ ownChanges }) => ownChanges.length > 0)
     // Entries that are not applied yet may have repaired a note, or moved it to Trash. Only a clash that was made here does not wait for them.
-    const mayWrite =
-      ports.writeBlocker() === null && (earlier.ownChanges.length > 0 || !ports.isBehind())
+    const mayWrite = ports.writeBlocker() === null && (hasClashed || !ports.isBehind())
     const slice = ports.slices()
     for (const id of mayWrite ? this.#due : []) {
       await ports.index.waitForNames()
       if (ports.isClosed()) return false
-      if (await this.#repairs.check(id, assistant)) this.#due.delete(id)
+      if (await this.#repairs.check(id)) this.#due.delete(id)
       await slice()
     }
     await memory.save()
@@ -61,7 +66,7 @@ export class Rounds {
       ...[...(groupView === null ? [] : await findSuspects(ports, groupView))].filter((id) =>
         arrived.has(id),
       ),
-      ...[...arrived].filter(isPinned),
+      ...[...arrived.keys()].filter(isPinned),
     ])
     const slice = ports.slices()
     for (const id of suspects) {

@@ -22,8 +22,8 @@ export async function findSuspects(
 ): Promise<ReadonlySet<NoteId>> {
   const { index, notes } = ports
   const suspects = new Set<NoteId>()
-  const keys = new Set<string>()
   const fileKeys = contestedFileKeys(ports, earlier)
+  const keys = new Set(fileKeys)
   const slice = ports.slices()
   for (const [id, before] of earlier.notes) {
     const now = indexedNames(index, id)
@@ -42,19 +42,19 @@ export async function findSuspects(
   return suspects
 }
 
-/** The names that a file has got or lost, and that another file has too, or had. */
+/** The earlier names of files that now find other files, or more, or fewer. */
 function contestedFileKeys({ attachments }: KeepingPorts, earlier: NameView): ReadonlySet<string> {
   const keys = new Set<string>()
   const { names } = attachments
   const isSame = (one: FileRecord, other: FileRecord) =>
     fileKey(one) === fileKey(other) && (one.note ?? one.hash) === (other.note ?? other.hash)
-  const paths = names === earlier.files ? [] : [...attachments.records()].flatMap(pathsOf)
+  const paths = names === earlier.files ? [] : earlier.files.files.flatMap(pathsOf)
   for (const name of new Set(paths.map(fileNameOf))) {
     const before = earlier.files.withName(name)
     const now = names.withName(name)
     const isKept =
       before.length === now.length && now.every((file, at) => isSame(file, before[at] ?? file))
-    if (before.length > 0 && !isKept) keys.add(nameKeyOf(name))
+    if (!isKept) keys.add(nameKeyOf(name))
   }
   return keys
 }

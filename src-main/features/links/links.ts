@@ -62,7 +62,7 @@ export interface Links
 
 export interface LinksPorts
   extends Pick<RenamesPorts, 'progressed'>,
-    Pick<KeepingPorts, 'disk' | 'history' | 'frames' | 'report' | 'isBehind'> {
+    Pick<KeepingPorts, 'disk' | 'frames' | 'report' | 'isBehind'> {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly random: Random
@@ -198,7 +198,7 @@ export function createLinks(member: LinksPorts): Links {
       })
     },
     progress: () => runner.progress,
-    titles: new TypedTitles(ports, renames, keeper),
+    titles: new TypedTitles(ports, renames),
     checkWithin: (planned, notebooks) => checkOuterLinks(ports, planned, notebooks),
     settled: () => runner.settled(),
     start: (emit) => {

@@ -30,7 +30,7 @@ import { externalSaveOf, isMarked } from '../../core/attachments/data-notes/merg
 import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import { readText } from '../../core/attachments/text-files.ts'
 import type { NameRequest } from '../../core/link-index/name-changes.ts'
-import type { DeclaredLink, LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
+import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
 import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import { capture, type NoteAccess } from '../../core/note-files/note-outlines.ts'
@@ -279,8 +279,8 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     },
     /** The links in what `work` takes in mean what they mean when it has all arrived. */
     inBatch: (work: () => Promise<void>): Promise<void> => writes.inBatch(work),
-    declareLinks: (id: NoteId, links: readonly DeclaredLink[]): Promise<void> =>
-      member.links.keeper.declare(id, links),
+    declareLinks: (...declared: Parameters<LinkKeeper['declare']>): Promise<void> =>
+      member.links.keeper.declare(...declared),
     /** Whether this mirror has made the note of a file with this path and text. */
     wasMadeHere(id: NoteId, path: string, text: string): boolean {
       const { origin } = view.metadata(id) ?? {}

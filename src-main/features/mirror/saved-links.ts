@@ -7,8 +7,9 @@ import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { nameKey, PathIndex } from '../../../src-shared/markdown/paths.ts'
 import { pairLinks, sitesIn } from '../../core/link-keeping/anchors.ts'
-import type { DeclaredLink } from '../../core/link-keeping/link-keeper.ts'
 import type { Meaning } from '../../core/link-keeping/meanings.ts'
+import type { Pin } from '../../core/link-keeping/pins.ts'
+import { targetOf } from '../../core/link-keeping/targets.ts'
 import type { Layout } from './layout.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import type { Records } from './records.ts'
@@ -63,15 +64,16 @@ export class SavedLinks {
     // A link that became one by id needs no keeping, but makes the others hard to pair.
     if (inFile.length !== inNote.length) return
     const known = pairLinks(linksIn(texts.base), inNote)
-    const links = inNote.flatMap((site, at): DeclaredLink | [] => {
+    const links = inNote.flatMap((site, at): Omit<Pin, 'rank'> | [] => {
       const { link } = inFile[at] ?? site
       const found = known.has(site) ? null : this.#findSeen(link, path, texts.modifiedAt)
       if (found === null) return []
+      const { mark, around } = site
       const meaning = this.#moved.get(found) ?? meaningAt(this.#session, found)
-      if (meaning !== undefined) return { ...site, meaning }
-      if (this.#newPaths.has(found)) return { ...site, awaited: found }
+      if (meaning !== undefined) return { mark, around, target: targetOf(meaning) }
+      if (this.#newPaths.has(found)) return { mark, around, target: null, awaited: found }
       const removed = this.#session.records.pasts.get(found)?.at(-1)?.noteId
-      return removed ? { ...site, meaning: removed } : []
+      return removed ? { mark, around, target: removed } : []
     })
     if (links.length > 0) await this.#session.notes.declareLinks(id, links)
   }

@@ -63,7 +63,7 @@ export interface PendingPorts {
   /** Once this is true nothing may be written, because another membership may have taken over the directory. */
   isClosed(): boolean
   propose(entry: Uint8Array): Outcome<void, unknown>
-  /** Call before these files get their names or lose them, so that links keep their targets. */
+  /** Call before these files get their names, so that links keep their targets. */
   beforeNaming(files: readonly NamedFile[]): Promise<void>
   dropped?(change: DroppedChange): void
   /** Called when the files that are shown, or their holders, have changed. */

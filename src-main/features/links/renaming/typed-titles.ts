@@ -12,7 +12,6 @@ import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { startBehindTitle } from '../../../../src-shared/notes/title.ts'
 import type { NameRequest } from '../../../core/link-index/name-changes.ts'
 import { type ReadNote, readDocument } from '../../../core/link-index/note-reader.ts'
-import type { LinkKeeper } from '../../../core/link-keeping/link-keeper.ts'
 import { settingEdit, withMetadataEdits } from '../../../core/notes/writes/metadata-edit.ts'
 import { withTextEdits } from '../../../core/notes/writes/replacements.ts'
 import type { ApiError } from '../../../core/requests/errors.ts'
@@ -35,15 +34,13 @@ const unchanged: Result = ok({ updated: [], undo: null })
 export class TypedTitles {
   readonly #ports: Pick<RenamesPorts, 'index' | 'notes' | 'write' | 'warn'>
   readonly #renames: NoteRenames
-  readonly #keeper: Pick<LinkKeeper, 'pinAll'>
   readonly #typing = new Map<NoteId, Typing>()
   /** Notes whose typed name is being turned into a rename. */
   readonly #leaving = new Set<NoteId>()
 
-  constructor(ports: RenamesPorts, renames: NoteRenames, keeper: Pick<LinkKeeper, 'pinAll'>) {
+  constructor(ports: RenamesPorts, renames: NoteRenames) {
     this.#ports = ports
     this.#renames = renames
-    this.#keeper = keeper
   }
 
   /** Whether the note had no name when the typing in its first line began. */
@@ -119,11 +116,8 @@ export class TypedTitles {
       const text = head + now.slice(typedHead.length)
       return this.#renames.change([{ ...back, text }], { ...precedents, write })
     }
-    // The links that were typed so far are for the old name, and those that the rename writes are for the new one.
-    const planned = async () => {
-      await this.#keeper.pinAll()
-      this.#ports.index.hold(id, null)
-    }
+    // The links that the rename writes are for the new name.
+    const planned = async () => this.#ports.index.hold(id, null)
     const renamed = await this.#renames.change([{ id }], { undo, planned })
     return renamed.ok && name === '' ? ok({ ...renamed.value, undo: null }) : renamed
   }

@@ -49,12 +49,12 @@ export async function bringNotes(
   const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
   const data = new DataNotes(join, all)
   const since = { ...split, notes, newNotes }
-  const files = await bringFiles(from, to, since, (lacking) => data.bring(lacking))
+  await bringFiles(from, to, since, (lacking) => data.bring(lacking))
 
   const idOf = (id: NoteId): NoteId =>
     data.separated.get(id)?.newId ?? (isPurged(id) ? revivedId(id, to.selfId) : id)
   const handover = await before.links.keeper.handOver(notes.map(({ id }) => id))
-  await to.links.keeper.takeOver(handover, { idOf, files })
+  await to.links.keeper.takeOver(handover, idOf)
 
   const remaining = [...data.remaining.values()]
   await Promise.all([
