@@ -2,17 +2,26 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { packLinks } from '../../../src-shared/links/note-links.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { type Site, sitesIn } from './anchors.ts'
 import type { Baseline } from './baseline.ts'
 import type { Meaning } from './meanings.ts'
 import type { Memory } from './memory.ts'
+import { indexedNames, isMove } from './name-changes.ts'
 import { NameView } from './name-view.ts'
 import { inferred, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { isStale } from './stale-pins.ts'
-import { destinationOf, isMergedInto, opens, type Target, targetOf } from './targets.ts'
+import {
+  destinationOf,
+  isMergedInto,
+  isSameContent,
+  opens,
+  type Target,
+  targetOf,
+} from './targets.ts'
 
 export class Inference {
   readonly #ports: KeepingPorts
@@ -34,44 +43,51 @@ export class Inference {
     const found = pins.find(sites)
     const added: Pin[] = []
     for (const site of sites) {
-      const { mark, around, link } = site
       const pin = found.get(site)
-      const now = new NameView(ports).meaning(id, link)
-      if (pin?.awaited || (pin?.target && pin.target === targetOf(now))) continue
-      const spelling = markdown.slice(link.pathSpan.from - 1, link.pathSpan.to)
-      const isVoid =
-        pin?.target && pin.mark === mark && isStale(await ports.frames(id), pin, spelling)
-      if (pin?.target && !isVoid && this.#isBinding(pin.target, now)) continue
-      const target = (await this.#missedTarget(site)) ?? (isVoid ? targetOf(now) : undefined)
-      if (target !== undefined)
-        added.push({ mark, around, target, rank: pin ? pins.nextRank : inferred })
+      const target = pin?.awaited ? undefined : await this.#newTarget(markdown, site, pin)
+      const rank = pin === undefined ? inferred : pins.nextRank
+      if (target !== undefined) added.push({ mark: site.mark, around: site.around, target, rank })
     }
     if (added.length > 0) memory.addPins(id, added)
   }
 
-  /** Other content at a file's address may be its replacement, or a stranger that came after it was renamed. Only the baseline tells. */
-  #isBinding(target: Target, now: Meaning | undefined): boolean {
+  /** Undefined: the link needs no new pin. */
+  async #newTarget(
+    markdown: string,
+    { link, mark }: Site,
+    pin: Pin | undefined,
+  ): Promise<Target | null | undefined> {
     const ports = this.#ports
-    const isPurged = ports.machine.state.purged.has(target) && !destinationOf(ports, target)
-    return !isPurged && !isMergedInto(ports, target, now) && !opens(ports, now, target)
+    const missed = await this.#missedTarget(link)
+    if (!pin?.target) return missed
+    const now = new NameView(ports).meaning(this.#id, link)
+    // Other content at a file's address is its replacement, unless the baseline shows that the file was renamed first.
+    if (opens(ports, now, pin.target))
+      return missed && isSameContent(missed, pin.target) ? missed : undefined
+    const isPurged = ports.machine.state.purged.has(pin.target) && !destinationOf(ports, pin.target)
+    if (isPurged || isMergedInto(ports, pin.target, now)) return missed
+    const spelling = markdown.slice(link.pathSpan.from - 1, link.pathSpan.to)
+    const isVoid = pin.mark === mark && isStale(await ports.frames(this.#id), pin, spelling)
+    return isVoid ? (missed ?? targetOf(now)) : undefined
   }
 
-  /** Null: the link has kept its target, or has got its first one. */
-  async #missedTarget({ link }: Site): Promise<Target | null> {
+  /** Undefined: the link has kept its target, or has got its first one. */
+  async #missedTarget(link: MarkdownLink): Promise<Target | undefined> {
     const ports = this.#ports
     const id = this.#id
     const { view, groupView, arrived } = this.#baseline
     const isOld = packLinks([link]).every((packed) => arrived.get(id)?.includes(packed) ?? true)
     const earlier = isOld ? view : groupView
     // A note that this device has made since has no earlier meanings.
-    if (earlier === null || earlier.notes.get(id) === null) return null
+    if (earlier === null || earlier.notes.get(id) === null) return undefined
     const now = new NameView(ports).meaningWithTrash(id, link)
     const target = targetOf(earlier.meaningWithTrash(id, link))
     if (target === null || opens(ports, now, target) || isMergedInto(ports, target, now))
-      return null
+      return undefined
     // The name may have been half of a word. Only the device on which it was typed can tell.
-    if (now === undefined && arrived.has(target)) return null
-    return (await this.#awaitsImport(target, now, earlier)) ? null : target
+    const hasMoved = isMove(view.notes.get(target) ?? null, indexedNames(ports.index, target))
+    if (now === undefined && arrived.has(target) && !hasMoved) return undefined
+    return (await this.#awaitsImport(target, now, earlier)) ? undefined : target
   }
 
   /** An import may come in several parts. Its links mean what they mean in its folder, and not what they open until the rest is there. */

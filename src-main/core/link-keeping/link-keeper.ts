@@ -40,6 +40,8 @@ export class LinkKeeper implements NoteObserver {
   /** The first write of each note whose links get their pins in the next round. */
   readonly #unpinned = new Map<NoteId, TextWrite>()
   #batches = 0
+  /** The notes that they have created, with the names that their links were written for. */
+  readonly #created = new Map<NoteId, NamedNote | null>()
   /** Of the last command that has changed a note. */
   #applied = 0
   /** The note in whose properties the last key was typed. Half of an alias is no name. */
@@ -109,6 +111,7 @@ export class LinkKeeper implements NoteObserver {
       this.#memory.addOwn({ kind: 'note', id, before: was })
       queueMicrotask(() => void this.#runRound())
     }
+    if (isCreatedInBatch) this.#created.set(id, now)
     // A batch may create a whole collection. Its links get pins only when they are in danger.
     if (isCreatedInBatch || this.#repairs.hasWritten(after)) return after
     const write = { before: before?.text ?? '', isRewrite: runner.running !== null }
@@ -165,9 +168,15 @@ export class LinkKeeper implements NoteObserver {
       await this.#ports.index.waitForNames()
       return await work()
     } finally {
-      if (--this.#batches === 0) this.#memory.begin()
-      void this.#runRound()
+      if (--this.#batches === 0) this.#endBatches()
     }
+  }
+
+  #endBatches(): void {
+    const { view } = this.#memory.begin()
+    for (const [id, named] of this.#created) view.set(id, named)
+    this.#created.clear()
+    void this.#runRound()
   }
 
   /** Says what the note's new links were written for, where that need not be what they open. Resolves when that is durable. */

@@ -37,8 +37,10 @@ export class Memory {
     this.begin()
   }
 
-  begin(changes?: readonly NameChange[]): void {
-    this.baselines.push(new Baseline(this.#ports, changes))
+  begin(changes?: readonly NameChange[]): Baseline {
+    const baseline = new Baseline(this.#ports, changes)
+    this.baselines.push(baseline)
+    return baseline
   }
 
   /** Call before a note changes. */

@@ -36,8 +36,12 @@ function hashOfAddress(file: Addressed): string {
   return textHash(fileKey(file)).slice(0, hashDigits)
 }
 
-function hasContentOf({ hash }: Pick<NamedFile, 'hash'>, target: Target): boolean {
-  return target.endsWith(`.${hash.slice(0, hashDigits)}`)
+function hasContentOf({ hash }: FileRecord, target: Target): boolean {
+  return isSameContent(hash.slice(0, hashDigits), target)
+}
+
+export function isSameContent(one: Target, other: Target): boolean {
+  return one.slice(-hashDigits) === other.slice(-hashDigits)
 }
 
 /** Whether a link with this meaning opens the target. */
