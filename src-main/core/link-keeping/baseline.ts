@@ -2,6 +2,8 @@
 import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
+import { packLinks } from '../../../src-shared/links/note-links.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { NameChange, NamedNote } from './meanings-file.ts'
 import { namedBefore } from './name-changes.ts'
@@ -28,6 +30,15 @@ export class Baseline {
   /** Only the first call for a note counts. Null: it is new. Undefined: its names are not known. */
   remember(id: NoteId, before: NamedNote | null | undefined): void {
     if (before !== undefined && !this.view.notes.has(id)) this.view.set(id, before)
+  }
+
+  /** The names for which a link in this note was right. Null: it is newer, and was written for the present ones. */
+  viewOf(id: NoteId, link: MarkdownLink): NameView | null {
+    const isOld = packLinks([link]).every(
+      (packed) => this.arrived.get(id)?.includes(packed) ?? true,
+    )
+    const view = isOld ? this.view : this.groupView
+    return view?.notes.get(id) === null ? null : view
   }
 
   /** Call before the link index has read the change. */

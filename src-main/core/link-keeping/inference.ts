@@ -1,7 +1,5 @@
 /** Gives a pin to each link that has lost its target since a baseline, and has none that counts. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fileNameOf } from '../../../src-shared/basics/paths.ts'
-import { packLinks } from '../../../src-shared/links/note-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
@@ -75,11 +73,9 @@ export class Inference {
   async #missedTarget(link: MarkdownLink): Promise<Target | undefined> {
     const ports = this.#ports
     const id = this.#id
-    const { view, groupView, arrived } = this.#baseline
-    const isOld = packLinks([link]).every((packed) => arrived.get(id)?.includes(packed) ?? true)
-    const earlier = isOld ? view : groupView
-    // A note that this device has made since has no earlier meanings.
-    if (earlier === null || earlier.notes.get(id) === null) return undefined
+    const { view, arrived } = this.#baseline
+    const earlier = this.#baseline.viewOf(id, link)
+    if (earlier === null) return undefined
     const now = new NameView(ports).meaningWithTrash(id, link)
     const target = targetOf(earlier.meaningWithTrash(id, link))
     if (target === null || opens(ports, now, target) || isMergedInto(ports, target, now))
@@ -98,14 +94,17 @@ export class Inference {
   ): Promise<boolean> {
     const { index, notes } = this.#ports
     const source = index.get(this.#id)?.names.source ?? ''
-    const imported = notes.note(this.#id)?.origin?.imported.text
-    if (source === mirrorSource || imported !== textHash((await notes.text(this.#id)) ?? ''))
-      return false
+    if (source === '' || source === mirrorSource) return false
     if (earlier !== this.#baseline.view)
       return destinationOf(this.#ports, target)?.source !== source
-    if (typeof now === 'string')
-      return index.get(now)?.names.source === source && earlier.notes.get(now) === null
-    const namesakes = earlier.files.withName(fileNameOf(now?.path ?? ''))
-    return now?.source === source && namesakes.every(({ hash }) => hash !== now.hash)
+    const isAdded =
+      typeof now === 'string'
+        ? index.get(now)?.names.source === source && earlier.notes.get(now) === null
+        : now?.source === source && !earlier.files.files.some(({ hash }) => hash === now.hash)
+    if (!isAdded || this.#baseline.ownChanges.length === 0) return isAdded
+    // A repeated import must not take a link that was written here.
+    return (
+      notes.note(this.#id)?.origin?.imported.text === textHash((await notes.text(this.#id)) ?? '')
+    )
   }
 }

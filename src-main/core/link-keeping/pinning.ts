@@ -43,7 +43,8 @@ export function withNewPins(
     const target = targetOf(view.meaning(id, site.link))
     if (origin === undefined || !write.isRewrite || !pins.isRewrite(origin.mark, site.mark))
       return target !== null || leftoverPins.has(site) ? { target, rank: pins.nextRank } : undefined
-    const meant = memory.baselines.at(-1)?.view.meaning(id, origin.link)
+    // The new spelling may open a namesake that has arrived since the rename was planned.
+    const meant = memory.baselines.at(-1)?.viewOf(id, origin.link)?.meaning(id, origin.link)
     return pin?.target ? pin : { target: targetOf(meant) ?? target, rank: inferred }
   }
   const own = sites.flatMap((site): Pin | [] => {
