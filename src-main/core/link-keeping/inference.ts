@@ -43,7 +43,8 @@ export class Inference {
     for (const site of sites) {
       const pin = found.get(site)
       const target = pin?.awaited ? undefined : await this.#newTarget(markdown, site, pin)
-      const rank = pin === undefined ? inferred : pins.nextRank
+      // What is seen while the note is in Trash goes before what another device infers at its return.
+      const rank = pin === undefined && !ports.index.get(id)?.trashed ? inferred : pins.nextRank
       if (target !== undefined) added.push({ mark: site.mark, around: site.around, target, rank })
     }
     if (added.length > 0) memory.addPins(id, added)

@@ -7,7 +7,7 @@ import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { commonStart } from '../../../src-shared/merging/common-ends.ts'
-import { type Document, dataKindOfDocument } from '../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument, shownNoteOf } from '../../logic/edits/document.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
@@ -46,7 +46,7 @@ export class LinkKeeper implements NoteObserver {
   #applied = 0
   /** The note in whose properties the last key was typed. Half of an alias is no name. */
   #typing: NoteId | null = null
-  #state: 'new' | 'open' | 'started' = 'new'
+  #isStarted = false
   /** Until a round has run, the link index may lack any note. */
   #hasRun = false
   #nextRound: Promise<void> | null = null
@@ -63,24 +63,23 @@ export class LinkKeeper implements NoteObserver {
   /** Call when the pending edits are resumed. */
   async open(): Promise<void> {
     await this.#memory.open()
-    this.#state = 'open'
     this.#applied = this.#ports.machine.index
   }
 
   /** Repairs begin once the membership is the device's own. */
   start(): void {
-    this.#state = 'started'
+    this.#isStarted = true
     this.#rounds.recheck()
     this.#timer.start()
   }
 
   /** Resolves when what is known is stored. Call before the membership counts as closed. */
   async close(): Promise<void> {
+    await this.#finishClashes()
     this.#timer.stop()
     this.#cancelRetry()
-    if (this.#state === 'new') return
-    this.#state = 'open'
-    await this.#memory.save()
+    this.#isStarted = false
+    await this.#memory.settled()
   }
 
   settled(): Promise<void> {
@@ -89,9 +88,12 @@ export class LinkKeeper implements NoteObserver {
 
   /** A change holds a note's former names. This forgets them without waiting for a pause. False: the disk refuses. */
   async eraseDeleted(): Promise<boolean> {
-    if (this.#memory.baselines.some(({ ownChanges }) => ownChanges.length > 0))
-      await this.#runRound()
+    await this.#finishClashes()
     return this.#memory.eraseForgotten()
+  }
+
+  async #finishClashes(): Promise<void> {
+    if (this.#memory.hasOwnChanges) await this.#runRound()
   }
 
   /** Call for each write of this device, before it is saved. Returns the document to save. */
@@ -101,12 +103,14 @@ export class LinkKeeper implements NoteObserver {
     const was = before && (index.heldNames.has(id) ? indexedNames(index, id) : namedNoteOf(before))
     const now = namedNoteOf(after)
     const isRenamed = isNameChange(was, now)
+    // A rename's job is durable, and repairs the links to what it renames.
+    const isRewrite = runner.running !== null
     const isCreatedInBatch = isInBatch && was === null
     this.#memory.remember(id, was)
     // Namesakes within an import redirect no link, so its own notes need not be read yet.
     const mayClash = isCreatedInBatch
       ? this.#memory.baselines.at(-1)?.view.hasNamesakeOf(now)
-      : isRenamed && mayRedirect(index, was, now)
+      : isRenamed && mayRedirect(index, isRewrite ? null : was, now)
     if (mayClash) {
       this.#memory.addOwn({ kind: 'note', id, before: was })
       queueMicrotask(() => void this.#runRound())
@@ -114,7 +118,7 @@ export class LinkKeeper implements NoteObserver {
     if (isCreatedInBatch) this.#created.set(id, now)
     // A batch may create a whole collection. Its links get pins only when they are in danger.
     if (isCreatedInBatch || this.#repairs.hasWritten(after)) return after
-    const write = { before: before?.text ?? '', isRewrite: runner.running !== null }
+    const write = { before: before?.text ?? '', isRewrite }
     return this.#pin(after, write, isInBatch, isRenamed ? now : null)
   }
 
@@ -147,6 +151,7 @@ export class LinkKeeper implements NoteObserver {
     for (const [id, write] of this.#unpinned) {
       await this.#ports.index.waitForNames()
       await this.#ports.write(id, (document, at) => {
+        if (shownNoteOf(document)?.trashed) return ok(document)
         return ok(withNewPins(this.#memory, new NameView(this.#ports), document, write, at))
       })
       this.#unpinned.delete(id)
@@ -245,7 +250,7 @@ export class LinkKeeper implements NoteObserver {
   /** Rounds take their turn with the renames, and wait for the end of a batch. */
   #runRound(): Promise<void> {
     const { runner, warn } = this.#ports
-    const isDue = () => this.#state === 'started' && this.#batches === 0
+    const isDue = () => this.#isStarted && this.#batches === 0
     if (!isDue()) return Promise.resolve()
     this.#nextRound ??= runner
       .inTurn(async () => {

@@ -48,6 +48,10 @@ export class Memory {
     for (const baseline of this.baselines) baseline.remember(id, before)
   }
 
+  get hasOwnChanges(): boolean {
+    return this.baselines.some(({ ownChanges }) => ownChanges.length > 0)
+  }
+
   /** Starts to store the change. */
   addOwn(change: NameChange): void {
     this.baselines.at(-1)?.ownChanges.push(deepCopy(change))

@@ -36,12 +36,12 @@ export class Rounds {
     const ports = this.#ports
     const memory = this.#memory
     const earlier = [...memory.baselines]
+    const hasClashed = memory.hasOwnChanges
     memory.begin()
     if (typing !== null) memory.remember(typing, earlier[0]?.view.notes.get(typing))
     memory.resolveAwaited()
     for (const baseline of earlier) await this.#infer(baseline)
     memory.baselines.splice(0, earlier.length)
-    const hasClashed = earlier.some(({ ownChanges }) => ownChanges.length > 0)
     // Entries that are not applied yet may have repaired a note, or moved it to Trash. Only a clash that was made here does not wait for them.
     const mayWrite = ports.writeBlocker() === null && (hasClashed || !ports.isBehind())
     const slice = ports.slices()
@@ -61,17 +61,13 @@ export class Rounds {
     const { view, groupView, arrived } = baseline
     const isPinned = (id: NoteId) =>
       memory.unwrittenPins.has(id) || hasPins(ports.notes.note(id)?.fields ?? {})
-    const suspects = new Set([
-      ...(await findSuspects(ports, view)),
-      ...[...(groupView === null ? [] : await findSuspects(ports, groupView))].filter((id) =>
-        arrived.has(id),
-      ),
-      ...[...arrived.keys()].filter(isPinned),
-    ])
+    const suspects = await findSuspects(ports, view)
+    const forAuthors = groupView && (await findSuspects(ports, groupView))
+    for (const id of arrived.keys()) if (isPinned(id) || forAuthors?.has(id)) suspects.add(id)
     const slice = ports.slices()
     for (const id of suspects) {
-      const isNewHere = view.notes.get(id) === null && !arrived.has(id)
-      if (!isNewHere) await new Inference(ports, baseline, id).addPins(memory)
+      const isNew = view.notes.get(id) === null && !(arrived.has(id) && groupView)
+      if (!isNew) await new Inference(ports, baseline, id).addPins(memory)
       if (isPinned(id)) this.#due.add(id)
       await slice()
     }

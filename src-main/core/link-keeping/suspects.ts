@@ -16,10 +16,7 @@ import type { KeepingPorts } from './ports.ts'
 import { pathsOf } from './targets.ts'
 
 /** `earlier`: the names before. The present ones must be current. It waits for the link index only if a name is shared or lost. */
-export async function findSuspects(
-  ports: KeepingPorts,
-  earlier: NameView,
-): Promise<ReadonlySet<NoteId>> {
+export async function findSuspects(ports: KeepingPorts, earlier: NameView): Promise<Set<NoteId>> {
   const { index, notes } = ports
   const suspects = new Set<NoteId>()
   const fileKeys = contestedFileKeys(ports, earlier)
