@@ -202,15 +202,6 @@ export class FileNames {
     return name !== undefined && this.#index.findByName(name.trim()).length === 1
   }
 
-  /** The files in any folder that have this name, or have had it, also if a pending rename has passed it on to another file. */
-  withName(name: string): readonly FileRecord[] {
-    const all = this.#withFormer?.findByName(name).map(({ item }) => item.file)
-    const now = all ?? this.#index.findByName(name).map(({ item }) => item)
-    const before = this.#beforeRenames
-    const earlier = before?.names.withName(name).flatMap((file) => before.files.get(file) ?? [])
-    return [...new Set([...now, ...(earlier ?? [])])]
-  }
-
   /** Whether a file in any folder has this name and other content, or such an attachment had it. */
   isNameOfOther(name: string, hash: string): boolean {
     const all = this.#withFormer?.findByName(name) ?? []

@@ -157,7 +157,7 @@ function isLive(record: FileRecord): boolean {
   return record.state !== 'purged'
 }
 
-export function parseMarker<File extends NamedFile>(marker: File): Rename<File> | null {
+function parseMarker<File extends NamedFile>(marker: File): Rename<File> | null {
   const [number, depth, ...names] = marker.path.slice(markerFolder.length).split('/')
   const from = names.slice(0, Number(depth)).join('/')
   const to = names.slice(Number(depth), -1).join('/')

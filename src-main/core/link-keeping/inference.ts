@@ -9,9 +9,8 @@ import type { Meaning } from './meanings.ts'
 import type { Memory } from './memory.ts'
 import { indexedNames, isMove } from './name-changes.ts'
 import { NameView } from './name-view.ts'
-import { inferred, type Pin } from './pins.ts'
+import { inferred, isStale, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
-import { isStale } from './stale-pins.ts'
 import {
   destinationOf,
   isMergedInto,
@@ -21,91 +20,83 @@ import {
   targetOf,
 } from './targets.ts'
 
-export class Inference {
-  readonly #ports: KeepingPorts
-  readonly #baseline: Baseline
-  readonly #id: NoteId
+interface Inquiry {
+  readonly ports: KeepingPorts
+  readonly baseline: Baseline
+  /** Of the note with the links. */
+  readonly id: NoteId
+}
 
-  constructor(ports: KeepingPorts, baseline: Baseline, id: NoteId) {
-    this.#ports = ports
-    this.#baseline = baseline
-    this.#id = id
+export async function inferPins(inquiry: Inquiry, memory: Memory): Promise<void> {
+  const { ports, id } = inquiry
+  const markdown = (await ports.notes.markdown(id)) ?? ''
+  const sites = sitesIn(markdown)
+  const pins = memory.pinsOf(id)
+  const found = pins.find(sites)
+  const added: Pin[] = []
+  for (const site of sites) {
+    const pin = found.get(site)
+    const target = pin?.awaited ? undefined : await newTarget(inquiry, markdown, site, pin)
+    // What is seen while the note is in Trash goes before what another device infers at its return.
+    const rank = pin === undefined && !ports.index.get(id)?.trashed ? inferred : pins.nextRank
+    if (target !== undefined) added.push({ mark: site.mark, around: site.around, target, rank })
   }
+  if (added.length > 0) memory.addPins(id, added)
+}
 
-  async addPins(memory: Memory): Promise<void> {
-    const ports = this.#ports
-    const id = this.#id
-    const markdown = (await ports.notes.markdown(id)) ?? ''
-    const sites = sitesIn(markdown)
-    const pins = memory.pinsOf(id)
-    const found = pins.find(sites)
-    const added: Pin[] = []
-    for (const site of sites) {
-      const pin = found.get(site)
-      const target = pin?.awaited ? undefined : await this.#newTarget(markdown, site, pin)
-      // What is seen while the note is in Trash goes before what another device infers at its return.
-      const rank = pin === undefined && !ports.index.get(id)?.trashed ? inferred : pins.nextRank
-      if (target !== undefined) added.push({ mark: site.mark, around: site.around, target, rank })
-    }
-    if (added.length > 0) memory.addPins(id, added)
-  }
+/** Undefined: the link needs no new pin. */
+async function newTarget(
+  inquiry: Inquiry,
+  markdown: string,
+  { link, mark }: Site,
+  pin: Pin | undefined,
+): Promise<Target | null | undefined> {
+  const { ports, id } = inquiry
+  const missed = await missedTarget(inquiry, link)
+  if (!pin?.target) return missed
+  const now = new NameView(ports).meaning(id, link)
+  // Other content at a file's address is its replacement, unless the baseline shows that the file was renamed first.
+  if (opens(ports, now, pin.target))
+    return missed && isSameContent(missed, pin.target) ? missed : undefined
+  const isPurged = ports.machine.state.purged.has(pin.target) && !destinationOf(ports, pin.target)
+  if (isPurged || isMergedInto(ports, pin.target, now)) return missed
+  const spelling = markdown.slice(link.pathSpan.from - 1, link.pathSpan.to)
+  const isVoid = pin.mark === mark && isStale(await ports.frames(id), pin, spelling)
+  return isVoid ? (missed ?? targetOf(now)) : undefined
+}
 
-  /** Undefined: the link needs no new pin. */
-  async #newTarget(
-    markdown: string,
-    { link, mark }: Site,
-    pin: Pin | undefined,
-  ): Promise<Target | null | undefined> {
-    const ports = this.#ports
-    const missed = await this.#missedTarget(link)
-    if (!pin?.target) return missed
-    const now = new NameView(ports).meaning(this.#id, link)
-    // Other content at a file's address is its replacement, unless the baseline shows that the file was renamed first.
-    if (opens(ports, now, pin.target))
-      return missed && isSameContent(missed, pin.target) ? missed : undefined
-    const isPurged = ports.machine.state.purged.has(pin.target) && !destinationOf(ports, pin.target)
-    if (isPurged || isMergedInto(ports, pin.target, now)) return missed
-    const spelling = markdown.slice(link.pathSpan.from - 1, link.pathSpan.to)
-    const isVoid = pin.mark === mark && isStale(await ports.frames(this.#id), pin, spelling)
-    return isVoid ? (missed ?? targetOf(now)) : undefined
-  }
+/** Undefined: the link has kept its target, or has got its first one. */
+async function missedTarget(inquiry: Inquiry, link: MarkdownLink): Promise<Target | undefined> {
+  const { ports, baseline, id } = inquiry
+  const { view, arrived } = baseline
+  const earlier = baseline.viewOf(id, link)
+  if (earlier === null) return undefined
+  const now = new NameView(ports).meaningWithTrash(id, link)
+  const target = targetOf(earlier.meaningWithTrash(id, link))
+  if (target === null || opens(ports, now, target) || isMergedInto(ports, target, now))
+    return undefined
+  // The name may have been half of a word. Only the device on which it was typed can tell.
+  const hasMoved = isMove(view.notes.get(target) ?? null, indexedNames(ports.index, target))
+  if (now === undefined && arrived.has(target) && !hasMoved) return undefined
+  return (await awaitsImport(inquiry, target, now, earlier)) ? undefined : target
+}
 
-  /** Undefined: the link has kept its target, or has got its first one. */
-  async #missedTarget(link: MarkdownLink): Promise<Target | undefined> {
-    const ports = this.#ports
-    const id = this.#id
-    const { view, arrived } = this.#baseline
-    const earlier = this.#baseline.viewOf(id, link)
-    if (earlier === null) return undefined
-    const now = new NameView(ports).meaningWithTrash(id, link)
-    const target = targetOf(earlier.meaningWithTrash(id, link))
-    if (target === null || opens(ports, now, target) || isMergedInto(ports, target, now))
-      return undefined
-    // The name may have been half of a word. Only the device on which it was typed can tell.
-    const hasMoved = isMove(view.notes.get(target) ?? null, indexedNames(ports.index, target))
-    if (now === undefined && arrived.has(target) && !hasMoved) return undefined
-    return (await this.#awaitsImport(target, now, earlier)) ? undefined : target
-  }
-
-  /** An import may come in several parts. Its links mean what they mean in its folder, and not what they open until the rest is there. */
-  async #awaitsImport(
-    target: Target,
-    now: Meaning | undefined,
-    earlier: NameView,
-  ): Promise<boolean> {
-    const { index, notes } = this.#ports
-    const source = index.get(this.#id)?.names.source ?? ''
-    if (source === '' || source === mirrorSource) return false
-    if (earlier !== this.#baseline.view)
-      return destinationOf(this.#ports, target)?.source !== source
-    const isAdded =
-      typeof now === 'string'
-        ? index.get(now)?.names.source === source && earlier.notes.get(now) === null
-        : now?.source === source && !earlier.files.files.some(({ hash }) => hash === now.hash)
-    if (!isAdded || this.#baseline.ownChanges.length === 0) return isAdded
-    // A repeated import must not take a link that was written here.
-    return (
-      notes.note(this.#id)?.origin?.imported.text === textHash((await notes.text(this.#id)) ?? '')
-    )
-  }
+/** An import may come in several parts. Its links mean what they mean in its folder, and not what they open until the rest is there. */
+async function awaitsImport(
+  { ports, baseline, id }: Inquiry,
+  target: Target,
+  now: Meaning | undefined,
+  earlier: NameView,
+): Promise<boolean> {
+  const { index, notes } = ports
+  const source = index.get(id)?.names.source ?? ''
+  if (source === '' || source === mirrorSource) return false
+  if (earlier !== baseline.view) return destinationOf(ports, target)?.source !== source
+  const isAdded =
+    typeof now === 'string'
+      ? index.get(now)?.names.source === source && earlier.notes.get(now) === null
+      : now?.source === source && !earlier.files.files.some(({ hash }) => hash === now.hash)
+  if (!isAdded || baseline.ownChanges.length === 0) return isAdded
+  // A repeated import must not take a link that was written here.
+  return notes.note(id)?.origin?.imported.text === textHash((await notes.text(id)) ?? '')
 }

@@ -21,8 +21,8 @@ import { NameView } from './name-view.ts'
 import { type TextWrite, withNewPins } from './pinning.ts'
 import type { Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
-import { Repairs } from './repairs.ts'
-import { Rounds } from './rounds.ts'
+import { repairedDocuments } from './repairs.ts'
+import { runRound } from './rounds.ts'
 
 /** A round begins after this long without a change, or after `waitMsMax` if they do not stop. */
 const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
@@ -34,16 +34,12 @@ export const pinnedAtOnceLengthMax = 20_000
 export class LinkKeeper implements NoteObserver {
   readonly #ports: KeepingPorts
   readonly #memory: Memory
-  readonly #repairs: Repairs
-  readonly #rounds: Rounds
   readonly #timer: QuietTimer
   /** The first write of each note whose links get their pins in the next round. */
   readonly #unpinned = new Map<NoteId, TextWrite>()
   #batches = 0
   /** The notes that they have created, with the names that their links were written for. */
   readonly #created = new Map<NoteId, NamedNote | null>()
-  /** Of the last command that has changed a note. */
-  #applied = 0
   /** The note in whose properties the last key was typed. Half of an alias is no name. */
   #typing: NoteId | null = null
   #isStarted = false
@@ -55,21 +51,17 @@ export class LinkKeeper implements NoteObserver {
   constructor(ports: KeepingPorts) {
     this.#ports = ports
     this.#memory = new Memory(ports)
-    this.#repairs = new Repairs(ports, this.#memory)
-    this.#rounds = new Rounds(ports, this.#memory, this.#repairs)
     this.#timer = new QuietTimer(ports.clock, roundTimes, () => this.#runRound())
   }
 
   /** Call when the pending edits are resumed. */
-  async open(): Promise<void> {
-    await this.#memory.open()
-    this.#applied = this.#ports.machine.index
+  open(): Promise<void> {
+    return this.#memory.open()
   }
 
   /** Repairs begin once the membership is the device's own. */
   start(): void {
     this.#isStarted = true
-    this.#rounds.recheck()
     this.#timer.start()
   }
 
@@ -117,7 +109,7 @@ export class LinkKeeper implements NoteObserver {
     }
     if (isCreatedInBatch) this.#created.set(id, now)
     // A batch may create a whole collection. Its links get pins only when they are in danger.
-    if (isCreatedInBatch || this.#repairs.hasWritten(after)) return after
+    if (isCreatedInBatch || repairedDocuments.has(after)) return after
     const write = { before: before?.text ?? '', isRewrite }
     return this.#pin(after, write, isInBatch, isRenamed ? now : null)
   }
@@ -202,7 +194,6 @@ export class LinkKeeper implements NoteObserver {
     this.#memory.remember(id, indexedNames(index, id) ?? (this.#hasRun ? null : undefined))
     if (note !== undefined && note.seqs[selfId]?.index !== note.index)
       for (const baseline of this.#memory.baselines) baseline.onArrived(id)
-    this.#applied = Math.max(this.#applied, note?.index ?? 0)
     this.wake()
   }
 
@@ -211,9 +202,9 @@ export class LinkKeeper implements NoteObserver {
   }
 
   reset(): void {
-    const applied = this.#applied
+    const seen = this.#memory.baselines.at(-1)?.seen ?? Number.POSITIVE_INFINITY
     for (const { id, index } of this.#ports.machine.state.notes.values())
-      if (index > applied) this.changed(id, 'applied')
+      if (index > seen) this.changed(id, 'applied')
   }
 
   /** Names may have changed. */
@@ -260,7 +251,8 @@ export class LinkKeeper implements NoteObserver {
         await this.#ports.index.waitForNames()
         this.#hasRun = true
         this.#cancelRetry()
-        if ((await this.#rounds.run(this.#typing)) && isDue())
+        await runRound(this.#ports, this.#memory, this.#typing)
+        if (this.#memory.due.size > 0 && isDue())
           this.#cancelRetry = this.#ports.clock.after(retryMs, () => this.wake())
       })
       .catch(warn)

@@ -31,6 +31,10 @@ const noteChange = z.object({ kind: z.literal('note'), id, before: namedNote.nul
 /** The content `hash` gets a name that another has too. */
 const fileChange = z.object({ kind: z.literal('file'), hash: z.string() })
 
+/** `seen`: the log index of the baseline that the change came after. */
+const dated = z.object({ seen: z.int() })
+const storedChange = z.union([noteChange, fileChange]).and(dated)
+
 const anchor = z.object({ mark: z.string(), around: z.array(z.int()).readonly() })
 const pin = anchor.extend({
   target: z.string().nullable(),
@@ -42,7 +46,7 @@ const unwrittenPins = z.object({ kind: z.literal('pins'), id, pins: z.array(pin)
 /** Activity has said that links in this note miss these targets. */
 const reported = z.object({ kind: z.literal('reported'), id, targets: strings })
 
-const item = z.discriminatedUnion('kind', [noteChange, fileChange, unwrittenPins, reported])
+const item = z.union([storedChange, unwrittenPins, reported])
 
 /** In version 1, a link that the device had not written itself has the step 0, which is the rank of an inferred pin. */
 const keptLink = anchor.extend({
@@ -68,7 +72,7 @@ const keptLinks = z
       { kind: 'reported', id, targets },
     ]
   })
-const firstItems = z.array(z.union([noteChange, fileChange, keptLinks]))
+const firstItems = z.array(z.union([storedChange, keptLinks]))
 
 export const meaningsFile = {
   ...listFile('link-meanings.json', item),
@@ -78,4 +82,5 @@ export const meaningsFile = {
 
 export type StoredItem = z.infer<typeof item>
 export type NamedNote = Readonly<z.infer<typeof namedNote>>
-export type NameChange = z.infer<typeof noteChange | typeof fileChange>
+export type Change = z.infer<typeof noteChange | typeof fileChange>
+export type NameChange = Change & z.infer<typeof dated>

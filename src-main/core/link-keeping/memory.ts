@@ -4,10 +4,19 @@ import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { StoredList } from '../notes/stored-list.ts'
 import { Baseline, lastWrite } from './baseline.ts'
-import { meaningsFile, type NameChange, type NamedNote, type StoredItem } from './meanings-file.ts'
-import { NotePins, type Pin } from './pins.ts'
+import {
+  type Change,
+  meaningsFile,
+  type NameChange,
+  type NamedNote,
+  type StoredItem,
+} from './meanings-file.ts'
+import { hasPins, NotePins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { mirroredAt, type Target } from './targets.ts'
+
+/** A start checks the pins of the notes that this many of the last entries have changed. The run before may not have got to them. */
+export const recheckedEntries = 200
 
 export class Memory {
   /** Oldest first. A round begins a new one, and so does the end of a batch. */
@@ -16,6 +25,8 @@ export class Memory {
   readonly unwrittenPins = new Map<NoteId, readonly Pin[]>()
   /** The targets that Activity has said are missed, by the note with the link. */
   readonly reported = new Map<NoteId, readonly Target[]>()
+  /** The notes whose pins are still to be compared with their links. */
+  readonly due = new Set<NoteId>()
   readonly #ports: KeepingPorts
   readonly #list: StoredList<StoredItem>
   /** The save that has not begun yet. */
@@ -35,6 +46,9 @@ export class Memory {
     })
     this.begin([...changes, ...lastWrite(this.#ports)])
     this.begin()
+    const { index, state } = this.#ports.machine
+    for (const note of state.notes.values())
+      if (note.index > index - recheckedEntries && hasPins(note.fields)) this.due.add(note.id)
   }
 
   begin(changes?: readonly NameChange[]): Baseline {
@@ -43,9 +57,10 @@ export class Memory {
     return baseline
   }
 
-  /** Call before a note changes. */
+  /** Call before a note changes. Only the first call after a baseline counts. Null: the note is new. Undefined: its names are not known. */
   remember(id: NoteId, before: NamedNote | null | undefined): void {
-    for (const baseline of this.baselines) baseline.remember(id, before)
+    for (const { view } of this.baselines)
+      if (before !== undefined && !view.notes.has(id)) view.set(id, before)
   }
 
   get hasOwnChanges(): boolean {
@@ -53,8 +68,9 @@ export class Memory {
   }
 
   /** Starts to store the change. */
-  addOwn(change: NameChange): void {
-    this.baselines.at(-1)?.ownChanges.push(deepCopy(change))
+  addOwn(change: Change): void {
+    const baseline = this.baselines.at(-1)
+    baseline?.ownChanges.push({ ...deepCopy(change), seen: baseline.seen })
     void this.save()
   }
 

@@ -44,8 +44,10 @@ export function withNewPins(
     if (origin === undefined || !write.isRewrite || !pins.isRewrite(origin.mark, site.mark))
       return target !== null || leftoverPins.has(site) ? { target, rank: pins.nextRank } : undefined
     // The new spelling may open a namesake that has arrived since the rename was planned.
-    const meant = memory.baselines.at(-1)?.viewOf(id, origin.link)?.meaning(id, origin.link)
-    return pin?.target ? pin : { target: targetOf(meant) ?? target, rank: inferred }
+    const before = memory.baselines.at(-1)?.viewOf(id, origin.link)
+    const meant = targetOf(before?.meaning(id, origin.link))
+    const isRenamed = meant !== null && before?.notes.has(meant)
+    return pin?.target ? pin : { target: isRenamed ? meant : target, rank: inferred }
   }
   const own = sites.flatMap((site): Pin | [] => {
     const claim = claimOf(site)
@@ -62,6 +64,6 @@ export function withNewPins(
   return pinned.ok ? pinned.value : document
 }
 
-export function sitesOf(document: Document, text: string): readonly Site[] {
+function sitesOf(document: Document, text: string): readonly Site[] {
   return sitesIn(asMarkdown(dataKindOfDocument(document), text))
 }

@@ -1,7 +1,9 @@
 /** A pin records the target of one link. A note's pins are note fields, which every release stores and replicates without knowing them. Pure. */
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { FieldMap, FieldSetting } from '../../../src-shared/notes/replicated/field-map.ts'
+import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { deviceField, RewriteGraph, rewritesIn } from '../../logic/edits/rewrites/records.ts'
+import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 import { type Anchor, type IsRewrite, pairLinks, type Site } from './anchors.ts'
 import type { Target } from './targets.ts'
 
@@ -25,7 +27,7 @@ export const pinsMax = pinsPerField * fieldLetters.length
 
 const pinPattern = /([0-9a-f]{6})([0-9a-f]{16}):(\d{1,9}):([0-9a-f.]*)/g
 
-export function encodePin({ mark, around, rank, target }: Pin): string {
+function encodePin({ mark, around, rank, target }: Pin): string {
   const words = around.map((hash) => hash.toString(16).padStart(4, '0')).join('')
   return `${mark}${words}:${rank}:${target ?? ''}`
 }
@@ -39,7 +41,7 @@ function decodePins(value: FieldMap[string] = ''): readonly Pin[] {
   }))
 }
 
-export function isPinField(field: string): boolean {
+function isPinField(field: string): boolean {
   return field.startsWith(prefix)
 }
 
@@ -95,4 +97,28 @@ export class NotePins {
       return value === (this.#fields[field] ?? null) ? [] : { field, value }
     })
   }
+}
+
+/**
+ * Whether some version since the pin was set lacked its link, which a device of 0.8.0 or an import has then written anew. `spelling` is the
+ * link's path with the character before it, so that `[[Work/Plan]]` does not pass for `[[Plan]]`.
+ */
+export function isStale(frames: readonly HistoryFrame[], pin: Pin, spelling: string): boolean {
+  const encoded = encodePin(pin)
+  let text: string | null = null
+  let state: 'unset' | 'set' | 'stale' = 'unset'
+  for (const frame of frames) {
+    if (frame.kind !== 'step') {
+      text = frame.kind === 'text' ? frame.body : null
+      continue
+    }
+    const { command } = frame
+    if (command.kind === 'note.create') text = command.body
+    else if (command.kind === 'note.change' && text !== null) {
+      const hadLink: boolean = text.includes(spelling)
+      text = splice(text, command.changes)
+      if (state === 'set' && hadLink && !text.includes(spelling)) state = 'stale'
+    } else if (command.kind === 'note.set' && String(command.value).includes(encoded)) state = 'set'
+  }
+  return state === 'stale'
 }

@@ -2,143 +2,123 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { sourceEdits } from '../../../src-shared/canvas/projection.ts'
-import { type FormerName, remembering } from '../../../src-shared/links/note-names.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
+import { allLinksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { type Document, dataKindOfDocument } from '../../logic/edits/document.ts'
-import { readDocument } from '../link-index/note-reader.ts'
-import { settingEdit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
+import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { withRepairs } from '../notes/writes/rewrites.ts'
-import { type Site, sitesIn } from './anchors.ts'
+import { sitesIn } from './anchors.ts'
 import { leadsTo } from './meanings.ts'
 import type { Memory } from './memory.ts'
 import { NameView } from './name-view.ts'
-import { sitesOf, withNewPins } from './pinning.ts'
+import { withNewPins } from './pinning.ts'
 import type { Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
-import { type Respelling, respellingOf } from './respelling.ts'
+import { respellingOf } from './respelling.ts'
 import { destinationOf, isDeleted, isMergedInto, opens } from './targets.ts'
 
 /** With unwritten pins for more notes, as after a large join, only the notes with a link that misses get theirs. */
 export const pinnedNotesMax = 200
 
-/** `waiting`: its target is in Trash or has not arrived, and it opens no other. `missing`: it can only be reported. */
-type Verdict = { readonly kind: 'right' | 'waiting' | 'missing' } | Respelling
+/** The documents that repairs have made. They have their pins already. */
+export const repairedDocuments = new WeakSet<Document>()
 
-interface JudgedLink {
-  readonly site: Site
-  readonly pin: Pin | undefined
-  readonly verdict: Verdict
+/** `waiting`: its target is in Trash or has not arrived, and it opens no other. `missing`: it can only be reported. Edits respell it. */
+type Verdict = 'right' | 'waiting' | 'missing' | readonly Edit[]
+
+/** Resolves to false if the note has changed meanwhile. */
+export async function repairNote(
+  ports: KeepingPorts,
+  memory: Memory,
+  id: NoteId,
+): Promise<boolean> {
+  const { unwrittenPins, reported } = memory
+  const note = ports.notes.note(id)
+  if (note === null) for (const kept of [unwrittenPins, reported]) kept.delete(id)
+  if (note === null || note.trashed) return true
+  const markdown = (await ports.notes.markdown(id)) ?? ''
+  const unwritten = unwrittenPins.get(id) ?? []
+  const links = Array.from(memory.pinsOf(id).find(sitesIn(markdown)), ([{ link, mark }, pin]) => {
+    return { mark, pin, verdict: judge(ports, { id, markdown }, link, pin) }
+  })
+  const edits = links.flatMap(({ verdict }) => (typeof verdict === 'string' ? [] : verdict))
+  const needsPins = links.some(
+    ({ pin, verdict }) =>
+      unwritten.includes(pin) && (verdict !== 'right' || unwrittenPins.size <= pinnedNotesMax),
+  )
+  const result =
+    edits.length > 0 || needsPins ? await write(ports, memory, { id, markdown }, edits) : 'done'
+  if (result === 'changed') return false
+  const missing = links.filter(
+    ({ verdict }) => verdict === 'missing' || (result === 'refused' && typeof verdict !== 'string'),
+  )
+  // Each target is reported once, until the link has it again.
+  const news = missing.filter(({ pin }) => !reported.get(id)?.includes(pin.target ?? ''))
+  for (const mark of new Set(news.map((link) => link.mark))) await ports.report({ id, mark })
+  const targets = missing.flatMap(({ pin }) => pin.target ?? [])
+  if (targets.length > 0) reported.set(id, targets)
+  else reported.delete(id)
+  const isAwaiting = (pin: Pin) => pin.awaited && links.some((link) => link.pin === pin)
+  if (result === 'done')
+    memory.dropPins(
+      id,
+      unwritten.filter((pin) => !isAwaiting(pin)),
+    )
+  return true
+}
+
+interface NoteText {
+  readonly id: NoteId
+  readonly markdown: string
+}
+
+function judge(
+  ports: KeepingPorts,
+  { id, markdown }: NoteText,
+  link: MarkdownLink,
+  { target }: Pin,
+): Verdict {
+  const view = new NameView(ports)
+  const now = view.meaning(id, link)
+  if (target === null || opens(ports, now, target)) return 'right'
+  const to = destinationOf(ports, target)
+  if (to === undefined) {
+    const isTaken = now !== undefined && isDeleted(ports, target)
+    return isTaken && !isMergedInto(ports, target, now) ? 'missing' : 'waiting'
+  }
+  // The link is the first line that names its own note. Rewriting it would replace what the user typed.
+  const isFirstLine = !/\S.*\n/.test(markdown.slice(0, link.from))
+  const isOwnName = now === id && isFirstLine && ports.index.get(id)?.names.isDerived
+  if (isOwnName || leadsTo(now, to)) return 'right'
+  return respellingOf(markdown, link, to, view.place(id)) ?? 'missing'
 }
 
 /** `refused`: the note is full, or the new paths would be read as other Markdown. */
-type WriteResult = 'done' | 'changed' | 'refused'
+async function write(
+  ports: KeepingPorts,
+  memory: Memory,
+  { id, markdown }: NoteText,
+  edits: readonly Edit[],
+) {
+  let result = 'changed' as 'done' | 'changed' | 'refused'
+  const written = await ports.write(id, (document, at) => {
+    if (markdownOfDocument(document) !== markdown || ports.notes.note(id)?.trashed)
+      return ok(document)
+    const inSource = sourceEdits(dataKindOfDocument(document), document.text, edits)
+    const rewritten = edits.length === 0 ? ok(document) : withRepairs(document, inSource, at)
+    const isWhole =
+      rewritten.ok && countLinks(markdownOfDocument(rewritten.value)) === countLinks(markdown)
+    result = isWhole ? 'done' : 'refused'
+    if (!isWhole) return ok(document)
+    const named = ports.withFormerName(document, rewritten.value, at)
+    const rewrite = { before: document.text, isRewrite: true }
+    const after = withNewPins(memory, new NameView(ports), named, rewrite, at)
+    repairedDocuments.add(after)
+    return ok(after)
+  })
+  return written.ok ? result : 'changed'
+}
 
-export class Repairs {
-  readonly #ports: KeepingPorts
-  readonly #memory: Memory
-  readonly #written = new WeakSet<Document>()
-
-  constructor(ports: KeepingPorts, memory: Memory) {
-    this.#ports = ports
-    this.#memory = memory
-  }
-
-  /** Whether a repair has made this document, which then has its pins. */
-  hasWritten(document: Document): boolean {
-    return this.#written.has(document)
-  }
-
-  /** Resolves to false if the note has changed meanwhile. */
-  async check(id: NoteId): Promise<boolean> {
-    const { notes } = this.#ports
-    const { unwrittenPins, reported } = this.#memory
-    const note = notes.note(id)
-    if (note === null) for (const kept of [unwrittenPins, reported]) kept.delete(id)
-    if (note === null || note.trashed) return true
-    const markdown = (await notes.markdown(id)) ?? ''
-    const sites = sitesIn(markdown)
-    const found = this.#memory.pinsOf(id).find(sites)
-    const links = sites.map((site) => {
-      const pin = found.get(site)
-      return { site, pin, verdict: this.#judge(id, markdown, site, pin) }
-    })
-    const unwritten = unwrittenPins.get(id) ?? []
-    const needsWrite = ({ pin, verdict }: JudgedLink): boolean =>
-      verdict.kind === 'respelled' ||
-      (unwritten.includes(pin as Pin) &&
-        (verdict.kind !== 'right' || unwrittenPins.size <= pinnedNotesMax))
-    const result = links.some(needsWrite) ? await this.#write(id, note.stamp, links) : 'done'
-    if (result === 'changed') return false
-    for (const { verdict } of links)
-      if (verdict.kind === 'named') await this.#name(verdict.id, verdict.name)
-    const isMissing = ({ verdict: { kind } }: JudgedLink) =>
-      kind === 'missing' || (kind === 'respelled' && result === 'refused')
-    await this.#report(id, links.filter(isMissing))
-    const isDone = (pin: Pin) => !(pin.awaited && [...found.values()].includes(pin))
-    if (result === 'done') this.#memory.dropPins(id, unwritten.filter(isDone))
-    return true
-  }
-
-  #judge(id: NoteId, markdown: string, { link }: Site, pin: Pin | undefined): Verdict {
-    const ports = this.#ports
-    const view = new NameView(ports)
-    const now = view.meaning(id, link)
-    if (!pin?.target || opens(ports, now, pin.target)) return { kind: 'right' }
-    const to = destinationOf(ports, pin.target)
-    if (to === undefined) {
-      const isTaken = now !== undefined && isDeleted(ports, pin.target)
-      return { kind: isTaken && !isMergedInto(ports, pin.target, now) ? 'missing' : 'waiting' }
-    }
-    // The link is the first line that names its own note. Rewriting it would replace what the user typed.
-    const isFirstLine = !/\S.*\n/.test(markdown.slice(0, link.from))
-    const isOwnName = now === id && isFirstLine && ports.index.get(id)?.names.isDerived
-    if (isOwnName || leadsTo(now, to)) return { kind: 'right' }
-    return respellingOf(markdown, link, to, view.place(id)) ?? { kind: 'missing' }
-  }
-
-  async #write(id: NoteId, stamp: number, links: readonly JudgedLink[]): Promise<WriteResult> {
-    const ports = this.#ports
-    const edits = links.flatMap(({ verdict }) =>
-      verdict.kind === 'respelled' ? verdict.edits : [],
-    )
-    let result: WriteResult = 'changed'
-    const edit = (document: Document, at: string) => {
-      const note = ports.notes.note(id)
-      result = 'changed'
-      if (note?.stamp !== stamp || note.trashed) return ok(document)
-      const inSource = sourceEdits(dataKindOfDocument(document), document.text, edits)
-      const rewritten = edits.length === 0 ? ok(document) : withRepairs(document, inSource, at)
-      const sites = rewritten.ok ? sitesOf(rewritten.value, rewritten.value.text) : []
-      result = 'refused'
-      if (!rewritten.ok || sites.length !== links.length) return ok(document)
-      const named = ports.withFormerName(document, rewritten.value, at)
-      const write = { before: document.text, isRewrite: true }
-      const after = withNewPins(this.#memory, new NameView(ports), named, write, at)
-      this.#written.add(after)
-      result = 'done'
-      return ok(after)
-    }
-    return (await ports.write(id, edit)).ok ? result : 'changed'
-  }
-
-  async #name(id: NoteId, name: FormerName): Promise<void> {
-    await this.#ports.write(id, (document, at) => {
-      const note = readDocument(document)
-      if (note?.trashed !== false) return ok(document)
-      return withMetadataEdits(document, remembering(note.fields, [name]).map(settingEdit), at)
-    })
-  }
-
-  /** Once for each target, until the link has it again. */
-  async #report(id: NoteId, links: readonly JudgedLink[]): Promise<void> {
-    const { reported } = this.#memory
-    const news = links.filter(({ pin }) => !reported.get(id)?.includes(pin?.target ?? ''))
-    for (const mark of new Set(news.map(({ site }) => site.mark)))
-      await this.#ports.report({ id, mark })
-    if (links.length === 0) reported.delete(id)
-    else
-      reported.set(
-        id,
-        links.flatMap(({ pin }) => pin?.target ?? []),
-      )
-  }
+function countLinks(markdown: string): number {
+  return [...allLinksOf(markdown)].length
 }

@@ -1,7 +1,7 @@
 /** Finds the notes whose links may have been redirected since the last round. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fileNameOf } from '../../../src-shared/basics/paths.ts'
-import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import type { FileNames } from '../../../src-shared/files/links.ts'
 import { filesOf } from '../attachments/linked-files.ts'
 import {
   indexedNames,
@@ -40,18 +40,23 @@ export async function findSuspects(ports: KeepingPorts, earlier: NameView): Prom
 }
 
 /** The earlier names of files that now find other files, or more, or fewer. */
-function contestedFileKeys({ attachments }: KeepingPorts, earlier: NameView): ReadonlySet<string> {
-  const keys = new Set<string>()
-  const { names } = attachments
-  const isSame = (one: FileRecord, other: FileRecord) =>
-    fileKey(one) === fileKey(other) && (one.note ?? one.hash) === (other.note ?? other.hash)
-  const paths = names === earlier.files ? [] : earlier.files.files.flatMap(pathsOf)
-  for (const name of new Set(paths.map(fileNameOf))) {
-    const before = earlier.files.withName(name)
-    const now = names.withName(name)
-    const isKept =
-      before.length === now.length && now.every((file, at) => isSame(file, before[at] ?? file))
-    if (!isKept) keys.add(nameKeyOf(name))
-  }
-  return keys
+function contestedFileKeys(
+  { attachments: { names } }: KeepingPorts,
+  earlier: NameView,
+): ReadonlySet<string> {
+  if (names === earlier.files) return new Set()
+  const before = claimsIn(earlier.files)
+  const now = claimsIn(names)
+  const changed = [...before, ...now].filter(([claim]) => !before.has(claim) || !now.has(claim))
+  const known = new Set(before.values())
+  return new Set(changed.map(([, key]) => key).filter((key) => known.has(key)))
+}
+
+/** Each present and former path with the file that it finds, and its key. */
+function claimsIn({ files }: FileNames): ReadonlyMap<string, string> {
+  const claimOf = (file: FileRecord, path: string) =>
+    `${addressOf(file)} ${file.note ?? file.hash} ${path}`
+  return new Map(
+    files.flatMap((file) => pathsOf(file).map((path) => [claimOf(file, path), nameKeyOf(path)])),
+  )
 }

@@ -1,4 +1,5 @@
 /** Handles pending edits that can no longer be applied. Their text is never dropped: it becomes a new note. */
+
 import { dataKindIn } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
@@ -25,6 +26,7 @@ import type { PendingNote } from './pending.ts'
 import { usesNames } from './preconditions.ts'
 import { emptyCommand, withCommands, writesText } from './queue.ts'
 import { undoChoice } from './resolving.ts'
+import { withoutRewrites } from './rewrites/records.ts'
 import { resend } from './sending.ts'
 import { composeAll } from './text.ts'
 
@@ -132,9 +134,13 @@ export function hasUnappliedText(
       note?.recent.findLast((each) => each.client === client && each.at === at),
     ].some((applied) => applied?.seq === seq && applied.at === at)
   const isRepeat = repeatsRescue(commands, purged?.rescued)
-  return commands
-    .slice(commands.findLastIndex(isApplied) + 1)
-    .some((command) => writesText(command) && !(isRepeat && command.kind === 'note.create'))
+  const unapplied = commands.slice(commands.findLastIndex(isApplied) + 1)
+  return withoutRewrites(commands).some(
+    (command) =>
+      unapplied.includes(command) &&
+      writesText(command) &&
+      !(isRepeat && command.kind === 'note.create'),
+  )
 }
 
 /** Creates a pending note with the document's text, title, tags and notebook. By default its id is derived from the first pending edit. */

@@ -28,6 +28,7 @@ import {
   writesText,
 } from '../queue.ts'
 import { rescueText } from '../rejected-commands.ts'
+import { withoutRewrites } from '../rewrites/records.ts'
 import { union } from '../union.ts'
 import { coveringPurge } from './covering.ts'
 import type { Parcel, Stamp } from './parcel.ts'
@@ -65,7 +66,9 @@ export function findUnapplied(
     !(isDeleting && command.client === client) &&
     !(isRepeat && command.kind === 'note.create')
   const left = held.filter((parcel) => !wasApplied(parcel)).map(({ command }) => command)
-  return { parcels: left.filter(needsRescue), unsealed: unsealedOf(pending).filter(needsRescue) }
+  const toRescue = (commands: readonly NoteCommand[]) =>
+    withoutRewrites(commands).filter(needsRescue)
+  return { parcels: toRescue(left), unsealed: toRescue(unsealedOf(pending)) }
 }
 
 /** Returns a test for whether a parcel was applied before the purge. */

@@ -68,8 +68,20 @@ export function hasStep(fields: FieldMap, device: DeviceId, step: string): boole
   )
 }
 
-export function rewritesField(device: DeviceId): string {
+function rewritesField(device: DeviceId): string {
   return deviceField(prefix, device)
+}
+
+/** Without the changes that rewrites have made, which are nobody's words. Keys that are joined to such a change give it another time. */
+export function withoutRewrites(commands: readonly NoteCommand[]): readonly NoteCommand[] {
+  return commands.filter((command, position) => {
+    const before = commands[position - 1]
+    return !(
+      before?.kind === 'note.set' &&
+      before.field.startsWith(prefix) &&
+      before.at === command.at
+    )
+  })
 }
 
 /** The name of a field that only this device sets. Field names hold letters only. */
