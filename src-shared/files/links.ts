@@ -250,7 +250,7 @@ function hasPendingRename({ path, formerPaths, beforeChanges: before }: FileReco
   return before !== undefined && (path !== before.path || formerPaths !== before.formerPaths)
 }
 
-/** Follows the rule for paths. Failing that, a file's address, the end of the path and then the bare name count, as in a link that was copied. */
+/** Follows the rule for paths. Failing that, a file's whole path, the end of the path and then the bare name count, as in a link that was copied. */
 function search<T>(
   index: PathIndex<T>,
   link: string,
@@ -262,9 +262,10 @@ function search<T>(
   if (readings.length === 0) return null
   const order = link.startsWith('[[') ? 'root-first' : 'folder-first'
   const paths = readings.map(({ path }) => path)
+  const isWholePath = (file: VaultPath): boolean => paths.includes(wholePathOf(file))
   const item =
     index.find(paths, home, order) ??
-    findByAddress(index, paths) ??
+    paths.flatMap((path) => index.findByName(fileNameOf(path))).find(isWholePath)?.item ??
     index.find(paths.map(withoutStart), home, order) ??
     index.find(paths.map(fileNameOf), home, order)
   if (item === null) return null
@@ -273,11 +274,9 @@ function search<T>(
   return { reading: readings.find(isItsName) as Reading, item }
 }
 
-/** Only its address tells a file from another import's at the same path. */
-function findByAddress<T>(index: PathIndex<T>, paths: readonly string[]): T | undefined {
-  const keys = paths.map((path) => fileKey({ source: '', path }))
-  const namesakes = paths.flatMap((path) => index.findByName(fileNameOf(path)))
-  return namesakes.find((entry) => entry.source !== '' && keys.includes(fileKey(entry)))?.item
+/** Only this tells a file from another import's at the same path. One that was added in Quire counts as from a folder of that name. */
+export function wholePathOf({ source, path }: VaultPath): string {
+  return `${source || 'Quire'}/${path}`
 }
 
 function withoutStart(path: string): string {

@@ -63,15 +63,12 @@ export class Baseline {
 }
 
 /** A kill may have come before the last write was stored as a change. The outbox has it. */
-export function lastWrite({
-  documents,
-  machine: { index: seen },
-}: KeepingPorts): readonly NameChange[] {
+export function lastWrite({ documents, machine }: KeepingPorts): readonly NameChange[] {
   const timeOf = ({ pending }: Document): string => pending.commands.at(-1)?.at ?? ''
   const [last] = [...documents.withPending()].sort((a, b) => compareCodeUnits(timeOf(b), timeOf(a)))
-  return last
-    ? [{ kind: 'note', id: last.noteId, before: namedBefore(last, timeOf(last)), seen }]
-    : []
+  if (last === undefined) return []
+  const before = namedBefore(last, timeOf(last))
+  return [{ kind: 'note', id: last.noteId, before, seen: machine.index }]
 }
 
 /** `notes`: as they were. `added`: the hashes of the files that were not there. */

@@ -1,5 +1,5 @@
 /** Takes the meanings of links along into another membership: at a join, a recovery, or a phone's move to another log. */
-import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { sitesIn } from './anchors.ts'
 import type { Memory } from './memory.ts'
 import { indexedNames } from './name-changes.ts'
@@ -40,20 +40,18 @@ export async function handOver(
 
 /** `idOf`: a note's id in the new membership. It may be repeated after a crash, when some of the notes are here already. */
 export async function takeOver(
-  { index }: KeepingPorts,
+  { index, machine }: KeepingPorts,
   memory: Memory,
   handover: Handover,
   idOf: (id: NoteId) => NoteId,
 ): Promise<void> {
   await index.waitForNames()
   for (const id of handover.ids.map(idOf)) {
-    memory.remember(id, indexedNames(index, id))
-    memory.addOwn({ kind: 'note', id, before: indexedNames(index, id) })
+    const before = indexedNames(index, id)
+    memory.remember(id, before)
+    memory.addOwn({ kind: 'note', id, before, seen: machine.index })
   }
-  const follow = ({ target, ...pin }: Pin): Pin => ({
-    ...pin,
-    target: target && isNoteId(target) ? idOf(target) : target,
-  })
+  const follow = (pin: Pin): Pin => ({ ...pin, target: pin.target && idOf(pin.target) })
   for (const [id, pins] of handover.pins) memory.unwrittenPins.set(idOf(id), pins.map(follow))
   await memory.save()
 }

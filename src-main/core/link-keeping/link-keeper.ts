@@ -65,13 +65,12 @@ export class LinkKeeper implements NoteObserver {
     this.#timer.start()
   }
 
-  /** Resolves when what is known is stored. Call before the membership counts as closed. */
+  /** Repairs what this device has redirected. Call before the membership counts as closed. */
   async close(): Promise<void> {
     await this.#finishClashes()
     this.#timer.stop()
     this.#cancelRetry()
     this.#isStarted = false
-    await this.#memory.settled()
   }
 
   settled(): Promise<void> {
@@ -90,7 +89,7 @@ export class LinkKeeper implements NoteObserver {
 
   /** Call for each write of this device, before it is saved. Returns the document to save. */
   onWrite({ before, after }: NoteChange, isInBatch: boolean): Document {
-    const { index, runner } = this.#ports
+    const { index, runner, machine } = this.#ports
     const { noteId: id } = after
     const was = before && (index.heldNames.has(id) ? indexedNames(index, id) : namedNoteOf(before))
     const now = namedNoteOf(after)
@@ -104,7 +103,7 @@ export class LinkKeeper implements NoteObserver {
       ? this.#memory.baselines.at(-1)?.view.hasNamesakeOf(now)
       : isRenamed && mayRedirect(index, isRewrite ? null : was, now)
     if (mayClash) {
-      this.#memory.addOwn({ kind: 'note', id, before: was })
+      this.#memory.addOwn({ kind: 'note', id, before: was, seen: machine.index })
       queueMicrotask(() => void this.#runRound())
     }
     if (isCreatedInBatch) this.#created.set(id, now)
@@ -154,7 +153,8 @@ export class LinkKeeper implements NoteObserver {
   async beforeNaming(files: readonly NamedFile[]): Promise<void> {
     const names = this.#memory.baselines.at(-1)?.view.files
     const clashing = files.filter(({ path, hash }) => names?.isNameOfOther(fileNameOf(path), hash))
-    for (const { hash } of clashing) this.#memory.addOwn({ kind: 'file', hash })
+    const seen = this.#ports.machine.index
+    for (const { hash } of clashing) this.#memory.addOwn({ kind: 'file', hash, seen })
     if (clashing.length > 0) await this.#memory.save()
   }
 
@@ -179,10 +179,8 @@ export class LinkKeeper implements NoteObserver {
   /** Says what the note's new links were written for, where that need not be what they open. Resolves when that is durable. */
   async declare(id: NoteId, links: readonly Omit<Pin, 'rank'>[]): Promise<void> {
     const rank = this.#memory.pinsOf(id).nextRank
-    this.#memory.addPins(
-      id,
-      links.map((link) => ({ ...link, rank })),
-    )
+    const pins = links.map((link) => ({ ...link, rank }))
+    this.#memory.addPins(id, pins)
     this.#unpinned.delete(id)
     await this.#memory.save()
   }

@@ -25,15 +25,12 @@ const namedNote = z.object({
   trashed: z.boolean(),
 })
 
+/** `seen`: the log index that was applied when it was made. */
+const change = z.object({ seen: z.int() })
 /** `before` null: the note is new. */
-const noteChange = z.object({ kind: z.literal('note'), id, before: namedNote.nullable() })
-
+const noteChange = change.extend({ kind: z.literal('note'), id, before: namedNote.nullable() })
 /** The content `hash` gets a name that another has too. */
-const fileChange = z.object({ kind: z.literal('file'), hash: z.string() })
-
-/** `seen`: the log index of the baseline that the change came after. */
-const dated = z.object({ seen: z.int() })
-const storedChange = z.union([noteChange, fileChange]).and(dated)
+const fileChange = change.extend({ kind: z.literal('file'), hash: z.string() })
 
 const anchor = z.object({ mark: z.string(), around: z.array(z.int()).readonly() })
 const pin = anchor.extend({
@@ -46,7 +43,7 @@ const unwrittenPins = z.object({ kind: z.literal('pins'), id, pins: z.array(pin)
 /** Activity has said that links in this note miss these targets. */
 const reported = z.object({ kind: z.literal('reported'), id, targets: strings })
 
-const item = z.union([storedChange, unwrittenPins, reported])
+const item = z.discriminatedUnion('kind', [noteChange, fileChange, unwrittenPins, reported])
 
 /** In version 1, a link that the device had not written itself has the step 0, which is the rank of an inferred pin. */
 const keptLink = anchor.extend({
@@ -72,7 +69,7 @@ const keptLinks = z
       { kind: 'reported', id, targets },
     ]
   })
-const firstItems = z.array(z.union([storedChange, keptLinks]))
+const firstItems = z.array(z.union([noteChange, fileChange, keptLinks]))
 
 export const meaningsFile = {
   ...listFile('link-meanings.json', item),
@@ -82,5 +79,4 @@ export const meaningsFile = {
 
 export type StoredItem = z.infer<typeof item>
 export type NamedNote = Readonly<z.infer<typeof namedNote>>
-export type Change = z.infer<typeof noteChange | typeof fileChange>
-export type NameChange = Change & z.infer<typeof dated>
+export type NameChange = z.infer<typeof noteChange | typeof fileChange>

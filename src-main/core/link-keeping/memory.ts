@@ -4,13 +4,7 @@ import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { StoredList } from '../notes/stored-list.ts'
 import { Baseline, lastWrite } from './baseline.ts'
-import {
-  type Change,
-  meaningsFile,
-  type NameChange,
-  type NamedNote,
-  type StoredItem,
-} from './meanings-file.ts'
+import { meaningsFile, type NameChange, type NamedNote, type StoredItem } from './meanings-file.ts'
 import { hasPins, NotePins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { mirroredAt, type Target } from './targets.ts'
@@ -68,9 +62,8 @@ export class Memory {
   }
 
   /** Starts to store the change. */
-  addOwn(change: Change): void {
-    const baseline = this.baselines.at(-1)
-    baseline?.ownChanges.push({ ...deepCopy(change), seen: baseline.seen })
+  addOwn(change: NameChange): void {
+    this.baselines.at(-1)?.ownChanges.push(deepCopy(change))
     void this.save()
   }
 

@@ -15,8 +15,6 @@ export interface TextWrite {
   readonly isRewrite: boolean
 }
 
-type Claim = Pick<Pin, 'target' | 'rank'>
-
 /** `view`: the names for which the links were written. */
 export function withNewPins(
   memory: Memory,
@@ -35,26 +33,24 @@ export function withNewPins(
     : pairLinks(earlier, sites, pins.isRewrite)
   const earlierPins = pins.find(earlier)
   const leftoverPins = pins.find(sites)
-  const claimOf = (site: Site): Claim | undefined => {
+  const pinOf = (site: Site): Pin | undefined => {
+    const anchor = { mark: site.mark, around: site.around }
     const origin = origins.get(site)
     const pin = origin && earlierPins.get(origin)
-    if (origin?.mark === site.mark)
-      return pin && pins.own.includes(pin) && !pin.awaited ? pin : undefined
+    const kept = pin && !pin.awaited ? { ...pin, ...anchor } : undefined
+    if (origin?.mark === site.mark) return pin && pins.own.includes(pin) ? kept : undefined
     const target = targetOf(view.meaning(id, site.link))
     if (origin === undefined || !write.isRewrite || !pins.isRewrite(origin.mark, site.mark))
-      return target !== null || leftoverPins.has(site) ? { target, rank: pins.nextRank } : undefined
+      return target || leftoverPins.has(site)
+        ? { ...anchor, target, rank: pins.nextRank }
+        : undefined
     // The new spelling may open a namesake that has arrived since the rename was planned.
     const before = memory.baselines.at(-1)?.viewOf(id, origin.link)
     const meant = targetOf(before?.meaning(id, origin.link))
     const isRenamed = meant !== null && before?.notes.has(meant)
-    return pin?.target ? pin : { target: isRenamed ? meant : target, rank: inferred }
+    return kept?.target ? kept : { ...anchor, target: isRenamed ? meant : target, rank: inferred }
   }
-  const own = sites.flatMap((site): Pin | [] => {
-    const claim = claimOf(site)
-    return claim === undefined
-      ? []
-      : { mark: site.mark, around: site.around, target: claim.target, rank: claim.rank }
-  })
+  const own = sites.flatMap((site) => pinOf(site) ?? [])
   const written = new NotePins(shownNoteOf(document)?.fields ?? {}, document.client)
   // The words around a link alone cause no write.
   const claimsOf = (all: readonly Pin[]) =>

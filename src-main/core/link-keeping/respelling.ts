@@ -1,5 +1,5 @@
 /** How a link that misses its target gets it back. Pure. */
-import { addressOf } from '../../../src-shared/files/file.ts'
+import { wholePathOf } from '../../../src-shared/files/links.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
@@ -21,8 +21,9 @@ export function respellingOf(
   to: Destination,
   place: LinkPlace,
 ): readonly Edit[] | null {
-  // Another import's file at the same path can hide an attachment. A path that it had before then reaches it, or its whole address.
-  const lastResorts = 'id' in to ? [] : [...(to.note ? [] : (to.formerPaths ?? [])), addressOf(to)]
+  // Another import's file at the same path can hide an attachment. A path that it had before then reaches it, or its whole path.
+  const lastResorts =
+    'id' in to ? [] : [...(to.note ? [] : (to.formerPaths ?? [])), wholePathOf(to)]
   const path = [pathTo(to, link, place), ...lastResorts].find(reaching(to, link, place))
   if (path === undefined) return null
   const mayHaveLabel = link.kind === 'wiki' && !link.isEmbed && link.labelSpan === null

@@ -3,6 +3,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Baseline } from './baseline.ts'
 import { inferPins } from './inference.ts'
 import type { Memory } from './memory.ts'
+import { indexedNames } from './name-changes.ts'
 import { hasPins } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { repairNote } from './repairs.ts'
@@ -14,10 +15,17 @@ export async function runRound(
   memory: Memory,
   typing: NoteId | null,
 ): Promise<void> {
+  const { index, machine } = ports
   const { baselines, due, hasOwnChanges } = memory
   const earlier = [...baselines]
   memory.begin()
   if (typing !== null) memory.remember(typing, earlier[0]?.view.notes.get(typing))
+  // A first line that is being typed becomes the note's name at a kill.
+  for (const id of index.heldNames.keys()) {
+    const typed = index.get(id)?.names
+    if (typed && index.mayShareName({ ...typed, name: typed.title }))
+      memory.addOwn({ kind: 'note', id, before: indexedNames(index, id), seen: machine.index })
+  }
   memory.resolveAwaited()
   for (const baseline of earlier) await inferSince(ports, memory, baseline)
   baselines.splice(0, earlier.length)
@@ -26,7 +34,7 @@ export async function runRound(
   const mayWrite = ports.writeBlocker() === null && (hasOwnChanges || !ports.isBehind())
   const slice = ports.slices()
   for (const id of mayWrite ? due : []) {
-    await ports.index.waitForNames()
+    await index.waitForNames()
     if (ports.isClosed()) return
     if (await repairNote(ports, memory, id)) due.delete(id)
     await slice()
