@@ -2,7 +2,13 @@
 import { expect, type TestContext, test } from 'vitest'
 import { create, get, send } from '../features/upgrade/observe.ts'
 import { onlyWithin, separable } from '../support/circles.ts'
-import { type Group, type HeadlessDevice, startGroup } from '../support/headless-device.ts'
+import {
+  type Group,
+  type HeadlessDevice,
+  leaderOf,
+  startGroup,
+  until,
+} from '../support/headless-device.ts'
 import { atOnce, hasNoLeader, reunited, shows } from '../support/meetings.ts'
 import { previousRelease, releaseOrSkip } from '../support/releases.ts'
 
@@ -17,6 +23,14 @@ async function part(group: Group): Promise<void> {
   await reunited(group)
   await onlyWithin(group)
   await Promise.all(group.devices.map(hasNoLeader))
+}
+
+function lead({ devices }: Group, device: HeadlessDevice): Promise<void> {
+  return until(`${device.name} to lead`, async () => {
+    if ((await leaderOf(devices)) === device) return true
+    await device.call('POST', '/v1/leader', { deviceId: device.deviceId })
+    return false
+  })
 }
 
 const make = (on: HeadlessDevice, title: string, body = '', notebook?: string) =>
@@ -65,25 +79,32 @@ async function expectLeftAlone(group: Group, ids: readonly string[]): Promise<vo
   expect(await revs()).toEqual(before)
 }
 
-test('a clash is repaired, whichever build makes it', async (context) => {
-  const group = await start(context)
-  const [current, old] = group.devices
-  const plan = await make(old, 'Plan', '', 'Work')
-  const trip = await make(current, 'Trip', '', 'Work')
-  await reunited(group)
-  const agenda = await make(old, 'Agenda', 'See [[Plan]].')
-  const diary = await make(current, 'Diary', 'See [[Trip]].')
-  await takeTurns(group)
+test.for([
+  ['the previous release', 1],
+  ['this build', 0],
+] as const)(
+  'with %s as the leader, a clash is repaired, whichever build makes it',
+  async ([, at], context) => {
+    const group = await start(context)
+    const [current, old] = group.devices
+    await lead(group, group.devices[at])
+    const plan = await make(old, 'Plan', '', 'Work')
+    const trip = await make(current, 'Trip', '', 'Work')
+    await reunited(group)
+    const agenda = await make(old, 'Agenda', 'See [[Plan]].')
+    const diary = await make(current, 'Diary', 'See [[Trip]].')
+    await takeTurns(group)
 
-  await make(current, 'Plan')
-  await make(old, 'Trip')
-  await shows(old, agenda, 'See [[Work/Plan]].')
-  await shows(current, diary, 'See [[Work/Trip]].')
-  await expectLeftAlone(group, [agenda, diary])
-  expect(await openedBy(old, agenda)).toEqual([plan])
-  expect(await openedBy(current, diary)).toEqual([trip])
-  for (const on of group.devices) expect(await reportsOn(on)).toEqual([])
-})
+    await make(current, 'Plan')
+    await make(old, 'Trip')
+    await shows(old, agenda, 'See [[Work/Plan]].')
+    await shows(current, diary, 'See [[Work/Trip]].')
+    await expectLeftAlone(group, [agenda, diary])
+    expect(await openedBy(old, agenda)).toEqual([plan])
+    expect(await openedBy(current, diary)).toEqual([trip])
+    for (const on of group.devices) expect(await reportsOn(on)).toEqual([])
+  },
+)
 
 test('after a time apart with namesakes, each link opens its own note', async (context) => {
   const group = await start(context)
@@ -126,3 +147,40 @@ test.for([
     expect(await openedBy(current, diary)).toEqual([trip])
   },
 )
+
+test('a link that the previous release has committed keeps its target against a namesake made apart', async (context) => {
+  const program = await releaseOrSkip(context, previousRelease)
+  const group = await startGroup(['New', 'Old', 'Other'], separable, {
+    Old: program,
+    Other: program,
+  })
+  context.onTestFinished(group.close)
+  const [current, old, other] = group.devices
+  const plan = await make(old, 'Plan', '', 'Work')
+  await reunited(group)
+  await onlyWithin(group, [old, other])
+  await hasNoLeader(current)
+  await make(current, 'Plan')
+  const agenda = await create(old, { title: 'Agenda', body: 'See [[Plan]].' })
+
+  await reunited(group)
+  await shows(old, agenda, 'See [[Work/Plan]].')
+  for (const on of group.devices) await expect.poll(() => openedBy(on, agenda)).toEqual([plan])
+})
+
+test('a link that is deleted and typed again on the previous release does not get the old pin', async (context) => {
+  const group = await start(context)
+  const [current, old] = group.devices
+  const first = await make(current, 'Plan')
+  const agenda = await make(current, 'Agenda', 'See [[Plan]].')
+  await send(current, 'DELETE', `/v1/notes/${first}`)
+  const second = await make(current, 'Plan')
+  await takeTurns(group)
+  for (const body of ['See .', 'See [[Plan]].'])
+    await send(old, 'PUT', `/v1/notes/${agenda}`, { body })
+  await takeTurns(group)
+  await send(current, 'POST', `/v1/notes/${first}/restore`, {})
+
+  await expectLeftAlone(group, [agenda])
+  for (const on of group.devices) expect(await openedBy(on, agenda)).toEqual([second])
+})

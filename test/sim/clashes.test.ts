@@ -21,7 +21,7 @@ test('among three names, every link keeps its target, and few are only reported'
   for (const seed of seeds.slice(0, scaled(seeds.length, 3))) runs.push(await play(seed))
   const total = (what: string) => runs.reduce((sum, counts) => sum + (counts[what] ?? 0), 0)
   // Without any repair, about a fifth of these links miss.
-  expect(total('only reported')).toBeLessThanOrEqual(total('links') / 20)
+  expect(total('only reported')).toBeLessThanOrEqual(total('links') / 50)
   const steps = ['rename', 'move', 'trash', 'restore', 'import', 'mirror-picture', 'create-canvas']
   expectKinds([...steps, 'joins', 'partings', 'kills', 'phones', 'respelled'], runs)
 })
@@ -55,6 +55,19 @@ const hardSeeds = Object.entries({
   'a link is typed, and then its name as the first line of its note': 1252367802,
   'a picture moves to another folder while the note that shows it is in Trash': 959468119,
   'a namesake arrives between a rename’s plan and its edits': 593755172,
+  'an import’s notebook is renamed on another device during the import': 930120,
+  'a file card is added to a canvas while a namesake is made apart': 145,
+  'a reported link follows a namesake, and then its target returns': 110,
+  'a kill ends an import, and its target goes to Trash right after the start': 213,
+  'the mirror gives a file the name that it had asked for': 294,
+  'a picture is renamed to the name of another import’s': 319,
+  'a phone gets an imported note before its picture': 345,
+  'a notebook is renamed right after an import has arrived': 402,
+  'one device alone sees a link in Trash lose its target': 444,
+  'a rename is resumed after a kill, beside a namesake': 524,
+  'a kill comes between a save in the mirror and the pins of its links': 525,
+  'a picture that was added here hides behind one of the mirror': 630,
+  'an imported link’s target goes to Trash right after both have arrived': 768,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

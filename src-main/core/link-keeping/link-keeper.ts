@@ -97,6 +97,8 @@ export class LinkKeeper implements NoteObserver {
     // A rename's job is durable, and repairs the links to what it renames.
     const isRewrite = runner.running !== null
     const isCreatedInBatch = isInBatch && was === null
+    // The links that have just arrived are older than this change.
+    if (isRenamed && !isInBatch && this.#memory.baselines.at(-1)?.arrived.size) this.#memory.begin()
     this.#memory.remember(id, was)
     // Namesakes within an import redirect no link, so its own notes need not be read yet.
     const mayClash = isCreatedInBatch

@@ -1,4 +1,4 @@
-/** Repairs after an assistant's writes: they stay within its notebooks, and do not stand in the way of its undo. */
+/** Repairs after an assistant's writes: they keep links on their targets, and do not stand in the way of its undo. */
 import { expect, test } from 'vitest'
 import { actingFor, writingWithin } from '../../../src-main/app/device/acting-device.ts'
 import { run } from '../../app/support/operations.ts'
@@ -35,9 +35,9 @@ test('a limited assistant’s namesake is repaired inside its notebooks, and ref
     expect(await on.textOf(diary)).toBe('See [[Trip]].')
   }))
 
-test('a link outside its notebooks that was not here yet is reported, and not written', () =>
+test('a link outside its notebooks that was not here yet keeps its target', () =>
   withGroup(3, async (cast, desktop, _server, laptop) => {
-    await create(desktop, 'Work/Old/Trip')
+    const trip = await create(desktop, 'Work/Old/Trip')
     await rest(cast)
     cast.world.apart.add(laptop.machine)
     await cast.world.run(5_000)
@@ -45,11 +45,11 @@ test('a link outside its notebooks that was not here yet is reported, and not wr
     await assistantOn(laptop, ['Work'])('POST /v1/notes', { title: 'Trip', notebook: 'Work' })
     await rest(cast)
 
-    expect(await laptop.textOf(diary)).toBe('See [[Trip]].')
-    expect(await reportsOn(laptop)).toEqual([[diary, 'Trip']])
+    expect(await openedBy(laptop, diary)).toEqual([trip])
+    expect(await reportsOn(laptop)).toEqual([])
   }))
 
-test('an undo takes back an assistant’s namesake together with the repair', () =>
+test('an undo takes back an assistant’s namesake, and the link still has its target', () =>
   withGroup(1, async (cast, on) => {
     const plan = await create(on, 'Work/Plan')
     const agenda = await create(on, 'Agenda', 'See [[Plan]].')
@@ -57,7 +57,7 @@ test('an undo takes back an assistant’s namesake together with the repair', ()
     await rest(cast)
     expect(await on.textOf(agenda)).toBe('See [[Work/Plan]].')
 
-    expect(await undo(on)).toEqual({ [made.value.id]: 'trashed', [agenda]: 'undone' })
+    expect(await undo(on)).toEqual({ [made.value.id]: 'trashed' })
     await rest(cast)
     expect(await openedBy(on, agenda)).toEqual([plan])
     expect(await reportsOn(on)).toEqual([])

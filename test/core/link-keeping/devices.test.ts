@@ -15,24 +15,28 @@ import {
   withGroup,
 } from './support.ts'
 
-/** The agenda's link was written for Work/Plan, and another Plan is made while the agenda is in Trash. */
-async function clashInTrash(on: Computer) {
+/** The agenda's link is for Work/Plan, and the agenda is in Trash. An imported link has no pin. */
+async function clashInTrash(on: Computer, way: 'written' | 'imported') {
   const plan = await create(on, 'Work/Plan')
-  const agenda = await create(on, 'Agenda', 'See [[Plan]].')
+  if (way === 'written') await create(on, 'Agenda', 'See [[Plan]].')
+  else await importFolder(on, 'Vault', { 'Agenda.md': 'See [[Plan]].' })
+  const agenda = await idWith(on, 'See')
   await on.call('notes/trash', { ids: [agenda] })
   await on.world.run(roundMs)
   return { plan, agenda }
 }
 
 test.for([
-  ['the same', 0],
-  ['another', 1],
+  ['written', 'the same', 0],
+  ['written', 'another', 1],
+  ['imported', 'the same', 0],
+  ['imported', 'another', 1],
 ] as const)(
-  'a note in Trash is not written, and is repaired when %s device restores it',
-  ([, at]) =>
+  'a note in Trash with a link that was %s is left alone, and is repaired when %s device restores it',
+  ([way, , at]) =>
     withGroup(2, async (cast, ...computers) => {
       const [laptop] = computers
-      const { plan, agenda } = await clashInTrash(laptop)
+      const { plan, agenda } = await clashInTrash(laptop, way)
       const rev = await revOf(laptop, agenda)
       await create(laptop, 'Plan')
       await rest(cast)
@@ -45,20 +49,107 @@ test.for([
     }),
 )
 
-test('[A7] a clash does not defeat Empty Trash on a device that is apart', () =>
-  withGroup(3, async (cast, laptop, _server, desktop) => {
-    const { agenda } = await clashInTrash(laptop)
-    await rest(cast)
-    cast.world.apart.add(desktop.machine)
-    await desktop.call('notes/purge', { ids: [agenda], confirmed: true })
-    await create(laptop, 'Plan')
-    await cast.world.run(5_000)
-    expect(storedMeanings(laptop)).toContain(agenda)
-    await rest(cast)
+test.for(['written', 'imported'] as const)(
+  '[A7] a clash with a link that was %s does not defeat Empty Trash on a device that is apart',
+  (way) =>
+    withGroup(3, async (cast, laptop, _server, desktop) => {
+      const { agenda } = await clashInTrash(laptop, way)
+      await rest(cast)
+      cast.world.apart.add(desktop.machine)
+      await desktop.call('notes/purge', { ids: [agenda], confirmed: true })
+      await create(laptop, 'Plan')
+      await cast.world.run(5_000)
+      expect(storedMeanings(laptop).includes(agenda)).toBe(way === 'imported')
+      await rest(cast)
 
-    for (const on of cast.computers)
-      expect((await on.call('notes/list', {})).map(({ id }) => id)).not.toContain(agenda)
-    expect(storedMeanings(laptop)).not.toContain(agenda)
+      for (const on of cast.computers)
+        expect((await on.call('notes/list', {})).map(({ id }) => id)).not.toContain(agenda)
+      expect(storedMeanings(laptop)).not.toContain(agenda)
+    }),
+)
+
+test.for([
+  ['a repair', 0, (on) => create(on, 'Plan')],
+  ['a rename', 0, (on, plan) => on.call('links/rename', { id: plan, name: 'Goals' })],
+  [
+    'a repair and new words',
+    1,
+    async (on, _plan, agenda) => {
+      await create(on, 'Plan')
+      await on.typeIn(agenda, (text) => `${text} Soon.`)
+    },
+  ],
+] as const)(
+  'after %s apart in a note that was deleted for good, %i notes are rescued',
+  ([, count, act]) =>
+    withGroup(3, async (cast, laptop, _server, desktop) => {
+      const plan = await create(desktop, 'Work/Plan')
+      const agenda = await create(desktop, 'Agenda', 'See [[Plan]].')
+      await rest(cast)
+      cast.world.apart.add(laptop.machine)
+      await cast.world.run(5 * roundMs)
+      await act(laptop, plan, agenda)
+      await cast.world.run(roundMs)
+      expect(await laptop.textOf(agenda)).not.toContain('[[Plan]]')
+      await desktop.call('notes/trash', { ids: [agenda] })
+      await desktop.call('notes/purge', { ids: [agenda], confirmed: true })
+      await rest(cast, 4 * roundMs)
+
+      const notes = await desktop.call('notes/list', {})
+      const texts = await Promise.all(notes.map(({ id }) => desktop.textOf(id)))
+      expect(texts.filter((text) => text.includes('See'))).toHaveLength(count)
+    }),
+)
+
+test('two devices add one spelling to one note for different targets, and both links stay right', () =>
+  withGroup(2, async (cast, laptop, desktop) => {
+    const agenda = await create(laptop, 'Agenda', 'Monday\n\nTuesday')
+    await rest(cast)
+    cast.world.apart.add(laptop.machine)
+    const plans = [await create(laptop, 'Plan'), await create(desktop, 'Plan')]
+    await laptop.typeIn(agenda, (text) => text.replace('Monday', 'Monday: [[Plan]]'))
+    await desktop.typeIn(agenda, (text) => text.replace('Tuesday', 'Tuesday: [[Plan]]'))
+    await rest(cast)
+    for (const on of cast.computers) expect(await openedBy(on, agenda)).toEqual(plans)
+  }))
+
+test.for([
+  ['the same', 0],
+  ['another', 1],
+] as const)(
+  'a link that is deleted and typed again on %s device means what it opens then',
+  ([, at]) =>
+    withGroup(2, async (cast, ...computers) => {
+      const [laptop] = computers
+      const first = await create(laptop, 'Plan')
+      const agenda = await create(laptop, 'Agenda', 'See [[Plan]].')
+      await laptop.call('notes/trash', { ids: [first] })
+      const second = await create(laptop, 'Plan')
+      await rest(cast)
+      await computers[at].typeIn(
+        agenda,
+        () => 'See .',
+        () => 'See [[Plan]].',
+      )
+      await laptop.call('notes/restore', { ids: [first] })
+      await rest(cast)
+      expect(await openedBy(laptop, agenda)).toEqual([second])
+    }),
+)
+
+test('a link is repaired by the device that is on, while its author and the namesake’s are off', () =>
+  withGroup(3, async (cast, laptop, server, desktop) => {
+    const plan = await create(laptop, 'Work/Plan')
+    await rest(cast)
+    cast.world.apart.add(laptop.machine)
+    await create(desktop, 'Plan')
+    const agenda = await create(laptop, 'Agenda', 'See [[Plan]].')
+    desktop.kill()
+    const { links } = await cast.world.memberOf(laptop.machine)
+    await links.keeper.close()
+    cast.world.meet()
+    await server.waitFor('the repair', async () => (await server.textOf(agenda))?.includes('Work'))
+    expect(await openedBy(server, agenda)).toEqual([plan])
   }))
 
 test('the phone repairs the links that its new note would take, and its own waiting ones', () =>

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { type Computer, Killed } from '../../sim/clashes/computer.ts'
 import { stride } from '../../support/volume.ts'
-import { create, openedBy, rest, withGroup } from './support.ts'
+import { create, idWith, importFolder, openedBy, rest, withGroup } from './support.ts'
 
 /** Plays with a kill at the first change of the disk, then at the second, and so on, until `play` ends without one. */
 async function killAtEachWrite(play: (changes: number) => Promise<boolean>): Promise<void> {
@@ -23,39 +23,61 @@ async function withKill(on: Computer, changes: number, work: () => Promise<unkno
   return true
 }
 
-test('a repair resumes after a kill at any write', { timeout: 600_000 }, () =>
-  killAtEachWrite(async (changes) => {
-    let isKilled = false
-    await withGroup(1, async (cast, on) => {
-      const plan = await create(on, 'Work/Plan')
-      const linking = [await create(on, 'Agenda', '[[Plan]]'), await create(on, 'Week', '[[Plan]]')]
-      await rest(cast, 3_000)
-      isKilled = await withKill(on, changes, () => create(on, 'Plan'))
-      await rest(cast)
-      for (const id of linking) expect(await openedBy(on, id), `write ${changes}`).toEqual([plan])
-    })
-    return isKilled
-  }),
+test.for(['written', 'imported'])(
+  'the repair of links that were %s resumes after a kill at any write',
+  { timeout: 600_000 },
+  (way) =>
+    killAtEachWrite(async (changes) => {
+      let isKilled = false
+      await withGroup(1, async (cast, on) => {
+        const plan = await create(on, 'Work/Plan')
+        const texts = { 'Agenda.md': 'Agenda: [[Plan]]', 'Week.md': 'Week: [[Plan]]' }
+        if (way === 'imported') await importFolder(on, 'Vault', texts)
+        else for (const [name, text] of Object.entries(texts)) await create(on, name, text)
+        await rest(cast, 3_000)
+        isKilled = await withKill(on, changes, () => create(on, 'Plan'))
+        await rest(cast)
+        for (const words of ['Agenda:', 'Week:'])
+          expect(await openedBy(on, await idWith(on, words)), `write ${changes}`).toEqual([plan])
+      })
+      return isKilled
+    }),
 )
 
-test('a waiting link is stored before foreign names apply', { timeout: 600_000 }, () =>
-  killAtEachWrite(async (changes) => {
-    let isKilled = false
-    await withGroup(2, async (cast, laptop, desktop) => {
-      const plan = await create(desktop, 'Work/Plan')
-      await rest(cast)
-      cast.world.apart.add(laptop.machine)
-      await create(desktop, 'Plan')
-      const agenda = await create(laptop, 'Agenda', 'See [[Plan]].')
-      isKilled = await withKill(laptop, changes, async () => {
-        cast.world.meet()
-        await laptop.waitFor('the repair to arrive', async () =>
-          (await desktop.textOf(agenda))?.includes('Work/Plan'),
-        )
+test('an imported link keeps its target when a kill ends the typing of a namesake’s first line', () =>
+  withGroup(1, async (cast, on) => {
+    const plan = await create(on, 'Work/Plan')
+    await importFolder(on, 'Vault', { 'Agenda.md': 'See [[Plan]].' })
+    const { id } = await on.call('notes/create', { body: '# Draft' })
+    await on.typeIn(id, () => '# Plan')
+    await cast.world.run(3_000)
+    on.kill()
+    await on.start()
+    await rest(cast)
+    expect(await openedBy(on, await idWith(on, 'See'))).toEqual([plan])
+  }))
+
+test(
+  'a link that was written apart keeps its target after a kill at any write of the reunion',
+  { timeout: 600_000 },
+  () =>
+    killAtEachWrite(async (changes) => {
+      let isKilled = false
+      await withGroup(2, async (cast, laptop, desktop) => {
+        const plan = await create(desktop, 'Work/Plan')
+        await rest(cast)
+        cast.world.apart.add(laptop.machine)
+        await create(desktop, 'Plan')
+        const agenda = await create(laptop, 'Agenda', 'See [[Plan]].')
+        isKilled = await withKill(laptop, changes, async () => {
+          cast.world.meet()
+          await laptop.waitFor('the repair to arrive', async () =>
+            (await desktop.textOf(agenda))?.includes('Work/Plan'),
+          )
+        })
+        await rest(cast)
+        expect(await openedBy(desktop, agenda), `write ${changes}`).toEqual([plan])
       })
-      await rest(cast)
-      expect(await openedBy(desktop, agenda), `write ${changes}`).toEqual([plan])
-    })
-    return isKilled
-  }),
+      return isKilled
+    }),
 )

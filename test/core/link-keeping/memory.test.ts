@@ -1,28 +1,24 @@
 import { expect, test } from 'vitest'
 import { meaningsFile } from '../../../src-main/core/link-keeping/meanings-file.ts'
-import { Memory } from '../../../src-main/core/link-keeping/memory.ts'
-import { LyingDisk } from '../../support/lying-disk.ts'
+import { create, rest, roundMs, storedMeanings, withGroup } from './support.ts'
 
-const changeOf = (name: string) =>
-  ({ kind: 'file', step: 1, at: '', seen: 0, index: 1, name, hash: '', before: [] }) as const
+test('a name that the disk refused to forget is forgotten when it takes writes again', () =>
+  withGroup(1, async (cast, on) => {
+    await create(on, 'Biopsy')
+    const id = await create(on, 'Secret/Biopsy')
+    const { keeper } = (await cast.world.memberOf(on.machine)).links
+    const { disk } = on.machine
+    await keeper.inBatch(async () => {
+      await on.call('notes/trash', { ids: [id] })
+      await cast.world.run(roundMs)
+      expect(storedMeanings(on)).toContain('Secret')
+      disk.isReadOnly = true
+    })
+    await cast.world.run(roundMs)
+    expect(disk.files().get(meaningsFile.path).toString()).toContain('Secret')
 
-test('a name that the disk refused to forget is forgotten by the next save', async () => {
-  const disk = new LyingDisk()
-  const memory = new Memory({ disk, log: { warn: () => undefined }, isClosed: () => false })
-  const stored = () => Buffer.from(disk.files().get(meaningsFile.path)).toString()
-  await memory.open()
-  const secret = changeOf('Biopsy.pdf')
-  memory.add(secret, {})
-  await memory.save()
-  expect(stored()).toContain('Biopsy')
-
-  disk.isReadOnly = true
-  memory.remove(secret)
-  await memory.save()
-  disk.isReadOnly = false
-  const harmless = changeOf('Map.png')
-  memory.add(harmless, {})
-  memory.remove(harmless)
-  await memory.save()
-  expect(stored()).not.toContain('Biopsy')
-})
+    disk.isReadOnly = false
+    expect(await on.done('erasing', keeper.eraseDeleted())).toBe(true)
+    await rest(cast)
+    expect(storedMeanings(on)).not.toContain('Secret')
+  }))

@@ -128,25 +128,35 @@ test('links keep their targets when two notebooks with namesakes become one', ()
     expect(await openedBy(on, agenda)).toEqual(targets)
   }))
 
-test('a link by an alias keeps its target when a new note has that name', () =>
-  withGroup(1, async (cast, on) => {
-    const plan = await create(on, 'Plan', '---\naliases: [Roadmap]\n---\n')
-    const agenda = await create(on, 'Agenda', 'See [[Roadmap]].')
-    await create(on, 'Roadmap')
-    await rest(cast)
-    expect(await openedBy(on, agenda)).toEqual([plan])
-  }))
+test.for([
+  ['See [[Bob]].', 'See [[Robert Miller|Bob]].'],
+  ['See [[Bob#Calls]].', 'See [[Robert Miller#Calls|Bob]].'],
+  ['See [[Bob|him]].', 'See [[Robert Miller|him]].'],
+  ['![[Bob]]', '![[Robert Miller]]'],
+  ['| who |\n|---|\n| [[Bob]] |', '| who |\n|---|\n| [[Robert Miller\\|Bob]] |'],
+])(
+  '%j keeps its target and its word when a new note has that alias as its name',
+  ([text, repaired]) =>
+    withGroup(1, async (cast, on) => {
+      const robert = await create(on, 'Robert Miller', '---\naliases: [Bob]\n---\n')
+      const agenda = await create(on, 'Agenda', text)
+      await create(on, 'Bob')
+      await rest(cast)
+      expect(await on.textOf(agenda)).toBe(repaired)
+      const { links } = await on.call('GET /v1/notes/{id}/links', { id: agenda })
+      expect(links.map(({ noteId }) => noteId)).toEqual([robert])
+    }),
+)
 
-test('an alias that is removed becomes a former name, and the link is not written', () =>
+test('a link by an alias that is removed keeps its target and its word', () =>
   withGroup(1, async (cast, on) => {
     const plan = await create(on, 'Plan', '---\naliases: [Roadmap]\n---\nGoals')
     const agenda = await create(on, 'Agenda', 'See [[Roadmap]].')
-    const rev = await revOf(on, agenda)
     await on.call('PUT /v1/notes/{id}', { id: plan, body: 'Goals' })
     await rest(cast)
 
     expect(await openedBy(on, agenda)).toEqual([plan])
-    expect(await revOf(on, agenda)).toBe(rev)
+    expect(await on.textOf(agenda)).toBe('See [[Plan|Roadmap]].')
   }))
 
 test('links keep their targets when one needs a number that is another note’s former name', () =>
@@ -164,8 +174,8 @@ test('links keep their targets when one needs a number that is another note’s 
     await rest(cast)
     expect([await openedBy(on, agenda), await openedBy(on, diary)]).toEqual([[plan], [renamed]])
     expect([await on.textOf(agenda), await on.textOf(diary)]).toEqual([
+      `See [[quire-note:${plan}|Plan]].`,
       'See [[Plan (2)]].',
-      'See [[Budget]].',
     ])
     expect(await reportsOn(on)).toEqual([])
   }))
@@ -336,7 +346,7 @@ test('Activity names the note and the link that cannot be kept', () =>
     ])
   }))
 
-test('a picture that no path reaches any more is reported', () =>
+test('a picture whose path another import has too is linked by its whole path', () =>
   withGroup(1, async (cast, on) => {
     await importFolder(on, 'Zoo', { 'Zoo.md': '![[map.png]]', 'map.png': 'The zoo' })
     const agenda = await create(on, 'Agenda', 'See ![[map.png]].')
@@ -344,8 +354,9 @@ test('a picture that no path reaches any more is reported', () =>
 
     await importFolder(on, 'Alps', { 'Alps.md': '![[map.png]]', 'map.png': 'The Alps' })
     await rest(cast)
-    expect(await reportsOn(on)).toEqual([[agenda, 'map.png']])
-    expect(await on.textOf(agenda)).toBe('See ![[map.png]].')
+    expect(await reportsOn(on)).toEqual([])
+    expect(await on.textOf(agenda)).toBe('See ![[Zoo/map.png]].')
+    expect(await openedBy(on, agenda)).toEqual([hashOf('The zoo')])
   }))
 
 test('the link that the window offers for the second of two namesakes opens that one', () =>
@@ -423,7 +434,7 @@ test('a card keeps its file when that one’s former name is taken just after th
     const { attachments, links } = await cast.world.memberOf(on.machine)
     await on.done('the rename', attachments.renames.rename('map.png', 'zoo.png'))
     await rest(cast)
-    // No round runs during a batch, so the return is still remembered.
+    // No round runs during a batch, so one round finds both the return and the rename.
     await links.keeper.inBatch(async () => {
       await on.call('notes/restore', { ids })
       await cast.world.run(100)

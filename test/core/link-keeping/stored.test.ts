@@ -2,18 +2,19 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { sitesIn } from '../../../src-main/core/link-keeping/anchors.ts'
+import { pinnedAtOnceLengthMax } from '../../../src-main/core/link-keeping/link-keeper.ts'
 import { meaningsFile } from '../../../src-main/core/link-keeping/meanings-file.ts'
-import { changesPerNoteMax } from '../../../src-main/core/link-keeping/own-changes.ts'
-import { contestsMax, inferredContestsMax } from '../../../src-main/core/link-keeping/repairs.ts'
-import { lateNotesMax } from '../../../src-main/core/link-keeping/rounds.ts'
+import { recheckedEntries } from '../../../src-main/core/link-keeping/memory.ts'
+import { hasPins } from '../../../src-main/core/link-keeping/pins.ts'
+import { pinnedNotesMax } from '../../../src-main/core/link-keeping/repairs.ts'
 import { activityFile } from '../../../src-main/features/activity/activity-file.ts'
 import { noteId } from '../../features/activity/support.ts'
 import type { Computer } from '../../sim/clashes/computer.ts'
 import { blank, now } from '../../sim/guests/home.ts'
 import {
   create,
+  idWith,
   importFolder,
-  openedBy,
   reportsOn,
   rest,
   roundMs,
@@ -22,6 +23,10 @@ import {
 } from './support.ts'
 
 const itemsOn = (computer: Computer) => JSON.parse(storedMeanings(computer)).items
+
+async function fieldsOf(on: Computer, id: string) {
+  return (await on.world.memberOf(on.machine)).links.notes.note(id).fields
+}
 
 async function restartWith(on: Computer, meanings: string): Promise<void> {
   on.kill()
@@ -39,22 +44,25 @@ test('a file of version 1 opens, and its kept link and its change are repaired',
     await create(on, 'Plan')
     await create(on, 'Work/Trip')
     await make(draft, { title: 'Trip' })
-    await make(agenda, { title: 'Agenda', body: 'See [[Plan]].' })
-    await make(diary, { title: 'Diary', body: 'See [[Trip]].' })
-    await rest(cast)
-    // The file's change of name is dated by the note's last command.
-    await on.call('PATCH /v1/notes/{id}', { id: draft, pinned: true })
+    // Links that a batch creates have no pins, like those of the release that wrote the file.
+    const batch = writes.inBatch(async () => {
+      await writes.create({ ...blank, title: 'Agenda', body: 'See [[Plan]].' }, now, agenda)
+      await writes.create({ ...blank, title: 'Diary', body: 'See [[Trip]].' }, now, diary)
+    })
+    await on.done('the batch', batch)
     await rest(cast)
     const texts = async () => [await on.textOf(agenda), await on.textOf(diary)]
     expect(await texts()).toEqual(['See [[Plan]].', 'See [[Trip]].'])
 
-    await restartWith(on, readFileSync(new URL('link-meanings-1.json', import.meta.url), 'utf8'))
+    const stored = readFileSync(new URL('link-meanings-1.json', import.meta.url), 'utf8')
+    const { index } = (await cast.world.memberOf(on.machine)).machine
+    await restartWith(on, stored.replaceAll(/"seen": 0/g, `"seen": ${index}`))
     await rest(cast)
     expect(await texts()).toEqual(['See [[Work/Plan]].', 'See [[Work/Trip]].'])
     expect(itemsOn(on)).toEqual([])
   }))
 
-test('neither the kept links nor the activity log hold a link’s words', () =>
+test('neither the pins, the stored reports nor the activity log hold a link’s words', () =>
   withGroup(1, async (cast, on) => {
     const first = await create(on, 'Diagnosis')
     await create(on, 'Diagnosis')
@@ -68,90 +76,80 @@ test('neither the kept links nor the activity log hold a link’s words', () =>
       expect(stored).toContain(diary)
       expect(stored).not.toMatch(/worried|diagnosis|liver|results|tonight/i)
     }
+    const fields = await fieldsOf(on, diary)
+    expect(hasPins(fields)).toBe(true)
+    expect(JSON.stringify(fields)).not.toMatch(/worried|diagnosis|liver|results|tonight/i)
   }))
 
-test.for([changesPerNoteMax, changesPerNoteMax + 1])(
-  'of %i waiting changes of one note, no more than the limit are stored, and the last is repaired',
-  (count) =>
-    withGroup(2, async (cast, on) => {
-      const plan = await create(on, 'Work/Plan')
-      const agenda = await create(on, 'Agenda', 'See [[Plan]].')
-      const { id } = await on.call('notes/create', { body: '# Draft' })
-      await rest(cast)
-      cast.world.apart.add(on.machine)
-      for (let made = 1; made <= count; made++)
-        await on.call('PUT /v1/notes/{id}', {
-          id,
-          body: made < count ? `# Draft ${made}` : '# Plan',
-        })
-      await cast.world.run(roundMs)
-      expect(itemsOn(on).filter((item) => item.id === id)).toHaveLength(changesPerNoteMax)
+test('an import stores no pins', () =>
+  withGroup(1, async (cast, on) => {
+    await importFolder(on, 'Vault', { 'Garden.md': 'See [[Seeds]].', 'Seeds.md': '[[Garden]]' })
+    await rest(cast)
+    expect(hasPins(await fieldsOf(on, await idWith(on, 'See ')))).toBe(false)
+  }))
 
+test.for([
+  [pinnedAtOnceLengthMax, true],
+  [pinnedAtOnceLengthMax + 1, false],
+] as const)(
+  'a link typed into a note of %i characters is pinned at once: %s',
+  ([length, isAtOnce]) =>
+    withGroup(1, async (cast, on) => {
+      await create(on, 'Plan')
+      const id = await create(on, 'Agenda', ' '.repeat(length - '[[Plan]]'.length))
+      await on.typeIn(id, (text) => `[[Plan]]${text}`)
+      expect(hasPins(await fieldsOf(on, id))).toBe(isAtOnce)
       await rest(cast)
-      expect(await openedBy(on, agenda)).toEqual([plan])
+      expect(hasPins(await fieldsOf(on, id))).toBe(true)
     }),
 )
 
-/** The laptop keeps the link for Plan, as `kept` says. Then the desktop rewrites it for another note. */
-function withContest(kept: object, check: (laptop: Computer, agenda: string) => Promise<void>) {
-  return withGroup(2, async (cast, laptop, desktop) => {
-    const target = await create(desktop, 'Plan')
-    const trip = await create(desktop, 'Trip')
-    const agenda = await create(desktop, 'Agenda', 'See [[Trip]].')
-    await desktop.call('links/rename', { id: trip, name: 'Journey' })
-    await rest(cast)
-    const [{ mark, around }] = sitesIn('See [[Trip]].')
-    const links = [{ mark, around, kept: { target, ...kept } }]
-    const items = [{ kind: 'links', id: agenda, links }]
-    cast.world.apart.add(laptop.machine)
-    await restartWith(laptop, JSON.stringify({ version: 1, items }))
-    await cast.world.run(5 * roundMs)
-    await check(laptop, agenda)
-  })
+/** As a join or the mirror leaves them. */
+function pinsItem(id: string, text: string, target: string) {
+  const [{ mark, around }] = sitesIn(text)
+  return { kind: 'pins', id, pins: [{ mark, around, target, rank: 1 }] }
 }
 
-const keepers = [
-  ['known', 1, contestsMax],
-  ['inferred', 0, inferredContestsMax],
-] as const
-
-test.for(keepers)(
-  'a link with a target that is %s, which another device has redirected, is respelled and counted, up to the limit',
-  ([, step, limit]) =>
-    withContest({ step, contests: limit - 1 }, async (laptop, agenda) => {
-      expect(await laptop.textOf(agenda)).toBe('See [[Plan]].')
-      expect(itemsOn(laptop)).toMatchObject([{ links: [{ kept: { contests: limit } }] }])
-      expect(await reportsOn(laptop)).toEqual([])
-    }),
-)
-
-test.for(keepers)(
-  'beyond the limit, a link with a target that is %s is reported and left as the other device wrote it',
-  ([, step, limit]) =>
-    withContest({ step, contests: limit }, async (laptop, agenda) => {
-      expect(await laptop.textOf(agenda)).toBe('See [[Journey]].')
-      expect(await reportsOn(laptop)).toEqual([[agenda, 'Journey']])
-    }),
-)
-
-test.for([lateNotesMax, lateNotesMax + 1])(
-  'of %i notes with links that were written apart, up to the limit are kept until every member has answered',
-  (count) =>
-    withGroup(3, async (cast, laptop, _desktop, absent) => {
-      await create(laptop, 'Plan')
-      await rest(cast)
-      cast.world.apart.add(absent.machine).add(laptop.machine)
+test.for([
+  [pinnedNotesMax, true],
+  [pinnedNotesMax + 1, false],
+] as const)(
+  'with unwritten pins for %i notes, the first of those that are right is written: %s',
+  ([count, isWritten]) =>
+    withGroup(1, async (cast, on) => {
+      const plan = await create(on, 'Plan')
       const notes = Array.from({ length: count }, (_, n) => [`Day ${n}.md`, 'See [[Plan]].'])
-      await importFolder(laptop, 'Days', Object.fromEntries(notes))
-      await cast.world.run(5 * roundMs)
-      cast.world.meet()
-      cast.world.apart.add(absent.machine)
-      await cast.world.run(60 * roundMs)
-      expect(itemsOn(laptop)).toHaveLength(lateNotesMax)
-
-      await rest(cast, 60 * roundMs)
-      expect(itemsOn(laptop)).toEqual([])
+      await importFolder(on, 'Days', Object.fromEntries(notes))
+      await rest(cast)
+      const ids = (await on.call('notes/list', {})).map(({ id }) => id).filter((id) => id !== plan)
+      const items = ids.map((id) => pinsItem(id, 'See [[Plan]].', plan))
+      await restartWith(on, JSON.stringify({ version: 2, items }))
+      await rest(cast)
+      const pinned = await Promise.all(ids.map(async (id) => hasPins(await fieldsOf(on, id))))
+      expect(pinned).toEqual(ids.map(() => isWritten))
+      expect(itemsOn(on)).toEqual([])
     }),
+)
+
+test.for([
+  [recheckedEntries - 1, true],
+  [recheckedEntries, false],
+] as const)('a start repairs a note that is %i entries old: %s', ([age, isRepaired]) =>
+  withGroup(1, async (cast, on) => {
+    await create(on, 'Work/Plan')
+    const agenda = await create(on, 'Agenda', 'See [[Plan]].')
+    const { links, machine } = await cast.world.memberOf(on.machine)
+    await links.keeper.close()
+    await create(on, 'Plan')
+    const other = await create(on, 'Other')
+    const end = machine.state.notes.get(agenda).index + age
+    for (let pinned = true; machine.index < end; pinned = !pinned)
+      await on.call('PATCH /v1/notes/{id}', { id: other, pinned })
+    await cast.world.run(5 * roundMs)
+    await restartWith(on, JSON.stringify({ version: 2, items: [] }))
+    await rest(cast)
+    expect((await on.textOf(agenda)).includes('Work')).toBe(isRepaired)
+  }),
 )
 
 test('a start that has forgotten the commit of a move to Trash does not write that note', () =>
@@ -163,9 +161,8 @@ test('a start that has forgotten the commit of a move to Trash does not write th
     await desktop.call('notes/trash', { ids: [id] })
     await cast.world.run(roundMs / 10)
     cast.world.apart.add(laptop.machine)
-    const [{ mark, around }] = sitesIn('See [[Trip]].')
-    const items = [{ kind: 'links', id, links: [{ mark, around, kept: { target, step: 1 } }] }]
-    await restartWith(laptop, JSON.stringify({ version: 1, items }))
+    const items = [pinsItem(id, 'See [[Trip]].', target)]
+    await restartWith(laptop, JSON.stringify({ version: 2, items }))
     await cast.world.run(5 * roundMs)
     expect(await laptop.call('notes/list', {})).toContainEqual(
       expect.objectContaining({ id, trashed: false }),

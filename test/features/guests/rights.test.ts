@@ -31,8 +31,6 @@ const listed = [
   'files/offer',
   'files/read',
   'history/read',
-  'links/kept',
-  'links/report',
   'log/read',
   'log/snapshot',
   'parcels/offer',

@@ -1,7 +1,5 @@
 /** [E39] What a repair writes, and what happens when it cannot be made. On whole simulated devices. */
 import { expect, test, vi } from 'vitest'
-import { keptLinksRequest } from '../../../src-main/core/link-keeping/other-keepers.ts'
-import { ok } from '../../../src-shared/basics/outcome.ts'
 import { formerNamesMax } from '../../../src-shared/links/note-names.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { value } from '../../app/support/devices.ts'
@@ -111,28 +109,6 @@ test('links to more removed aliases than a note has former names come to rest on
   expect(await targetsOf(world, diary)).toEqual(aliases.map(() => plan))
 })
 
-test('a device that stays busy is asked ever more seldom', async () => {
-  const world = await Pair.on(group)
-  await create(world, { title: 'Plan' })
-  const { carriers } = await world.memberOf(world.host)
-  const request = carriers.request.bind(carriers)
-  let asked = 0
-  vi.spyOn(carriers, 'request').mockImplementation(async (peer, name, ...rest) => {
-    if (name !== keptLinksRequest) return request(peer, name, ...rest)
-    asked++
-    return ok({ index: 0, isBusy: true, notes: [] })
-  })
-  await world.switchOff()
-  value(await world.call('notes/create', { title: 'Diary', body: '[[Plan]]' }))
-  await world.run(1_000)
-  await world.reunite()
-  await world.run(60_000)
-  expect(asked).toBeGreaterThan(0)
-  asked = 0
-  await world.run(60_000)
-  expect(asked).toBeLessThanOrEqual(2)
-})
-
 test('the names of a note that is deleted for good are not remembered', async () => {
   const world = await Pair.on(single)
   await create(world, { title: 'Biopsy', notebook: 'Old' })
@@ -171,8 +147,9 @@ test('a repair that a full disk has put off is made when there is room again', a
   const blocker = vi.spyOn(self, 'writeBlocker')
   const onWrite = links.keeper.onWrite.bind(links.keeper)
   vi.spyOn(links.keeper, 'onWrite').mockImplementationOnce((...write) => {
-    onWrite(...write)
+    const pinned = onWrite(...write)
     blocker.mockReturnValue({ kind: 'stopped', message: 'The disk is full.' })
+    return pinned
   })
   await world.call('notes/create', { title: 'Plan', body: '' })
   await world.run(10_000)
