@@ -1,13 +1,11 @@
 /** The names as they were at an earlier moment, when every link was right. They tell what a link without a pin means. */
-import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import { packLinks } from '../../../src-shared/links/note-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import type { Document } from '../../logic/edits/document.ts'
 import { writesText } from '../../logic/edits/queue.ts'
 import type { NameChange, NamedNote } from './meanings-file.ts'
-import { namedBefore } from './name-changes.ts'
+import { committedNames } from './name-changes.ts'
 import { NameView } from './name-view.ts'
 import type { KeepingPorts } from './ports.ts'
 
@@ -53,22 +51,13 @@ export class Baseline {
     const { documents, attachments, index } = this.#ports
     if (this.arrived.size === 0) {
       const notes = new Map(
-        Array.from(documents.withPending(), (each) => [each.noteId, namedBefore(each)]),
+        Array.from(documents.withPending(), (each) => [each.noteId, committedNames(each)]),
       )
       const added = new Set(attachments.naming.unshared.map(({ hash }) => hash))
       if (notes.size + added.size > 0) this.groupView = viewBefore(this.#ports, notes, added)
     }
     if (!this.arrived.has(id)) this.arrived.set(id, index.get(id)?.text?.links ?? [])
   }
-}
-
-/** A kill may have come before the last write was stored as a change. The outbox has it. */
-export function lastWrite({ documents, machine }: KeepingPorts): readonly NameChange[] {
-  const timeOf = ({ pending }: Document): string => pending.commands.at(-1)?.at ?? ''
-  const [last] = [...documents.withPending()].sort((a, b) => compareCodeUnits(timeOf(b), timeOf(a)))
-  if (last === undefined) return []
-  const before = namedBefore(last, timeOf(last))
-  return [{ kind: 'note', id: last.noteId, before, seen: machine.index }]
 }
 
 /** `notes`: as they were. `added`: the hashes of the files that were not there. */

@@ -49,7 +49,7 @@ export async function takeOver(
   for (const id of handover.ids.map(idOf)) {
     const before = indexedNames(index, id)
     memory.remember(id, before)
-    memory.addOwn({ kind: 'note', id, before, seen: machine.index })
+    void memory.addOwn({ kind: 'note', id, before, seen: machine.index })
   }
   const follow = (pin: Pin): Pin => ({ ...pin, target: pin.target && idOf(pin.target) })
   for (const [id, pins] of handover.pins) memory.unwrittenPins.set(idOf(id), pins.map(follow))

@@ -87,32 +87,35 @@ export class LinkKeeper implements NoteObserver {
     if (this.#memory.hasOwnChanges) await this.#runRound()
   }
 
-  /** Call for each write of this device, before it is saved. Returns the document to save. */
-  onWrite({ before, after }: NoteChange, isInBatch: boolean): Document {
+  /** Call before each write of this device. A write that may redirect a link should wait for the result, so that no kill loses its baseline. */
+  beforeWrite({ before, after }: NoteChange, isInBatch: boolean): Promise<unknown> | null {
     const { index, runner, machine } = this.#ports
     const { noteId: id } = after
     const was = before && (index.heldNames.has(id) ? indexedNames(index, id) : namedNoteOf(before))
     const now = namedNoteOf(after)
-    const isRenamed = isNameChange(was, now)
-    // A rename's job is durable, and repairs the links to what it renames.
-    const isRewrite = runner.running !== null
-    const isCreatedInBatch = isInBatch && was === null
+    if (!isNameChange(was, now)) return null
     // The links that have just arrived are older than this change.
-    if (isRenamed && !isInBatch && this.#memory.baselines.at(-1)?.arrived.size) this.#memory.begin()
+    if (!isInBatch && this.#memory.baselines.at(-1)?.arrived.size) this.#memory.begin()
     this.#memory.remember(id, was)
-    // Namesakes within an import redirect no link, so its own notes need not be read yet.
-    const mayClash = isCreatedInBatch
+    const isOneOfMany = isInBatch || runner.running !== null
+    if (isInBatch && was === null) this.#created.set(id, now)
+    // Namesakes within an import redirect no link, and a rename's job repairs the links to what it renames.
+    const mayClash = this.#created.has(id)
       ? this.#memory.baselines.at(-1)?.view.hasNamesakeOf(now)
-      : isRenamed && mayRedirect(index, isRewrite ? null : was, now)
-    if (mayClash) {
-      this.#memory.addOwn({ kind: 'note', id, before: was, seen: machine.index })
-      queueMicrotask(() => void this.#runRound())
-    }
-    if (isCreatedInBatch) this.#created.set(id, now)
+      : mayRedirect(index, runner.running === null ? was : null, now)
+    const storing = mayClash
+      ? this.#memory.addOwn({ kind: 'note', id, before: was, seen: machine.index })
+      : null
+    return isOneOfMany ? null : storing
+  }
+
+  /** Returns the write's document with the pins of its new links, which are saved with it. */
+  onWrite({ before, after }: NoteChange, isInBatch: boolean): Document {
+    if (this.#memory.hasOwnChanges) queueMicrotask(() => void this.#runRound())
     // A batch may create a whole collection. Its links get pins only when they are in danger.
-    if (isCreatedInBatch || repairedDocuments.has(after)) return after
-    const write = { before: before?.text ?? '', isRewrite }
-    return this.#pin(after, write, isInBatch, isRenamed ? now : null)
+    if ((isInBatch && before === null) || repairedDocuments.has(after)) return after
+    const write = { before: before?.text ?? '', isRewrite: this.#ports.runner.running !== null }
+    return this.#pin(after, write, isInBatch, (view) => view.set(after.noteId, namedNoteOf(after)))
   }
 
   /** The same for a window's keys. */
@@ -121,11 +124,16 @@ export class LinkKeeper implements NoteObserver {
       commonStart(before.text, after.text) < (frontMatterOf(after.text)?.end ?? 0)
     this.#typing = isInProperties ? after.noteId : null
     const isLong = after.text.length > pinnedAtOnceLengthMax
-    return this.#pin(after, { before: before.text, isRewrite: false }, isLong, null)
+    return this.#pin(after, { before: before.text, isRewrite: false }, isLong, (view) => view)
   }
 
-  /** `named`: the names that the write gives the note. */
-  #pin(after: Document, write: TextWrite, isLater: boolean, named: NamedNote | null): Document {
+  /** `withOwnNames` adds those that the write gives the note. */
+  #pin(
+    after: Document,
+    write: TextWrite,
+    isLater: boolean,
+    withOwnNames: (view: NameView) => NameView,
+  ): Document {
     const { index, clock } = this.#ports
     const before = asMarkdown(dataKindOfDocument(after), write.before)
     if (this.#unpinned.has(after.noteId) || !mayChangeLinks(before, markdownOfDocument(after)))
@@ -134,8 +142,7 @@ export class LinkKeeper implements NoteObserver {
       this.#unpinned.set(after.noteId, write)
       return after
     }
-    const view = new NameView(this.#ports)
-    if (named !== null) view.set(after.noteId, named)
+    const view = withOwnNames(new NameView(this.#ports))
     return withNewPins(this.#memory, view, after, write, clock.wall())
   }
 
@@ -156,8 +163,7 @@ export class LinkKeeper implements NoteObserver {
     const names = this.#memory.baselines.at(-1)?.view.files
     const clashing = files.filter(({ path, hash }) => names?.isNameOfOther(fileNameOf(path), hash))
     const seen = this.#ports.machine.index
-    for (const { hash } of clashing) this.#memory.addOwn({ kind: 'file', hash, seen })
-    if (clashing.length > 0) await this.#memory.save()
+    await Promise.all(clashing.map(({ hash }) => this.#memory.addOwn({ kind: 'file', hash, seen })))
   }
 
   /** The links that `work` writes mean what they mean when it has ended. */

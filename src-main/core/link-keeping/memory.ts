@@ -3,7 +3,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { StoredList } from '../notes/stored-list.ts'
-import { Baseline, lastWrite } from './baseline.ts'
+import { Baseline } from './baseline.ts'
 import { meaningsFile, type NameChange, type NamedNote, type StoredItem } from './meanings-file.ts'
 import { hasPins, NotePins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
@@ -38,7 +38,7 @@ export class Memory {
       if (item.kind === 'reported') this.reported.set(item.id, item.targets)
       return item.kind === 'note' || item.kind === 'file' ? item : []
     })
-    this.begin([...changes, ...lastWrite(this.#ports)])
+    this.begin(changes)
     this.begin()
     const { index, state } = this.#ports.machine
     for (const note of state.notes.values())
@@ -61,10 +61,10 @@ export class Memory {
     return this.baselines.some(({ ownChanges }) => ownChanges.length > 0)
   }
 
-  /** Starts to store the change. */
-  addOwn(change: NameChange): void {
+  /** Resolves when the change is stored. */
+  addOwn(change: NameChange): Promise<unknown> {
     this.baselines.at(-1)?.ownChanges.push(deepCopy(change))
-    void this.save()
+    return this.save()
   }
 
   addPins(id: NoteId, pins: readonly Pin[]): void {

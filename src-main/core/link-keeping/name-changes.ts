@@ -6,7 +6,6 @@ import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
 import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'
 import type { Document } from '../../logic/edits/document.ts'
-import { textOf } from '../../logic/edits/queue.ts'
 import type { LinkIndex } from '../link-index/link-index.ts'
 import { readDocument } from '../link-index/note-reader.ts'
 import type { NamedNote } from './meanings-file.ts'
@@ -19,11 +18,10 @@ export function namedNoteOf(document: Document): NamedNote | null {
   return { names: namesOf(note, inText), trashed: note.trashed }
 }
 
-/** The note's names before its pending commands from the time `at` on. By default, as the group has them. */
-export function namedBefore(document: Document, at = ''): NamedNote | null {
-  const commands = document.pending.commands.filter((command) => command.at < at)
-  const pending = { ...document.pending, commands }
-  return namedNoteOf({ ...document, pending, text: textOf(pending) })
+/** As the group has them. */
+export function committedNames(document: Document): NamedNote | null {
+  const { pending } = document
+  return namedNoteOf({ ...document, text: pending.baseText, pending: { ...pending, commands: [] } })
 }
 
 /** Null: the link index does not have the note. A half-typed first line is no name yet. */

@@ -17,20 +17,18 @@ import type { KeepingPorts } from './ports.ts'
 import { respellingOf } from './respelling.ts'
 import { destinationOf, isDeleted, isMergedInto, opens } from './targets.ts'
 
-/** With unwritten pins for more notes, as after a large join, only the notes with a link that misses get theirs. */
-export const pinnedNotesMax = 200
-
 /** The documents that repairs have made. They have their pins already. */
 export const repairedDocuments = new WeakSet<Document>()
 
 /** `waiting`: its target is in Trash or has not arrived, and it opens no other. `missing`: it can only be reported. Edits respell it. */
 type Verdict = 'right' | 'waiting' | 'missing' | readonly Edit[]
 
-/** Resolves to false if the note has changed meanwhile. */
+/** `writesAllPins`: also the unwritten ones of links that are right. Resolves to false if the note has changed meanwhile. */
 export async function repairNote(
   ports: KeepingPorts,
   memory: Memory,
   id: NoteId,
+  writesAllPins: boolean,
 ): Promise<boolean> {
   const { unwrittenPins, reported } = memory
   const note = ports.notes.note(id)
@@ -43,8 +41,7 @@ export async function repairNote(
   })
   const edits = links.flatMap(({ verdict }) => (typeof verdict === 'string' ? [] : verdict))
   const needsPins = links.some(
-    ({ pin, verdict }) =>
-      unwritten.includes(pin) && (verdict !== 'right' || unwrittenPins.size <= pinnedNotesMax),
+    ({ pin, verdict }) => unwritten.includes(pin) && (verdict !== 'right' || writesAllPins),
   )
   const result =
     edits.length > 0 || needsPins ? await write(ports, memory, { id, markdown }, edits) : 'done'

@@ -9,6 +9,9 @@ import type { KeepingPorts } from './ports.ts'
 import { repairNote } from './repairs.ts'
 import { findSuspects } from './suspects.ts'
 
+/** With unwritten pins for more notes, as after a large join, only the notes with a link that misses get theirs. */
+export const pinnedNotesMax = 200
+
 /** The names must be current. `typing`: a note whose aliases are still being typed, and which therefore keeps its baseline. */
 export async function runRound(
   ports: KeepingPorts,
@@ -24,7 +27,7 @@ export async function runRound(
   for (const id of index.heldNames.keys()) {
     const typed = index.get(id)?.names
     if (typed && index.mayShareName({ ...typed, name: typed.title }))
-      memory.addOwn({ kind: 'note', id, before: indexedNames(index, id), seen: machine.index })
+      void memory.addOwn({ kind: 'note', id, before: indexedNames(index, id), seen: machine.index })
   }
   memory.resolveAwaited()
   for (const baseline of earlier) await inferSince(ports, memory, baseline)
@@ -32,11 +35,12 @@ export async function runRound(
   for (const id of memory.unwrittenPins.keys()) due.add(id)
   // Entries that are not applied yet may have repaired a note, or moved it to Trash. Only a clash that was made here does not wait for them.
   const mayWrite = ports.writeBlocker() === null && (hasOwnChanges || !ports.isBehind())
+  const writesAllPins = memory.unwrittenPins.size <= pinnedNotesMax
   const slice = ports.slices()
   for (const id of mayWrite ? due : []) {
     await index.waitForNames()
     if (ports.isClosed()) return
-    if (await repairNote(ports, memory, id)) due.delete(id)
+    if (await repairNote(ports, memory, id, writesAllPins)) due.delete(id)
     await slice()
   }
   await memory.save()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sitesIn } from '../../../src-main/core/link-keeping/anchors.ts'
 import { inferred, isStale, NotePins, pinsMax } from '../../../src-main/core/link-keeping/pins.ts'

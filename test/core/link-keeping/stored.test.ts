@@ -6,7 +6,7 @@ import { pinnedAtOnceLengthMax } from '../../../src-main/core/link-keeping/link-
 import { meaningsFile } from '../../../src-main/core/link-keeping/meanings-file.ts'
 import { recheckedEntries } from '../../../src-main/core/link-keeping/memory.ts'
 import { hasPins } from '../../../src-main/core/link-keeping/pins.ts'
-import { pinnedNotesMax } from '../../../src-main/core/link-keeping/repairs.ts'
+import { pinnedNotesMax } from '../../../src-main/core/link-keeping/rounds.ts'
 import { activityFile } from '../../../src-main/features/activity/activity-file.ts'
 import { noteId } from '../../features/activity/support.ts'
 import type { Computer } from '../../sim/clashes/computer.ts'
@@ -114,7 +114,7 @@ test.for([
   [pinnedNotesMax, true],
   [pinnedNotesMax + 1, false],
 ] as const)(
-  'with unwritten pins for %i notes, the first of those that are right is written: %s',
+  'with unwritten pins for %i notes, those of links that are right are written: %s',
   ([count, isWritten]) =>
     withGroup(1, async (cast, on) => {
       const plan = await create(on, 'Plan')
