@@ -52,7 +52,7 @@ export function recoverGroup(
     const kept = isAfterCopy || awaited.length > 0 ? before.identity.credential : undefined
     const founding = await foundBeside(memberships, prepare, kept)
     const bring = async (): Promise<void> => {
-      await founding.links.keeper.takeOver(await before.links.keeper.handOver(from.pending.keys()))
+      await founding.links.keeper.takeOver(before.links.keeper, from.pending.keys())
       await bringPending(from, founding)
       for (const id of awaited) {
         const { typed } = before.files.hints.lasting.entryOf(id)

@@ -13,7 +13,7 @@ import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { mayChangeLinks, type Site, sitesIn } from './anchors.ts'
-import { type Handover, handOver, takeOver } from './handover.ts'
+import { handOver } from './handover.ts'
 import type { NamedNote } from './meanings-file.ts'
 import { Memory } from './memory.ts'
 import { indexedNames, isNameChange, mayRedirect, namedNoteOf } from './name-changes.ts'
@@ -234,14 +234,10 @@ export class LinkKeeper implements NoteObserver {
     return undefined
   }
 
-  /** What the links of these notes mean, for the membership that follows this one. */
-  handOver(ids: Iterable<NoteId>): Promise<Handover> {
-    return handOver(this.#ports, this.#memory, [...ids])
-  }
-
-  /** Call before the notes are brought over. Resolves when it is durable. */
-  takeOver(handover: Handover, idOf = (id: NoteId): NoteId => id): Promise<void> {
-    return takeOver(this.#ports, this.#memory, handover, idOf)
+  /** Call before these notes are brought over from a former membership. `idOf`: their ids here. Resolves when it is durable. */
+  takeOver(former: LinkKeeper, ids: Iterable<NoteId>, idOf = (id: NoteId) => id): Promise<void> {
+    const from = { ports: former.#ports, memory: former.#memory }
+    return handOver(from, { ports: this.#ports, memory: this.#memory }, [...ids], idOf)
   }
 
   /** Rounds take their turn with the renames, and wait for the end of a batch. */

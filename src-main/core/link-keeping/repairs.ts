@@ -4,7 +4,7 @@ import { ok } from '../../../src-shared/basics/outcome.ts'
 import { sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { allLinksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { type Document, dataKindOfDocument } from '../../logic/edits/document.ts'
+import { type Document, dataKindOfDocument, requireMerge } from '../../logic/edits/document.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { withRepairs } from '../notes/writes/rewrites.ts'
 import { sitesIn } from './anchors.ts'
@@ -107,7 +107,8 @@ async function write(
       rewritten.ok && countLinks(markdownOfDocument(rewritten.value)) === countLinks(markdown)
     result = isWhole ? 'done' : 'refused'
     if (!isWhole) return ok(document)
-    const named = ports.withFormerName(document, rewritten.value, at)
+    // Mapped by characters, a label that two devices add would stand twice.
+    const named = ports.withFormerName(document, requireMerge(rewritten.value), at)
     const rewrite = { before: document.text, isRewrite: true }
     const after = withNewPins(memory, new NameView(ports), named, rewrite, at)
     repairedDocuments.add(after)

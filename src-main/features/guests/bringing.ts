@@ -36,7 +36,7 @@ export interface GuestSide extends Holder, Pick<IntakeGroup, 'clock'> {
   readonly options: { readonly contents: Pick<Contents, 'hashes'> }
   readonly documents: Pick<Documents, 'withPending' | 'enqueue' | 'bring' | 'isIdTaken'>
   readonly texts: Pick<TextEviction, 'load'>
-  readonly links: { readonly keeper: Pick<LinkKeeper, 'handOver' | 'takeOver'> }
+  readonly links: { readonly keeper: LinkKeeper }
   readonly attachments: IntakeGroup['attachments'] & Pick<Attachments, 'rescueAll'>
 }
 
@@ -58,9 +58,8 @@ export function countBrought({ machine, documents }: Holder, guest: DeviceId): B
 /** `to` must have applied all that the host brought along. Resolves when the rest is durable there. */
 export async function bringUnsent(from: GuestSide, to: GuestSide, brought: Brought): Promise<void> {
   const documents = [...from.documents.withPending()]
-  await to.links.keeper.takeOver(
-    await from.links.keeper.handOver(documents.map(({ noteId }) => noteId)),
-  )
+  const ids = documents.map(({ noteId }) => noteId)
+  await to.links.keeper.takeOver(from.links.keeper, ids)
   await bringAttachments(from, to, { hasForked: false })
   for (const document of documents) {
     const file = from.attachments.dataFiles.of(document.noteId)

@@ -46,6 +46,6 @@ test.for(['link', 'first line'])(
       await on.call('links/title-left', { id })
       await cast.world.run(5_000)
       await rest(cast)
-      expect(await on.textOf(home)).toBe('See [[Bank]]')
+      expect(await on.textOf(home)).toBe('See [[Bank|Money]]')
     }),
 )

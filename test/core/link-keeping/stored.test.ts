@@ -142,7 +142,8 @@ test.for([
     await links.keeper.close()
     await create(on, 'Plan')
     const other = await create(on, 'Other')
-    const end = machine.state.notes.get(agenda).index + age
+    // The start itself adds an entry.
+    const end = machine.state.notes.get(agenda).index + age - 1
     for (let pinned = true; machine.index < end; pinned = !pinned)
       await on.call('PATCH /v1/notes/{id}', { id: other, pinned })
     await cast.world.run(5 * roundMs)

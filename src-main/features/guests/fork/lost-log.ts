@@ -62,9 +62,7 @@ export class LostLog {
   async bringBack(shared: number, brought: Brought): Promise<boolean> {
     const files = await this.#lostFiles(shared)
     await this.#nameAgain(files)
-    await this.#to.links.keeper.takeOver(
-      await this.#from.links.keeper.handOver(this.#doubtful(shared)),
-    )
+    await this.#to.links.keeper.takeOver(this.#from.links.keeper, this.#doubtful(shared))
     await bringAttachments(this.#from, this.#to, { hasForked: true })
     let hasFound = files.length > 0
     for (const id of this.#doubtful(shared)) {

@@ -53,8 +53,8 @@ export async function bringNotes(
 
   const idOf = (id: NoteId): NoteId =>
     data.separated.get(id)?.newId ?? (isPurged(id) ? revivedId(id, to.selfId) : id)
-  const handover = await before.links.keeper.handOver(notes.map(({ id }) => id))
-  await to.links.keeper.takeOver(handover, idOf)
+  const ids = notes.map(({ id }) => id)
+  await to.links.keeper.takeOver(before.links.keeper, ids, idOf)
 
   const remaining = [...data.remaining.values()]
   await Promise.all([

@@ -31,7 +31,7 @@ export interface OldGroup extends Group {
   readonly renames: Pick<BulkRenames, 'unsent'>
   readonly texts: Pick<TextEviction, 'loadAll'>
   readonly attachments: Pick<Attachments, 'pending'>
-  readonly links: { readonly keeper: Pick<LinkKeeper, 'handOver'> }
+  readonly links: { readonly keeper: LinkKeeper }
   isAlone(): boolean
 }
 
