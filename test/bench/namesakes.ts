@@ -4,7 +4,7 @@ import { send } from '../features/upgrade/observe.ts'
 import { type DeviceHost, type HeadlessDevice, startGroup } from '../support/headless-device.ts'
 import { restMs } from './speed/import-cost.ts'
 import { builds, chosenParts, forEachOf, inTurns, noteCounts } from './speed/turns.ts'
-import { meter, quiet } from './speed/usage.ts'
+import { cpuMsOf, meter, quiet, residentMiB } from './speed/usage.ts'
 import { importVault, vaultFiles } from './speed/vault.ts'
 
 type Print = (line: object) => void
@@ -81,12 +81,17 @@ async function createdAfterStart(device: HeadlessDevice, turn: number) {
   }
   const create = (title: string) => timed('POST', '/v1/notes', { title, body: 'See [[Index]].' })
   await device.start()
+  const startCpuMs = cpuMsOf([device.pid])
   const first = await create(`First ${turn}`)
   const clashing = await create(`Note ${notesPerFolder * turn + repeatedNames.length}`)
   const next = await create(`Next ${turn}`)
   const backlinks = await timed('GET', `/v1/notes/${first.id}/links`)
+  await quiet([device.pid], restMs)
+  const atRest = { untilRestCpuMs: cpuMsOf([device.pid]), residentMiB: residentMiB(device.pid) }
   await device.end('SIGTERM')
   return {
+    startCpuMs,
+    ...atRest,
     firstMs: first.ms,
     firstCpuMs: first.cpuMs,
     clashingMs: clashing.ms,
