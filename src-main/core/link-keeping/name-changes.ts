@@ -47,17 +47,18 @@ function isListed(note: NamedNote | null): note is NamedNote {
 }
 
 /**
- * Whether the change may give a link another meaning: the note has moved, has lost a path, or has a name that another note has too,
- * also one in Trash. A canvas or a view spec may share its name with an attachment. Answers at once, and errs towards true.
+ * Whether the change may give a link another meaning: the note has moved, or it has lost or shares a name that links use, also with a
+ * note in Trash. A canvas or a view spec may share its name with an attachment. Answers at once, and errs towards true.
  */
 export function mayRedirect(
   index: LinkIndex,
   before: NamedNote | null,
   after: NamedNote | null,
 ): boolean {
-  const isShared = (note: NamedNote | null): boolean =>
-    note !== null && (note.names.dataKind !== undefined || index.mayShareName(note.names))
-  return isMove(before, after) || losesName(before, after) || isShared(before) || isShared(after)
+  const names = [before, after].flatMap((note) => note?.names ?? [])
+  if (isMove(before, after) || names.some(({ dataKind }) => dataKind !== undefined)) return true
+  if (!index.mayBeLinked(names)) return false
+  return losesName(before, after) || names.some((each) => index.mayShareName(each))
 }
 
 export function isMove(before: NamedNote | null, after: NamedNote | null): boolean {

@@ -55,7 +55,7 @@ test('a later claim goes before an earlier one, and an author’s before an infe
 })
 
 /** Invariant: the links that two devices have added each find their own pin, wherever a merge puts the lines and whatever is typed behind them. */
-test('equal links of two devices find their own pins', () => {
+test('equal links of two devices find their own pins', async () => {
   const line = fc.record({
     name: fc.constantFrom('Plan', 'Trip'),
     author: fc.constantFrom(laptop, desktop),
@@ -78,7 +78,7 @@ test('equal links of two devices find their own pins', () => {
     const text = merged.map((each) => each.text + each.typedLater).join('\n\n')
     expect(targetsIn(fields, text)).toEqual(merged.map(({ at }) => noteId(at)))
   })
-  fc.assert(property, cases(300))
+  await fc.assert(property, cases(300))
 })
 
 test.for([

@@ -21,7 +21,7 @@ async function meaningOf(laterMs: number, paths: readonly string[]) {
   })
   const text = 'See [[Plan]].'
   await links.declare('1', 'Agenda.md', null, { inFile: text, inNote: text, base: '', modifiedAt })
-  return declared.map(({ meaning }) => meaning)
+  return declared.map(({ target }) => target)
 }
 
 test.for([
