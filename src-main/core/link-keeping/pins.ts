@@ -2,8 +2,14 @@
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { FieldMap, FieldSetting } from '../../../src-shared/notes/replicated/field-map.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { deviceField, RewriteGraph, rewritesIn } from '../../logic/edits/rewrites/records.ts'
+import {
+  deviceField,
+  RewriteGraph,
+  rewritesIn,
+  withoutRewrites,
+} from '../../logic/edits/rewrites/records.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
+import { stepsIn } from '../notes/reading/note-state.ts'
 import { type Anchor, type IsRewrite, pairLinks, type Site } from './anchors.ts'
 import type { Target } from './targets.ts'
 
@@ -105,6 +111,7 @@ export class NotePins {
  */
 export function isStale(frames: readonly HistoryFrame[], pin: Pin, spelling: string): boolean {
   const encoded = encodePin(pin)
+  const typed = new Set(withoutRewrites(stepsIn(frames).map(({ command }) => command)))
   let text: string | null = null
   let state: 'unset' | 'set' | 'stale' = 'unset'
   for (const frame of frames) {
@@ -117,7 +124,8 @@ export function isStale(frames: readonly HistoryFrame[], pin: Pin, spelling: str
     else if (command.kind === 'note.change' && text !== null) {
       const hadLink: boolean = text.includes(spelling)
       text = splice(text, command.changes)
-      if (state === 'set' && hadLink && !text.includes(spelling)) state = 'stale'
+      if (state === 'set' && !hadLink && text.includes(spelling) && typed.has(command))
+        state = 'stale'
     } else if (command.kind === 'note.set' && String(command.value).includes(encoded)) state = 'set'
   }
   return state === 'stale'

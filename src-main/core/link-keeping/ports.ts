@@ -18,6 +18,7 @@ export interface LinkReport {
 
 export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   readonly selfId: DeviceId
+  readonly isGuest: boolean
   readonly clock: Clock
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Pick<Documents, 'pending' | 'withPending'>

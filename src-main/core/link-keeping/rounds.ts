@@ -30,7 +30,9 @@ export async function runRound(
       void memory.addOwn({ kind: 'note', id, before: indexedNames(index, id), seen: machine.index })
   }
   memory.resolveAwaited()
-  for (const baseline of earlier) await inferSince(ports, memory, baseline)
+  // A phone sees only a part of what is under way, so it leaves the clashes of others to its host.
+  const isConcerned = hasOwnChanges || !ports.isGuest
+  for (const baseline of isConcerned ? earlier : []) await inferSince(ports, memory, baseline)
   baselines.splice(0, earlier.length)
   for (const id of memory.unwrittenPins.keys()) due.add(id)
   // Entries that are not applied yet may have repaired a note, or moved it to Trash. Only a clash that was made here does not wait for them.

@@ -80,9 +80,12 @@ export function isDeleted({ notes, machine }: Ports, target: Target): boolean {
 /** Whether the user has merged the target into the note that the link opens now. That note then has its path, with its time, as a former one. */
 export function isMergedInto({ index }: Ports, target: Target, now: Meaning | undefined): boolean {
   const merged = index.trashedNames.get(target)
-  const formerNames = typeof now === 'string' ? index.names.get(now)?.formerNames : undefined
-  if (merged === undefined || formerNames === undefined) return false
-  return formerNames.some((former) => former.since === merged.since && isSamePath(former, merged))
+  const into = typeof now === 'string' ? index.names.get(now) : undefined
+  // Namesakes that one rename has moved have recorded one path and time too.
+  if (merged === undefined || into === undefined || isSamePath(into, merged)) return false
+  return into.formerNames.some(
+    (former) => former.since === merged.since && isSamePath(former, merged),
+  )
 }
 
 /** The newest note that a mirror has made of a file at this path. */

@@ -68,7 +68,10 @@ export interface LinksPorts
   readonly random: Random
   readonly log: Log
   readonly offload: Offload
-  readonly self: Pick<LocalMember, 'isClosed' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'>
+  readonly self: Pick<
+    LocalMember,
+    'isClosed' | 'isGuest' | 'mayPropose' | 'writeBlocker' | 'proposalBlocker'
+  >
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Documents
   readonly derived: DerivedCache
@@ -172,6 +175,7 @@ export function createLinks(member: LinksPorts): Links {
     ...ports,
     runner,
     withFormerName: (before, after, at) => withFormerName({ index }, before, after, at),
+    isGuest: member.self.isGuest,
     isClosed: () => member.self.isClosed,
   })
   return {
