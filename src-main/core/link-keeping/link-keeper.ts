@@ -40,8 +40,6 @@ export class LinkKeeper implements NoteObserver {
   #batches = 0
   /** The notes that they have created, with the names that their links were written for. */
   readonly #created = new Map<NoteId, NamedNote | null>()
-  /** The note in whose properties the last key was typed. Half of an alias is no name. */
-  #typing: NoteId | null = null
   #isStarted = false
   /** Until a round has run, the link index may lack any note. */
   #hasRun = false
@@ -114,26 +112,20 @@ export class LinkKeeper implements NoteObserver {
     if (this.#memory.hasOwnChanges) queueMicrotask(() => void this.#runRound())
     // A batch may create a whole collection. Its links get pins only when they are in danger.
     if ((isInBatch && before === null) || repairedDocuments.has(after)) return after
-    const write = { before: before?.text ?? '', isRewrite: this.#ports.runner.running !== null }
-    return this.#pin(after, write, isInBatch, (view) => view.set(after.noteId, namedNoteOf(after)))
+    const kind = this.#ports.runner.running === null ? 'edit' : 'rewrite'
+    return this.#pin(after, { before: before?.text ?? '', kind }, isInBatch)
   }
 
   /** The same for a window's keys. */
   onTyped(before: Document, after: Document): Document {
     const isInProperties =
       commonStart(before.text, after.text) < (frontMatterOf(after.text)?.end ?? 0)
-    this.#typing = isInProperties ? after.noteId : null
+    this.#memory.typing = isInProperties ? after.noteId : null
     const isLong = after.text.length > pinnedAtOnceLengthMax
-    return this.#pin(after, { before: before.text, isRewrite: false }, isLong, (view) => view)
+    return this.#pin(after, { before: before.text, kind: 'keys' }, isLong)
   }
 
-  /** `withOwnNames` adds those that the write gives the note. */
-  #pin(
-    after: Document,
-    write: TextWrite,
-    isLater: boolean,
-    withOwnNames: (view: NameView) => NameView,
-  ): Document {
+  #pin(after: Document, write: TextWrite, isLater: boolean): Document {
     const { index, clock } = this.#ports
     const before = asMarkdown(dataKindOfDocument(after), write.before)
     if (this.#unpinned.has(after.noteId) || !mayChangeLinks(before, markdownOfDocument(after)))
@@ -142,7 +134,8 @@ export class LinkKeeper implements NoteObserver {
       this.#unpinned.set(after.noteId, write)
       return after
     }
-    const view = withOwnNames(new NameView(this.#ports))
+    const view = new NameView(this.#ports)
+    if (write.kind !== 'keys') view.set(after.noteId, namedNoteOf(after))
     return withNewPins(this.#memory, view, after, write, clock.wall())
   }
 
@@ -253,7 +246,7 @@ export class LinkKeeper implements NoteObserver {
         await this.#ports.index.waitForNames()
         this.#hasRun = true
         this.#cancelRetry()
-        await runRound(this.#ports, this.#memory, this.#typing)
+        await runRound(this.#ports, this.#memory)
         if (this.#memory.due.size > 0 && isDue())
           this.#cancelRetry = this.#ports.clock.after(retryMs, () => this.wake())
       })

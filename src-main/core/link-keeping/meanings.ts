@@ -54,12 +54,9 @@ export function meaningOf(link: MarkdownLink, place: LinkPlace): Meaning | undef
   return file?.note ?? file ?? id
 }
 
-export function idOf(to: Destination): NoteId | undefined {
-  return 'id' in to ? to.id : to.note
-}
-
 export function leadsTo(meaning: Meaning | undefined, to: Destination): boolean {
-  if (typeof meaning !== 'object') return meaning !== undefined && meaning === idOf(to)
+  const id = 'id' in to ? to.id : to.note
+  if (typeof meaning !== 'object') return meaning !== undefined && meaning === id
   return !('id' in to) && fileKey(meaning) === fileKey(to)
 }
 

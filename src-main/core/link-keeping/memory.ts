@@ -21,6 +21,8 @@ export class Memory {
   readonly reported = new Map<NoteId, readonly Target[]>()
   /** The notes whose pins are still to be compared with their links. */
   readonly due = new Set<NoteId>()
+  /** The note in whose properties the last key was typed. It keeps its baseline, because half of an alias is no name. */
+  typing: NoteId | null = null
   readonly #ports: KeepingPorts
   readonly #list: StoredList<StoredItem>
   /** The save that has not begun yet. */

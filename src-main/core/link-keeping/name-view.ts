@@ -27,12 +27,11 @@ export class NameView {
     for (const id of ports.index.heldNames.keys()) this.set(id, indexedNames(ports.index, id))
   }
 
-  set(id: NoteId, note: NamedNote | null): this {
+  set(id: NoteId, note: NamedNote | null): void {
     this.notes.set(id, note)
     this.#names.hide(id)
     this.#trashedNames.hide(id)
     if (note !== null) (note.trashed ? this.#trashedNames : this.#names).set(note.names)
-    return this
   }
 
   /** Whether a note that this view has, also in Trash, has one of these names. */

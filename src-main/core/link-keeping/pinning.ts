@@ -11,8 +11,8 @@ import { targetOf } from './targets.ts'
 export interface TextWrite {
   /** The note's text before it. */
   readonly before: string
-  /** Quire has respelled the links, so each keeps its target. */
-  readonly isRewrite: boolean
+  /** `rewrite`: Quire has respelled the links, so each keeps its target. `keys`: a name that they give the note is none yet. */
+  readonly kind: 'edit' | 'rewrite' | 'keys'
 }
 
 /** `view`: the names for which the links were written. */
@@ -27,7 +27,7 @@ export function withNewPins(
   const pins = memory.pinsOf(id, shownNoteOf(document)?.fields)
   const earlier = sitesOf(document, write.before)
   const sites = sitesOf(document, document.text)
-  const isInPlace = write.isRewrite && earlier.length === sites.length
+  const isInPlace = write.kind === 'rewrite' && earlier.length === sites.length
   const origins = isInPlace
     ? new Map(sites.map((site, at) => [site, earlier[at]]))
     : pairLinks(earlier, sites, pins.isRewrite)
@@ -40,7 +40,7 @@ export function withNewPins(
     const kept = pin && !pin.awaited ? { ...pin, ...anchor } : undefined
     if (origin?.mark === site.mark) return pin && pins.own.includes(pin) ? kept : undefined
     const target = targetOf(view.meaning(id, site.link))
-    if (origin === undefined || !write.isRewrite || !pins.isRewrite(origin.mark, site.mark))
+    if (origin === undefined || write.kind !== 'rewrite' || !pins.isRewrite(origin.mark, site.mark))
       return target || leftoverPins.has(site)
         ? { ...anchor, target, rank: pins.nextRank }
         : undefined

@@ -47,12 +47,8 @@ function decodePins(value: FieldMap[string] = ''): readonly Pin[] {
   }))
 }
 
-function isPinField(field: string): boolean {
-  return field.startsWith(prefix)
-}
-
 export function hasPins(fields: FieldMap): boolean {
-  return Object.keys(fields).some(isPinField)
+  return Object.keys(fields).some((field) => field.startsWith(prefix))
 }
 
 /** Each device has fields of its own, so that no pin is lost when two write at once. */
@@ -75,11 +71,10 @@ export class NotePins {
   constructor(fields: FieldMap, selfId: DeviceId, unwritten: readonly Pin[] = []) {
     const graph = new RewriteGraph(rewritesIn(fields))
     const ownFields = fieldsOf(selfId)
-    const others = Object.keys(fields).filter(
-      (each) => isPinField(each) && !ownFields.includes(each),
-    )
-    this.own = [...unwritten, ...ownFields.flatMap((field) => decodePins(fields[field]))]
-    this.all = [...this.own, ...others.flatMap((field) => decodePins(fields[field]))]
+    const pinsIn = (names: readonly string[]) => names.flatMap((name) => decodePins(fields[name]))
+    const pinFields = Object.keys(fields).filter((name) => name.startsWith(prefix))
+    this.own = [...unwritten, ...pinsIn(ownFields)]
+    this.all = [...this.own, ...pinsIn(pinFields.filter((name) => !ownFields.includes(name)))]
     this.nextRank = this.all.reduce((highest, { rank }) => Math.max(highest, rank), inferred) + 1
     this.isRewrite = (before, after) => graph.explains(before, after)
     this.#fields = fields

@@ -109,7 +109,7 @@ async function write(
     if (!isWhole) return ok(document)
     // Mapped by characters, a label that two devices add would stand twice.
     const named = ports.withFormerName(document, requireMerge(rewritten.value), at)
-    const rewrite = { before: document.text, isRewrite: true }
+    const rewrite = { before: document.text, kind: 'rewrite' } as const
     const after = withNewPins(memory, new NameView(ports), named, rewrite, at)
     repairedDocuments.add(after)
     return ok(after)

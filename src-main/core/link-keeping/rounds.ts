@@ -12,14 +12,10 @@ import { findSuspects } from './suspects.ts'
 /** With unwritten pins for more notes, as after a large join, only the notes with a link that misses get theirs. */
 export const pinnedNotesMax = 200
 
-/** The names must be current. `typing`: a note whose aliases are still being typed, and which therefore keeps its baseline. */
-export async function runRound(
-  ports: KeepingPorts,
-  memory: Memory,
-  typing: NoteId | null,
-): Promise<void> {
+/** The names must be current. */
+export async function runRound(ports: KeepingPorts, memory: Memory): Promise<void> {
   const { index, machine } = ports
-  const { baselines, due, hasOwnChanges } = memory
+  const { baselines, due, hasOwnChanges, typing } = memory
   const earlier = [...baselines]
   memory.begin()
   if (typing !== null) memory.remember(typing, earlier[0]?.view.notes.get(typing))

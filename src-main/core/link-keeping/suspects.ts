@@ -19,7 +19,7 @@ import { pathsOf } from './targets.ts'
 export async function findSuspects(ports: KeepingPorts, earlier: NameView): Promise<Set<NoteId>> {
   const { index, notes } = ports
   const suspects = new Set<NoteId>()
-  const fileKeys = contestedFileKeys(ports, earlier)
+  const fileKeys = contestedFileKeys(earlier.files, ports.attachments.names)
   const keys = new Set(fileKeys)
   const slice = ports.slices()
   for (const [id, before] of earlier.notes) {
@@ -40,12 +40,9 @@ export async function findSuspects(ports: KeepingPorts, earlier: NameView): Prom
 }
 
 /** The earlier names of files that now find other files, or more, or fewer. */
-function contestedFileKeys(
-  { attachments: { names } }: KeepingPorts,
-  earlier: NameView,
-): ReadonlySet<string> {
-  if (names === earlier.files) return new Set()
-  const before = claimsIn(earlier.files)
+function contestedFileKeys(earlier: FileNames, names: FileNames): ReadonlySet<string> {
+  if (names === earlier) return new Set()
+  const before = claimsIn(earlier)
   const now = claimsIn(names)
   const changed = [...before, ...now].filter(([claim]) => !before.has(claim) || !now.has(claim))
   const known = new Set(before.values())

@@ -18,7 +18,6 @@ import type { KeepingPorts } from './ports.ts'
 export type Target = string
 
 type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments' | 'machine'>
-type Addressed = Pick<NamedFile, 'source' | 'path'>
 
 const hashDigits = 12
 
@@ -28,11 +27,11 @@ export function targetOf(meaning: Meaning | undefined): Target | null {
   return fileTarget(meaning.beforeChanges ?? meaning)
 }
 
-export function fileTarget(file: Addressed & Pick<NamedFile, 'hash'>): Target {
+export function fileTarget(file: Pick<NamedFile, 'source' | 'path' | 'hash'>): Target {
   return `${hashOfAddress(file)}.${file.hash.slice(0, hashDigits)}`
 }
 
-function hashOfAddress(file: Addressed): string {
+function hashOfAddress(file: Pick<NamedFile, 'source' | 'path'>): string {
   return textHash(fileKey(file)).slice(0, hashDigits)
 }
 

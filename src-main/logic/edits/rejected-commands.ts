@@ -1,5 +1,4 @@
 /** Handles pending edits that can no longer be applied. Their text is never dropped: it becomes a new note. */
-
 import { dataKindIn } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
@@ -134,13 +133,8 @@ export function hasUnappliedText(
       note?.recent.findLast((each) => each.client === client && each.at === at),
     ].some((applied) => applied?.seq === seq && applied.at === at)
   const isRepeat = repeatsRescue(commands, purged?.rescued)
-  const unapplied = commands.slice(commands.findLastIndex(isApplied) + 1)
-  return withoutRewrites(commands).some(
-    (command) =>
-      unapplied.includes(command) &&
-      writesText(command) &&
-      !(isRepeat && command.kind === 'note.create'),
-  )
+  const unapplied = withoutRewrites(commands.slice(commands.findLastIndex(isApplied) + 1))
+  return unapplied.some((each) => writesText(each) && !(isRepeat && each.kind === 'note.create'))
 }
 
 /** Creates a pending note with the document's text, title, tags and notebook. By default its id is derived from the first pending edit. */

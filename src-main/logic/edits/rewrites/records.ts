@@ -7,6 +7,7 @@ import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import { insertedTextOf, type Section } from '../../../../src-shared/notes/replicated/splice.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
 
 /** The marks (short hashes) of the old and the new text of a link's path, heading or label, or of a `#tag`. */
@@ -72,15 +73,15 @@ function rewritesField(device: DeviceId): string {
   return deviceField(prefix, device)
 }
 
-/** Without the changes that rewrites have made, which are nobody's words. Keys that are joined to such a change give it another time. */
+/** Without the changes that insert nothing but the links' parts in the record before them. Those are nobody's words. */
 export function withoutRewrites(commands: readonly NoteCommand[]): readonly NoteCommand[] {
   return commands.filter((command, position) => {
-    const before = commands[position - 1]
-    return !(
-      before?.kind === 'note.set' &&
-      before.field.startsWith(prefix) &&
-      before.at === command.at
-    )
+    const record = commands[position - 1]
+    if (command.kind !== 'note.change' || record?.kind !== 'note.set') return true
+    const marks = rewritesIn({}, [record]).map(([, after]) => after)
+    const isWritten = (part: Section) =>
+      typeof part !== 'number' && !marks.includes(markOf(insertedTextOf(part)))
+    return marks.length === 0 || command.changes.some(isWritten)
   })
 }
 
