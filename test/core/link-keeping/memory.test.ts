@@ -4,7 +4,7 @@ import { create, rest, roundMs, storedMeanings, withGroup } from './support.ts'
 
 test('a name that the disk refused to forget is forgotten when it takes writes again', () =>
   withGroup(1, async (cast, on) => {
-    await create(on, 'Biopsy')
+    await create(on, 'Biopsy', 'See [[Biopsy]].')
     const id = await create(on, 'Secret/Biopsy')
     const { keeper } = (await cast.world.memberOf(on.machine)).links
     const { disk } = on.machine

@@ -144,8 +144,8 @@ test.for([
     const other = await create(on, 'Other')
     // The start itself adds an entry.
     const end = machine.state.notes.get(agenda).index + age - 1
-    for (let pinned = true; machine.index < end; pinned = !pinned)
-      await on.call('PATCH /v1/notes/{id}', { id: other, pinned })
+    while (machine.index < end)
+      await on.call('POST /v1/notes/{id}/append', { id: other, text: 'More.' })
     await cast.world.run(5 * roundMs)
     await restartWith(on, JSON.stringify({ version: 2, items: [] }))
     await rest(cast)
