@@ -54,9 +54,12 @@ export function meaningOf(link: MarkdownLink, place: LinkPlace): Meaning | undef
   return file?.note ?? file ?? id
 }
 
+export function idOf(to: Destination): NoteId | undefined {
+  return 'id' in to ? to.id : to.note
+}
+
 export function leadsTo(meaning: Meaning | undefined, to: Destination): boolean {
-  const id = 'id' in to ? to.id : to.note
-  if (typeof meaning !== 'object') return meaning !== undefined && meaning === id
+  if (typeof meaning !== 'object') return meaning !== undefined && meaning === idOf(to)
   return !('id' in to) && fileKey(meaning) === fileKey(to)
 }
 

@@ -144,8 +144,11 @@ test.for([
     const other = await create(on, 'Other')
     // The start itself adds an entry.
     const end = machine.state.notes.get(agenda).index + age - 1
-    while (machine.index < end)
+    while (machine.index < end) {
       await on.call('POST /v1/notes/{id}/append', { id: other, text: 'More.' })
+      await cast.world.run(100)
+    }
+    expect(machine.index).toBe(end)
     await cast.world.run(5 * roundMs)
     await restartWith(on, JSON.stringify({ version: 2, items: [] }))
     await rest(cast)
