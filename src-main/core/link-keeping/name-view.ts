@@ -9,17 +9,15 @@ import type { NamedNote } from './meanings-file.ts'
 import { indexedNames } from './name-changes.ts'
 import type { KeepingPorts } from './ports.ts'
 
-type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments'>
-
 export class NameView {
   /** The notes that are seen in another state than the link index has. Null: the note did not exist. */
   readonly notes = new Map<NoteId, NamedNote | null>()
   readonly files: FileNames
-  readonly #ports: Ports
+  readonly #ports: KeepingPorts
   readonly #names: NameTable
   readonly #trashedNames: NameTable
 
-  constructor(ports: Ports, files: FileNames = ports.attachments.names) {
+  constructor(ports: KeepingPorts, files: FileNames = ports.attachments.names) {
     this.files = files
     this.#ports = ports
     this.#names = new NameTable(ports.index.names)

@@ -25,8 +25,9 @@ export function withNewPins(
 ): Document {
   const { noteId: id } = document
   const pins = memory.pinsOf(id, shownNoteOf(document)?.fields)
-  const earlier = sitesOf(document, write.before)
-  const sites = sitesOf(document, document.text)
+  const kind = dataKindOfDocument(document)
+  const earlier = sitesIn(asMarkdown(kind, write.before))
+  const sites = sitesIn(asMarkdown(kind, document.text))
   const isInPlace = write.kind === 'rewrite' && earlier.length === sites.length
   const origins = isInPlace
     ? new Map(sites.map((site, at) => [site, earlier[at]]))
@@ -58,8 +59,4 @@ export function withNewPins(
   if (claimsOf(own) === claimsOf(written.own)) return document
   const pinned = withMetadataEdits(document, written.settingsFor(own).map(settingEdit), at)
   return pinned.ok ? pinned.value : document
-}
-
-function sitesOf(document: Document, text: string): readonly Site[] {
-  return sitesIn(asMarkdown(dataKindOfDocument(document), text))
 }

@@ -36,9 +36,11 @@ export async function repairNote(
   if (note === null || note.trashed) return true
   const markdown = (await ports.notes.markdown(id)) ?? ''
   const unwritten = unwrittenPins.get(id) ?? []
-  const links = Array.from(memory.pinsOf(id).find(sitesIn(markdown)), ([{ link, mark }, pin]) => {
+  const pins = memory.pinsOf(id)
+  const links = Array.from(pins.find(sitesIn(markdown)), ([{ link, mark }, pin]) => {
     return { mark, pin, verdict: judge(ports, { id, markdown }, link, pin) }
   })
+  const found = links.map(({ pin }) => pin)
   const edits = links.flatMap(({ verdict }) => (typeof verdict === 'string' ? [] : verdict))
   const needsPins = links.some(
     ({ pin, verdict }) => unwritten.includes(pin) && (verdict !== 'right' || writesAllPins),
@@ -46,8 +48,10 @@ export async function repairNote(
   const result =
     edits.length > 0 || needsPins ? await write(ports, memory, { id, markdown }, edits) : 'done'
   if (result === 'changed') return false
+  const isMissing = (verdict: Verdict) =>
+    typeof verdict === 'string' ? verdict === 'missing' : result === 'refused'
   const missing = links.filter(
-    ({ verdict }) => verdict === 'missing' || (result === 'refused' && typeof verdict !== 'string'),
+    ({ pin, verdict }) => isMissing(verdict) || pins.hasRival(pin, found),
   )
   // Each target is reported once, until the link has it again.
   const news = missing.filter(({ pin }) => !reported.get(id)?.includes(pin.target ?? ''))
@@ -55,12 +59,8 @@ export async function repairNote(
   const targets = missing.flatMap(({ pin }) => pin.target ?? [])
   if (targets.length > 0) reported.set(id, targets)
   else reported.delete(id)
-  const isAwaiting = (pin: Pin) => pin.awaited && links.some((link) => link.pin === pin)
-  if (result === 'done')
-    memory.dropPins(
-      id,
-      unwritten.filter((pin) => !isAwaiting(pin)),
-    )
+  const finished = unwritten.filter((pin) => !(pin.awaited && found.includes(pin)))
+  if (result === 'done') memory.dropPins(id, finished)
   return true
 }
 
@@ -97,6 +97,7 @@ async function write(
   { id, markdown }: NoteText,
   edits: readonly Edit[],
 ) {
+  const countLinks = (text: string): number => [...allLinksOf(text)].length
   let result = 'changed' as 'done' | 'changed' | 'refused'
   const written = await ports.write(id, (document, at) => {
     if (markdownOfDocument(document) !== markdown || ports.notes.note(id)?.trashed)
@@ -115,8 +116,4 @@ async function write(
     return ok(after)
   })
   return written.ok ? result : 'changed'
-}
-
-function countLinks(markdown: string): number {
-  return [...allLinksOf(markdown)].length
 }

@@ -114,6 +114,33 @@ test('two devices add one spelling to one note for different targets, and both l
   }))
 
 test.for([
+  ['Plan', 'Plan'],
+  ['Work/Plan', 'Home/Plan'],
+])(
+  'two devices add one line for %s and another %s, and the link that is left is reported',
+  (paths) =>
+    withGroup(2, async (cast, ...computers) => {
+      const [laptop] = computers
+      const agenda = await create(laptop, 'Agenda', 'Read:')
+      await rest(cast)
+      cast.world.apart.add(laptop.machine)
+      await cast.world.run(5 * roundMs)
+      const plans = []
+      for (const [at, on] of computers.entries()) {
+        plans.push(await create(on, paths[at]))
+        await on.typeIn(agenda, (text) => `${text}\n\n- [[Plan]]\n`)
+      }
+      await rest(cast, 4 * roundMs)
+
+      const opened = await openedBy(laptop, agenda)
+      expect(opened).toHaveLength(1)
+      expect(plans).toContain(opened[0])
+      const reports = (await Promise.all(computers.map(reportsOn))).flat()
+      expect(new Set(reports.map(([id]) => id))).toEqual(new Set([agenda]))
+    }),
+)
+
+test.for([
   ['the same', 0],
   ['another', 1],
 ] as const)(
