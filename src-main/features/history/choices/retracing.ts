@@ -40,13 +40,32 @@ export function retraceTheirs(
     const rival = theirs.slice(inTheirs.from, inTheirs.to)
     const slot = { ...span, text: result.slice(span.from, span.to) }
     const isRival = isAtLeastAsLike(conflict.original ?? '', rival, conflict.theirs)
-    const isKnown = merged.conflicts.some((each) => overlap(each.inTheirs, inTheirs))
+    const isKnown = overlap(conflict.inTheirs, inTheirs)
     if (!isRival || isKnown || keyOf(slot.text) !== keyOf(rival)) return conflict
     const placements = { ...conflict.placements, theirs: { slot, result: slot.text } }
     const range = hullOf([slot, placements.mine.slot])
     return { ...conflict, ...range, theirs: rival, inTheirs, placements }
   }
-  return { ...merged, conflicts: merged.conflicts.map(retraced) }
+  return { ...merged, conflicts: withFreeRivals(merged.conflicts, merged.conflicts.map(retraced)) }
+}
+
+/** Takes each of `retraced` unless another conflict keeps its rival. One line too many can shift the rivals of several conflicts. */
+function withFreeRivals(
+  found: readonly Conflict[],
+  retraced: readonly Conflict[],
+): readonly Conflict[] {
+  const conflicts = [...retraced]
+  const kept = found.filter((each, at) => each === retraced[at])
+  // A conflict that falls back keeps its first rival too, so the list grows during the loop.
+  for (const { inTheirs } of kept) {
+    for (const [at, first] of found.entries()) {
+      const conflict = conflicts[at] as Conflict
+      if (conflict === first || !overlap(conflict.inTheirs, inTheirs)) continue
+      conflicts[at] = first
+      kept.push(first)
+    }
+  }
+  return conflicts
 }
 
 /** Whether `one` is an edit of `original` that resembles it no less than `other` does. */

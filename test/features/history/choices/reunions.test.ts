@@ -6,8 +6,12 @@ import { Devices, desk, laptop, phone, shapes, shownVersions, tablet } from './d
 
 const valuesIn = (text: string): string[] => text.match(/\b\d{3}\b/g) ?? []
 
-/** A later conflict about a disputed line of a nested list that is listed whole. */
-const foundSeeds = [7310716]
+const foundSeeds = [
+  // A later conflict about a disputed line of a nested list that is listed whole.
+  7310716,
+  // A merge takes the rival of one line for that of another.
+  7320065,
+]
 
 class Story {
   readonly faults: string[] = []
