@@ -29,7 +29,7 @@ export type IsRewrite = (before: string, after: string) => boolean
 /** On each side of a link, in UTF-16 units. */
 const aroundLength = 64
 
-/** The parts of `around` that must be equal, from the best evidence to the worst. */
+/** The parts of `around` that must be equal (0 before, 1 after, 2 above, 3 below), from the best evidence to the worst. */
 const evidence = [
   [0, 1, 2, 3],
   [0, 1, 2],
@@ -154,7 +154,7 @@ function pairAlike<Earlier extends Anchor, Later extends Anchor>(
 const linkLike =
   /`+|~~~|%%|<!--|-->|\[\[.*?\]\]|\]\((?:.*\)|.*)|\]:.*|(?:src|href|poster|data)\s*=\s*(?:"[^"\n]*|'[^'\n]*|\S*)/gi
 
-/** False if the edit has neither added a link nor changed one. Much faster than a parse. */
+/** False if the lines that the edit has touched show the same links. Much faster than a parse, but blind to indented code. */
 export function mayChangeLinks(before: string, after: string): boolean {
   if (before === after) return false
   const start = commonStart(before, after)

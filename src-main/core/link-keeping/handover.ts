@@ -13,7 +13,7 @@ interface Side {
   readonly memory: Memory
 }
 
-/** It may be repeated after a crash, when some of the notes have come already. */
+/** Pins all links of these notes with an author's rank, since only `from` knows them. A repetition after a crash stores the same pins again. */
 export async function handOver(
   from: Side,
   to: Side,

@@ -65,7 +65,7 @@ export function isMove(before: NamedNote | null, after: NamedNote | null): boole
   return before !== null && after !== null && before.names.folder !== after.names.folder
 }
 
-/** Whether the note is no longer found under a path that it had, not even as a former one. */
+/** Whether the note is no longer found under a path that it had, not even as a former one. Trash takes no path away, since links wait for it. */
 function losesName(before: NamedNote | null, after: NamedNote | null): boolean {
   if (!isListed(before) || !isListed(after)) return false
   const left = new Set(entriesOf(after.names).map(({ path }) => path))

@@ -1,3 +1,4 @@
+/** What the keeping of links on their targets needs from the rest of a device. */
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Document } from '../../logic/edits/document.ts'
@@ -23,7 +24,7 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Pick<Documents, 'pending' | 'withPending'>
   readonly attachments: Attachments
-  /** Of the renames. `running`: the id of the one that is making its edits. */
+  /** It runs the renames one at a time. `running`: the id of the one that is making its edits. */
   readonly runner: {
     readonly running: string | null
     inTurn<T>(work: () => Promise<T>): Promise<T>
@@ -37,6 +38,6 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   /** Whether the log has entries that are not applied yet. */
   isBehind(): boolean
   frames(id: NoteId): Promise<readonly HistoryFrame[]>
-  /** Resolves when Activity has written it. A guest has no Activity. */
+  /** Resolves when Activity has written it. A phone has no Activity, and its host reports for it. */
   report(report: LinkReport): Promise<void>
 }
