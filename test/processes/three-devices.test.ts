@@ -66,7 +66,8 @@ function unzipped(bytes: Buffer): Promise<Map<string, Buffer>> {
 
 /** test/features/export/zip-round-trip.test.ts imports and exports all of them. */
 const documentsMax = 250
-const allDocuments = [...markdownUnder(root)]
+/** An import leaves out hidden folders. */
+const allDocuments = [...markdownUnder(root)].filter(([path]) => !/(?:^|\/)\.[^/]+\//.test(path))
 const stride = Math.max(1, Math.floor(allDocuments.length / documentsMax))
 const documents = new Map(allDocuments.filter((_, at) => at % stride === 0).slice(0, documentsMax))
 const bom = Buffer.from('\uFEFF# With a mark\r\nfirst\rsecond\nthird', 'utf8')

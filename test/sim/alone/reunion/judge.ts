@@ -1,5 +1,4 @@
 /** What may become of a note that two devices wrote in. It knows `merge`, and nothing of how versions travel. */
-import { isDeepStrictEqual } from 'node:util'
 import { wholeMergesLengthMax } from '../../../../src-main/logic/edits/merge-versions.ts'
 import type { Review } from '../../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -29,13 +28,12 @@ export interface SharedNote {
   readonly base: string
   readonly sides: readonly [Side, Side]
   /** Those of the merge that led to a side's versions. */
-  readonly earlierConflicts?: readonly string[]
+  readonly earlierConflicts?: readonly Conflict[]
 }
 
-/** A conflict is given by its two wordings, or in a canvas by its card. */
 interface Result {
   readonly text: string
-  readonly conflicts: readonly string[]
+  readonly conflicts: readonly Conflict[]
 }
 
 const quotedLengthMax = 700
@@ -43,7 +41,23 @@ const quotedLengthMax = 700
 export const quote = (text: string) => JSON.stringify(text.slice(0, quotedLengthMax))
 const sortedLines = (text: string) => text.split('\n').sort().join('\n')
 const sortedFilledLines = (text: string) => sortedLines(text).replace(/^\n+/, '')
-const wordings = (theirs: string, mine: string) => `${quote(theirs)} or ${quote(mine)}`
+
+/** Its two wordings, or in a canvas its card. */
+type Conflict = readonly string[]
+
+const describe = (conflicts: readonly Conflict[]) =>
+  conflicts.map((each) => each.map(quote).join(' or '))
+
+/** A review may split a conflict into its passages. It must show each conflict, and nothing beside them. */
+function areShown(conflicts: readonly Conflict[], places: readonly Conflict[]): boolean {
+  const isWithin = (place: Conflict, conflict: Conflict) =>
+    place.length === conflict.length && place.every((words, side) => conflict[side].includes(words))
+  return (
+    places.length >= conflicts.length &&
+    places.every((place) => conflicts.some((conflict) => isWithin(place, conflict))) &&
+    conflicts.every((conflict) => places.some((place) => isWithin(place, conflict)))
+  )
+}
 
 /** One judge for each way in which the note may go. The first is for one merge of the last texts. */
 export function judgesOf(note: SharedNote): Judge[] {
@@ -128,9 +142,9 @@ export class Judge {
     const results = [...this.#merges, ...alone].filter((each) => each.text === text)
     if (results.length === 0)
       return `wrong text: ${quote(text)}\n    instead of ${quote(this.#merges[0].text)}`
-    const conflicts = reviews.flatMap((review) => this.#conflictsIn(review, text)).sort()
-    if (results.some((each) => isDeepStrictEqual(each.conflicts, conflicts))) return null
-    return `wrong conflicts: [${conflicts}]\n    instead of [${results[0].conflicts}]`
+    const conflicts = reviews.flatMap((review) => this.#conflictsIn(review, text))
+    if (results.some((each) => areShown(each.conflicts, conflicts))) return null
+    return `wrong conflicts: [${describe(conflicts)}]\n    instead of [${describe(results[0].conflicts)}]`
   }
 
   /**
@@ -179,16 +193,16 @@ export class Judge {
     const { text, conflicts } = merge(base, theirs, mine, kind)
     const named = conflicts.map(({ committed, ours, merged }) =>
       kind === 'canvas'
-        ? cardAt(text, merged)
-        : wordings(theirs.slice(committed.from, committed.to), mine.slice(ours.from, ours.to)),
+        ? [cardAt(text, merged)]
+        : [theirs.slice(committed.from, committed.to), mine.slice(ours.from, ours.to)],
     )
-    return { text, conflicts: [...earlierConflicts, ...named].sort() }
+    return { text, conflicts: [...earlierConflicts, ...named] }
   }
 
-  #conflictsIn(review: Review, text: string): string[] {
-    if (review.kind !== 'text' || !review.places?.length) return ['a review without places']
+  #conflictsIn(review: Review, text: string): Conflict[] {
+    if (review.kind !== 'text' || !review.places?.length) return [['a review without places']]
     return review.places.map((place) =>
-      this.note.kind === 'canvas' ? cardAt(text, place) : wordings(place.theirs, place.mine),
+      this.note.kind === 'canvas' ? [cardAt(text, place)] : [place.theirs, place.mine],
     )
   }
 }
