@@ -39,9 +39,8 @@ export class Baseline {
 
   /** The names for which a link in this note was right. Null: it is newer, and was written for the present ones. */
   viewOf(id: NoteId, link: MarkdownLink): NameView | null {
-    const isOld = packLinks([link]).every(
-      (packed) => this.arrived.get(id)?.includes(packed) ?? true,
-    )
+    const known = this.arrived.get(id)
+    const isOld = known === undefined || packLinks([link]).every((each) => known.includes(each))
     const view = isOld ? this.view : this.groupView
     return view?.notes.get(id) === null ? null : view
   }

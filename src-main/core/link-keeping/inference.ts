@@ -73,8 +73,7 @@ async function missedTarget(inquiry: Inquiry, link: MarkdownLink): Promise<Targe
   if (earlier === null) return undefined
   const now = new NameView(ports).meaningWithTrash(id, link)
   const target = targetOf(earlier.meaningWithTrash(id, link))
-  if (target === null || opens(ports, now, target) || isMergedInto(ports, target, now))
-    return undefined
+  if (!target || opens(ports, now, target) || isMergedInto(ports, target, now)) return undefined
   // The name may have been half of a word. Only the device on which it was typed can tell.
   const hasMoved = isMove(view.notes.get(target) ?? null, indexedNames(ports.index, target))
   if (now === undefined && arrived.has(target) && !hasMoved) return undefined

@@ -65,7 +65,7 @@ export class LinkKeeper implements NoteObserver {
 
   /** Repairs what this device has redirected. Call before the membership counts as closed. */
   async close(): Promise<void> {
-    await this.#finishClashes()
+    if (this.#memory.hasOwnChanges) await this.#runRound()
     this.#timer.stop()
     this.#cancelRetry()
     this.#isStarted = false
@@ -77,12 +77,8 @@ export class LinkKeeper implements NoteObserver {
 
   /** A change holds a note's former names. This forgets them without waiting for a pause. False: the disk refuses. */
   async eraseDeleted(): Promise<boolean> {
-    await this.#finishClashes()
-    return this.#memory.eraseForgotten()
-  }
-
-  async #finishClashes(): Promise<void> {
     if (this.#memory.hasOwnChanges) await this.#runRound()
+    return this.#memory.eraseForgotten()
   }
 
   /** Call before each write of this device. A write that may redirect a link should wait for the result, so that no kill loses its baseline. */
@@ -95,7 +91,6 @@ export class LinkKeeper implements NoteObserver {
     // The links that have just arrived are older than this change.
     if (!isInBatch && this.#memory.baselines.at(-1)?.arrived.size) this.#memory.begin()
     this.#memory.remember(id, was)
-    const isOneOfMany = isInBatch || runner.running !== null
     if (isInBatch && was === null) this.#created.set(id, now)
     // Namesakes within an import redirect no link, and a rename's job repairs the links to what it renames.
     const mayClash = this.#created.has(id)
@@ -104,7 +99,7 @@ export class LinkKeeper implements NoteObserver {
     const storing = mayClash
       ? this.#memory.addOwn({ kind: 'note', id, before: was, seen: machine.index })
       : null
-    return isOneOfMany ? null : storing
+    return isInBatch || runner.running !== null ? null : storing
   }
 
   /** Returns the write's document with the pins of its new links, which are saved with it. */
@@ -171,8 +166,8 @@ export class LinkKeeper implements NoteObserver {
   }
 
   #endBatches(): void {
-    const { view } = this.#memory.begin()
-    for (const [id, named] of this.#created) view.set(id, named)
+    this.#memory.begin()
+    for (const [id, named] of this.#created) this.#memory.remember(id, named)
     this.#created.clear()
     void this.#runRound()
   }

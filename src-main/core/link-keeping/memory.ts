@@ -47,10 +47,8 @@ export class Memory {
       if (note.index > index - recheckedEntries && hasPins(note.fields)) this.due.add(note.id)
   }
 
-  begin(changes?: readonly NameChange[]): Baseline {
-    const baseline = new Baseline(this.#ports, changes)
-    this.baselines.push(baseline)
-    return baseline
+  begin(changes?: readonly NameChange[]): void {
+    this.baselines.push(new Baseline(this.#ports, changes))
   }
 
   /** Call before a note changes. Only the first call after a baseline counts. Null: the note is new. Undefined: its names are not known. */

@@ -1,6 +1,7 @@
 /** Tells what a write changes in a note's names, and whether that may matter to a link. */
 import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { entriesOf } from '../../../src-shared/links/name-entries.ts'
 import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
 import { namesOf } from '../../../src-shared/links/note-names.ts'
@@ -34,12 +35,8 @@ export function indexedNames(index: LinkIndex, id: NoteId): NamedNote | null {
 /** A note in Trash has no names, but its own links start at its notebook. */
 export function isNameChange(before: NamedNote | null, after: NamedNote | null): boolean {
   if (before === null || after === null) return isListed(before ?? after)
-  if (!before.trashed || !after.trashed)
-    return (
-      before.trashed !== after.trashed ||
-      JSON.stringify(before.names) !== JSON.stringify(after.names)
-    )
-  return before.names.folder !== after.names.folder
+  if (before.trashed !== after.trashed) return true
+  return after.trashed ? isMove(before, after) : !isSameValue(before.names, after.names)
 }
 
 function isListed(note: NamedNote | null): note is NamedNote {

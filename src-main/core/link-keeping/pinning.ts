@@ -6,7 +6,7 @@ import { pairLinks, type Site, sitesIn } from './anchors.ts'
 import type { Memory } from './memory.ts'
 import type { NameView } from './name-view.ts'
 import { inferred, NotePins, type Pin } from './pins.ts'
-import { targetOf } from './targets.ts'
+import { isOutdated, targetOf } from './targets.ts'
 
 export interface TextWrite {
   /** The note's text before it. */
@@ -45,11 +45,13 @@ export function withNewPins(
       return target || leftoverPins.has(site)
         ? { ...anchor, target, rank: pins.nextRank }
         : undefined
+    if (kept?.target)
+      return target && isOutdated(kept.target, target, view.files) ? { ...kept, target } : kept
     // The new spelling may open a namesake that has arrived since the rename was planned.
     const before = memory.baselines.at(-1)?.viewOf(id, origin.link)
     const meant = targetOf(before?.meaning(id, origin.link))
     const isRenamed = meant !== null && before?.notes.has(meant)
-    return kept?.target ? kept : { ...anchor, target: isRenamed ? meant : target, rank: inferred }
+    return { ...anchor, target: isRenamed ? meant : target, rank: inferred }
   }
   const own = sites.flatMap((site) => pinOf(site) ?? [])
   const written = new NotePins(shownNoteOf(document)?.fields ?? {}, document.client)

@@ -17,8 +17,6 @@ import type { KeepingPorts } from './ports.ts'
 /** A note's id, or the first digits of the hashes of an attachment's address and of its content, with a dot between them. */
 export type Target = string
 
-type Ports = Pick<KeepingPorts, 'index' | 'notes' | 'attachments' | 'machine'>
-
 const hashDigits = 12
 
 export function targetOf(meaning: Meaning | undefined): Target | null {
@@ -43,8 +41,14 @@ export function isSameContent(one: Target, other: Target): boolean {
   return one.slice(-hashDigits) === other.slice(-hashDigits)
 }
 
+/** Whether a rewritten link's meaning `now` describes its file better: that has another address, or its content was replaced. */
+export function isOutdated(target: Target, now: Target, { files }: FileNames): boolean {
+  const isIt = (file: FileRecord) => file.state === 'active' && hasContentOf(file, target)
+  return !isNoteId(target) && (isSameContent(now, target) || !files.some(isIt))
+}
+
 /** Whether a link with this meaning opens the target. */
-export function opens(ports: Ports, meaning: Meaning | undefined, target: Target): boolean {
+export function opens(ports: KeepingPorts, meaning: Meaning | undefined, target: Target): boolean {
   if (meaning === undefined) return false
   if (isNoteId(target)) return meaning === target
   // The attachment may have become a canvas or a view spec that is a note.
@@ -56,7 +60,7 @@ export function opens(ports: Ports, meaning: Meaning | undefined, target: Target
 }
 
 /** Undefined: the target is a note in Trash, is gone, or has not arrived. */
-export function destinationOf(ports: Ports, target: Target): Destination | undefined {
+export function destinationOf(ports: KeepingPorts, target: Target): Destination | undefined {
   if (!isNoteId(target)) return findFile(ports, target)
   const { index, notes, attachments } = ports
   // A mirror's duplicate is succeeded by the note that it was folded into.
@@ -71,13 +75,17 @@ export function destinationOf(ports: Ports, target: Target): Destination | undef
 }
 
 /** Of a target without a destination: it is a note in Trash or a deleted file, and not one that has yet to arrive. */
-export function isDeleted({ notes, machine }: Ports, target: Target): boolean {
+export function isDeleted({ notes, machine }: KeepingPorts, target: Target): boolean {
   if (isNoteId(target)) return notes.note(target) !== null
   return [...machine.state.files.values()].some((file) => hasContentOf(file, target))
 }
 
 /** Whether the user has merged the target into the note that the link opens now. That note then has its path, with its time, as a former one. */
-export function isMergedInto({ index }: Ports, target: Target, now: Meaning | undefined): boolean {
+export function isMergedInto(
+  { index }: KeepingPorts,
+  target: Target,
+  now: Meaning | undefined,
+): boolean {
   const merged = index.trashedNames.get(target)
   const into = typeof now === 'string' ? index.names.get(now) : undefined
   // Namesakes that one rename has moved have recorded one path and time too.
@@ -88,7 +96,7 @@ export function isMergedInto({ index }: Ports, target: Target, now: Meaning | un
 }
 
 /** The newest note that a mirror has made of a file at this path. */
-export function mirroredAt({ index, notes }: Ports, path: string): NoteId | undefined {
+export function mirroredAt({ index, notes }: KeepingPorts, path: string): NoteId | undefined {
   const split = dataKindOfPath(path) === null ? splitNoteEnding : splitDataEnding
   const { stem, ending } = split(fileNameOf(path))
   const sharing = index.names.at({ folder: notebookOfPath(path) ?? '', name: stem }, ending)
@@ -98,27 +106,28 @@ export function mirroredAt({ index, notes }: Ports, path: string): NoteId | unde
 }
 
 /** The attachment today. Its own content counts first: another at its address is a replacement only if the content has no other name. */
-function findFile(ports: Ports, target: Target): FileRecord | undefined {
+function findFile(ports: KeepingPorts, target: Target): FileRecord | undefined {
   const [address = ''] = target.split('.')
   const files = filesByAddress(ports).get(address) ?? []
-  const hasHadIt = (file: FileRecord) =>
-    pathsOf(file).some((path) => hashOfAddress({ ...file, path }) === address)
+  const addressesOf = (file: FileRecord) =>
+    committedPaths(file).map((path) => hashOfAddress({ ...file, path }))
   return (
     files.find((file) => hasContentOf(file, target)) ??
-    files.find((file) => hashOfAddress(file) === address) ??
-    files.find(hasHadIt)
+    files.find((file) => addressesOf(file)[0] === address) ??
+    files.find((file) => addressesOf(file).includes(address))
   )
 }
 
+const committedPaths = (file: FileRecord): readonly string[] => pathsOf(file.beforeChanges ?? file)
 const knownAddresses = new WeakMap<FileNames, ReadonlyMap<string, readonly FileRecord[]>>()
 
 /** By the hash of each address that they have had, or have asked for: of two files that claim one, the later gets a suffix. */
-function filesByAddress({ attachments }: Ports): ReadonlyMap<string, readonly FileRecord[]> {
+function filesByAddress({ attachments }: KeepingPorts): ReadonlyMap<string, readonly FileRecord[]> {
   const known = knownAddresses.get(attachments.names)
   if (known !== undefined) return known
   const files = new Map<string, FileRecord[]>()
   for (const file of attachments.records()) {
-    const paths = pathsOf(file).flatMap((path) => [path, withoutHashSuffix(path, file.hash)])
+    const paths = committedPaths(file).flatMap((path) => [path, withoutHashSuffix(path, file.hash)])
     for (const path of new Set(paths)) pushTo(files, hashOfAddress({ ...file, path }), file)
   }
   knownAddresses.set(attachments.names, files)

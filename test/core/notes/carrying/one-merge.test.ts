@@ -14,6 +14,7 @@ import { neighbors } from '../../../shared/merging/neighbors.ts'
 import { splits } from '../../../shared/merging/splits.ts'
 import { tables } from '../../../shared/merging/tables.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
+import { areShown } from '../../../support/shown-conflicts.ts'
 import { scaledList, seedRange } from '../../../support/volume.ts'
 import { type Edits, ways } from './ways.ts'
 
@@ -42,11 +43,16 @@ function expectedOf(edits: Edits) {
 async function expectOneResult(given: readonly Edits[]): Promise<void> {
   const cases = given.flatMap((edits) => [edits, swapped(edits)])
   const expected = cases.map(expectedOf)
+  const firstShown = []
+  const sidesOf = (conflicts) => conflicts.map(({ first, second }) => [first, second])
   for (const [way, play] of Object.entries(ways)) {
     for (const [at, outcome] of (await play(cases)).entries()) {
       const { base, first, second } = cases[at]
       const label = `${way}: ${JSON.stringify(cases[at])}`
-      expect.soft(outcome, label).toEqual(expected[at])
+      firstShown[at] ??= outcome.conflicts
+      expect.soft(outcome, label).toEqual({ ...expected[at], conflicts: firstShown[at] })
+      const isShown = areShown(sidesOf(expected[at].conflicts), sidesOf(outcome.conflicts))
+      expect.soft(isShown, `${label} ${JSON.stringify(outcome.conflicts)}`).toBe(true)
       const results = `${outcome.met[0]}\n${outcome.texts[0]}`
       expect.soft(inventedWords(results, [base, first, second]), label).toEqual([])
     }

@@ -4,6 +4,7 @@ import type { Review } from '../../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { locateItems } from '../../../../src-shared/merging/data-notes/located-items.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
+import { areShown, type Conflict } from '../../../support/shown-conflicts.ts'
 import type { Role } from './plan.ts'
 
 export interface Written {
@@ -42,22 +43,8 @@ export const quote = (text: string) => JSON.stringify(text.slice(0, quotedLength
 const sortedLines = (text: string) => text.split('\n').sort().join('\n')
 const sortedFilledLines = (text: string) => sortedLines(text).replace(/^\n+/, '')
 
-/** Its two wordings, or in a canvas its card. */
-type Conflict = readonly string[]
-
 const describe = (conflicts: readonly Conflict[]) =>
   conflicts.map((each) => each.map(quote).join(' or '))
-
-/** A review may split a conflict into its passages. It must show each conflict, and nothing beside them. */
-function areShown(conflicts: readonly Conflict[], places: readonly Conflict[]): boolean {
-  const isWithin = (place: Conflict, conflict: Conflict) =>
-    place.length === conflict.length && place.every((words, side) => conflict[side].includes(words))
-  return (
-    places.length >= conflicts.length &&
-    places.every((place) => conflicts.some((conflict) => isWithin(place, conflict))) &&
-    conflicts.every((conflict) => places.some((place) => isWithin(place, conflict)))
-  )
-}
 
 /** One judge for each way in which the note may go. The first is for one merge of the last texts. */
 export function judgesOf(note: SharedNote): Judge[] {
