@@ -57,14 +57,15 @@ test('list, search, tasks, links, an export and the mirror show carried edits, a
 test('the doctor counts carried edits and reports their loss, and a salvage exports them', async () => {
   const { desktop, ofDesktop, fresh } = await carriedPair(house)
   value(await desktop.notes.putText(fresh, { body: `${route}Camp\n`, baseRev: null }, saved))
-  expect((await desktop.status()).outbox).toMatchObject({ pending: 5, carried: 4 })
+  // One of the carried commands is the pin of a link.
+  expect((await desktop.status()).outbox).toMatchObject({ pending: 6, carried: 5 })
   await house.stop(desktop)
   const disk = new NodeDisk(ofDesktop.dir)
   onTestFinished(() => disk.close())
   const examined = async () => JSON.stringify(await checkUp(disk))
-  expect(await examined()).toContain('Not synced yet: 5 edits in 2 notes.')
+  expect(await examined()).toContain('Not synced yet: 6 edits in 2 notes.')
   const { notes } = await salvageNotes(disk)
   expect(notes.map(({ body }) => body).sort()).toEqual([packed, `${route}Camp\n`])
   await rm(join(ofDesktop.dir, 'outbox'), { recursive: true })
-  expect(await examined()).toMatch(/"damaged".*5 /)
+  expect(await examined()).toMatch(/"damaged".*6 /)
 })
