@@ -117,7 +117,7 @@ function namesIn(
 }
 
 function inlineTagsOf(notes: readonly NoteSummary[]): readonly string[] {
-  return [...new Set(notes.flatMap(({ trashed, inlineTags = [] }) => (trashed ? [] : inlineTags)))]
+  return [...new Set(notes.flatMap(({ inlineTags = [] }) => inlineTags))]
 }
 
 /** Whether the new name is in use. Renaming it back would then also move notes that were there before. */

@@ -22,10 +22,10 @@ import { LazyPast } from '../../features/history/past/load-past.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
-import { ViewSpecRenames } from '../../features/views/view-spec-renames.ts'
 import { touchedAt } from '../../logic/replicated/purging.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
 import { countCarried } from '../api/status/sharing.ts'
+import { createNamers } from './namers.ts'
 import { catchUpTicks, type NoteParts } from './note-parts.ts'
 
 /** What is built on the notes: the list and search, versions, attachments and links. */
@@ -154,12 +154,8 @@ export function createFeatureParts(
     derived,
     retagged: (id) => events.notes([id]),
     progressed: () => events.status(),
-    viewSpecs: () => viewSpecRenames,
-  })
-  const viewSpecRenames: ViewSpecRenames = new ViewSpecRenames({
-    links,
-    attachments,
-    warn: (error) => log.warn(`app: a base keeps a former name: ${String(error)}`),
+    namers: (ports) =>
+      createNamers(ports, { clock, view, documents, writes: () => parts.writes() }),
   })
   const confirmed = createConfirmedMemory(parts, attachments)
   return {

@@ -94,6 +94,7 @@ export function createNoteParts(
       onEditRejected: (id, reason) => log.warn(`app: note ${id}: ${reason}`),
       onPurgeWithdrawn: (note) => keptNotes.add(note),
       logProgress: () => ({ applied: machine.index, committed: replica.commitInSight }),
+      isGuest: self.isGuest,
       awaitsRename: (document) => renames.mustPrecede(document),
     },
     Math.max(options.versionFloor, identity.bootCounter * 2 ** 32),

@@ -143,8 +143,13 @@ export class LinkIndex implements NoteObserver {
 
   /** The notes outside the trash with a link that may mean one of these. */
   linkersOf(targets: readonly NoteNames[]): ReadonlySet<NoteId> {
-    const all = this.linkersWith(this.#keysOf(targets))
+    const all = this.allLinkersOf(targets)
     return new Set([...all].filter((id) => this.#notes.get(id)?.trashed === false))
+  }
+
+  /** The same, with those in the trash. */
+  allLinkersOf(targets: readonly NoteNames[]): ReadonlySet<NoteId> {
+    return this.linkersWith(this.#keysOf(targets))
   }
 
   #keysOf(targets: readonly NoteNames[]): ReadonlySet<string> {

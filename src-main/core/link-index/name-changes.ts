@@ -1,7 +1,9 @@
 /** A request to rename or move a note, and the event that reports it. Several features send the one or follow the other. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NameTable } from '../../../src-shared/links/name-table.ts'
-import type { NoteNames } from '../../../src-shared/links/note-names.ts'
+import type { NoteNames, NotePath } from '../../../src-shared/links/note-names.ts'
+import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
+import { isSameName } from '../../../src-shared/notes/scope.ts'
 
 /** A note's requested new name or notebook. Absent fields stay unchanged. */
 export interface NameRequest {
@@ -22,4 +24,10 @@ export interface Renaming {
   readonly notes: readonly NoteNames[]
   readonly before: NameTable
   readonly after: NameTable
+}
+
+/** The path after the rename of a notebook. Any other change leaves it as it is. */
+export function afterChange<Path extends NotePath>(path: Path, change?: NameChange): Path {
+  if (change?.what !== 'notebook' || path.folder === '') return path
+  return { ...path, folder: nameAfterRename(path.folder, change, isSameName) }
 }

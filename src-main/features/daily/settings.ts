@@ -6,7 +6,6 @@ import { PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
 import { settingProblem } from '../../../src-shared/daily/setting-problem.ts'
 import { usualNames } from '../../../src-shared/daily/templates.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
-import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { WeekRule } from '../../../src-shared/time/weeks.ts'
 import { keepDate, settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
@@ -15,14 +14,7 @@ import type { Wait } from '../../core/requests/wait.ts'
 import { templateMark } from '../../logic/edits/template-creation.ts'
 import { PeriodicNotes } from '../../logic/periodic/periodic-notes.ts'
 import { recordOf, recordsIn } from '../../logic/periodic/setting-records.ts'
-import {
-  allRecords,
-  type DailyPorts,
-  namedNotes,
-  ownId,
-  periodicNotesOf,
-  templateOf,
-} from './note-finder.ts'
+import { allRecords, type DailyPorts, namedNotes, ownId, templateOf } from './note-finder.ts'
 
 export interface CurrentSettings extends Readonly<Record<Period, PeriodicSetting>> {
   /** Null: nothing was set. */
@@ -53,9 +45,7 @@ export async function saveSetting(
   const problem = settingProblem(setting)
   if (problem !== null) return failWith('does-not-fit', problem)
   const periodic = withSetting(ports, setting)
-  const named = await namedNotes(ports, periodic)
-  const latest = named.get([...named.keys()].sort().at(-1) ?? '')
-  const holders = [templateOf(ports, setting), latest].flatMap((note) => note?.id ?? [])
+  const holders = await holdersOf(ports, periodic)
   if (holders.length === 0) {
     const template = { title: usualNames[setting.period], body: '', tags: [], origin: null }
     const fields = { notebook: 'Templates', ...templateMark('') }
@@ -68,14 +58,28 @@ export async function saveSetting(
     holders.push(id)
   }
   for (const id of holders) {
-    const written = await ports.writes().change(id, holding(ports, id, periodic), wait)
+    const edits = holdingEdits(ports, id, periodic)
+    const holding: Edit = (document, at) =>
+      keepDate(document, withMetadataEdits(document, edits, at), at)
+    const written = await ports.writes().change(id, holding, wait)
     if (!written.ok) return written
   }
   return ok(null)
 }
 
+/** The template and the latest note, as far as they exist. */
+export async function holdersOf(ports: DailyPorts, periodic: PeriodicNotes): Promise<NoteId[]> {
+  const named = await namedNotes(ports, periodic)
+  const latest = named.get([...named.keys()].sort().at(-1) ?? '')
+  return [templateOf(ports, periodic.setting), latest].flatMap((note) => note?.id ?? [])
+}
+
 /** Gives the note the records that count, and then drops its others of that period. */
-function holding({ view }: DailyPorts, id: NoteId, { records, setting }: PeriodicNotes): Edit {
+export function holdingEdits(
+  { view }: DailyPorts,
+  id: NoteId,
+  { records, setting }: PeriodicNotes,
+): ReturnType<typeof settingEdit>[] {
   const fields = view.metadata(id)?.fields ?? {}
   const added = records.filter(({ field }) => fields[field] === undefined)
   const outdated = recordsIn([fields]).filter(
@@ -84,20 +88,8 @@ function holding({ view }: DailyPorts, id: NoteId, { records, setting }: Periodi
       old.order < (records[0]?.order ?? 0) &&
       !records.some(({ field }) => field === old.field),
   )
-  const edits = [
+  return [
     ...added.map(({ field, value }) => settingEdit({ field, value })),
     ...outdated.map(({ field }) => settingEdit({ field, value: null })),
   ]
-  return (document, at) => keepDate(document, withMetadataEdits(document, edits, at), at)
-}
-
-/** Called after a rename. If the new name is refused, the setting stays. */
-export async function followRename(ports: DailyPorts, change: NameChange): Promise<void> {
-  if (change.what !== 'notebook') return
-  for (const period of ['day', 'week'] as const) {
-    const { setting, isSet } = periodicNotesOf(ports, period)
-    const notebook = setting.notebook && nameAfterRename(setting.notebook, change)
-    if (isSet && notebook !== setting.notebook)
-      await saveSetting(ports, { ...setting, notebook }, { ms: 0 })
-  }
 }

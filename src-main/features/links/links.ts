@@ -8,14 +8,12 @@ import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import type { RenameProgress } from '../../../src-shared/ipc/status.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
-import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { replaceText } from '../../core/attachments/text-files.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { LinkIndex } from '../../core/link-index/link-index.ts'
-import type { Renaming } from '../../core/link-index/name-changes.ts'
 import { createNoteReader } from '../../core/link-index/note-reader.ts'
 import { sliceMs } from '../../core/link-index/work-queue.ts'
 import { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
@@ -23,7 +21,7 @@ import type { KeepingPorts } from '../../core/link-keeping/ports.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
-import type { RenamePlan, Subject } from '../../core/notes/renaming/rename-job.ts'
+import { emptyPlan, type Subject } from '../../core/notes/renaming/rename-job.ts'
 import type { Writes, WritesPorts } from '../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
@@ -32,9 +30,9 @@ import type { BacklinkPorts } from './backlinks.ts'
 import type { Composer } from './composing/composer.ts'
 import { checkOuterLinks } from './outer-links.ts'
 import { AttachmentRenames } from './renaming/attachment-renames.ts'
-import type { FileMoves } from './renaming/file-links.ts'
-import { fileMovesOf, planFiles } from './renaming/file-plan.ts'
+import { type FilePlanPorts, fileMovesOf } from './renaming/file-plan.ts'
 import { HeadingRenames } from './renaming/heading-renames.ts'
+import { type Namer, planAll } from './renaming/namers.ts'
 import { NoteRenames } from './renaming/note-renames.ts'
 import { AllRenames, type AllRenamesPorts } from './renaming/rename-all.ts'
 import { type RenameKind, RenameRunner, type RenamesPorts } from './renaming/rename-runner.ts'
@@ -79,10 +77,7 @@ export interface LinksPorts
   readonly renames: BulkRenames
   readonly conditions: ConditionWaiter
   writes(window?: undefined, by?: AssistantConnection): Writes
-  viewSpecs(): {
-    plan(renaming?: Renaming, change?: NameChange, files?: FileMoves | null): Promise<RenamePlan>
-    planRestoring(change: NameChange): Promise<RenamePlan>
-  }
+  namers(ports: FilePlanPorts): readonly Namer[]
   /** The inline tags of a note have changed. */
   retagged(id: NoteId): void
 }
@@ -133,22 +128,16 @@ export function createLinks(member: LinksPorts): Links {
     write: (id, edit, by) => member.writes(undefined, by).change(id, edit, { ms: 0 }),
     writeFile: (file) => replaceText(member, file),
     hashOf: (path) => member.attachments.at(path)?.hash,
-    withFiles: async ({ changes, repairs }, things) => {
+    withNamers: (first, things) => {
       const moves = fileMovesOf(member.attachments, things)
-      const linked = await planFiles({ ...ports, documents }, things, moves)
-      // Last, because it may wait for a conversion, and the canvases must be as the links were planned for them.
-      const viewSpecs = await member.viewSpecs().plan(things.renaming, things.change, moves)
-      return {
-        changes,
-        repairs: [...repairs, ...viewSpecs.repairs, ...linked.repairs],
-        files: [...viewSpecs.files, ...linked.files],
-      }
+      return planAll(namers, first, (namer) => namer.plan(things, moves))
     },
-    planRestoringViewSpecs: (change) => member.viewSpecs().planRestoring(change),
+    planRestoring: (change) => planAll(namers, emptyPlan, (namer) => namer.planRestoring?.(change)),
     proposalBlocker: () => member.self.proposalBlocker(),
     committed: (ids) => until(() => ids.every(isCommitted)),
     led: () => until(() => member.self.mayPropose),
   }
+  const namers = member.namers({ ...ports, documents })
   const kindOf = (subject: Subject): RenameKind => {
     switch (subject.kind) {
       case 'notes':

@@ -42,9 +42,8 @@ export class ViewSpecRenames {
 
   /** The link index must have been read since the start. */
   async plan(
-    renaming?: Renaming,
-    change?: NameChange,
-    files?: MovedFiles | null,
+    { renaming, change }: { readonly renaming?: Renaming; readonly change?: NameChange },
+    files: MovedFiles | null,
   ): Promise<RenamePlan> {
     if (this.#notes().length === 0 && ![...this.#ports.attachments.records()].some(isViewSpec))
       return emptyPlan
@@ -75,9 +74,7 @@ export class ViewSpecRenames {
   }
 
   #notes() {
-    return [...this.#ports.links.index.all()].filter(
-      ({ text, trashed }) => text?.hasBase && !trashed,
-    )
+    return [...this.#ports.links.index.all()].filter(({ text }) => text?.hasBase)
   }
 
   async #plan(change: Change): Promise<RenamePlan> {
@@ -87,7 +84,7 @@ export class ViewSpecRenames {
     const repairs: Repair[] = []
     const inNote = async (id: NoteId): Promise<void> => {
       const replacements: [string, string][] = []
-      viewSpecFenceEdits((await links.notes.text(id)) ?? '', (yaml) => {
+      viewSpecFenceEdits((await links.notes.markdown(id)) ?? '', (yaml) => {
         const after = change(yaml, id)
         if (after !== yaml) replacements.push([yaml, after])
         return yaml
@@ -109,7 +106,7 @@ export class ViewSpecRenames {
         repairs.push({ kind: 'bases', id: file.note, replacements: [[yaml, after]] })
     }
     for (const file of [...attachments.dataFiles.records()]) {
-      if (isViewSpec(file) && file.state === 'active') await inViewSpec(file).catch(warn)
+      if (isViewSpec(file)) await inViewSpec(file).catch(warn)
       await slice()
     }
     const files = await planTexts(

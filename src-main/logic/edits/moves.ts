@@ -7,7 +7,7 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import { type Document, isPurged, nextHeader, shownNoteOf } from './document.ts'
-import { usesNames } from './preconditions.ts'
+import { isMove, usesNames } from './preconditions.ts'
 import { withCommands } from './queue.ts'
 import type { ShownNote } from './shown-note.ts'
 
@@ -61,5 +61,23 @@ function withMove(
       ? { kind: 'note.tags', ...header, add: [to], remove: [from] }
       : { kind: 'note.set', ...header, field: 'notebook', merge: 'last', value: to }
   const { pending } = document
-  return { ...document, pending: withCommands(pending, [...pending.commands, move]) }
+  // Applying dates the note by a change of its tags. A move that the rename's entry covers is withdrawn before that.
+  const dates = { ...nextHeader(document), at: marks.at, updatedAt: shown.updatedAt }
+  const isDating = what === 'tag' && marks.renameId === undefined
+  const added: NoteCommand[] = isDating ? [move, { kind: 'note.dates', ...dates }] : [move]
+  return { ...document, pending: withCommands(pending, [...pending.commands, ...added]) }
+}
+
+/** Whether the command takes back the date that applying the move `before` gives. */
+export function keepsDateOf(before: NoteCommand | undefined, { kind, at }: NoteCommand): boolean {
+  return kind === 'note.dates' && before?.kind === 'note.tags' && isMove(before) && before.at === at
+}
+
+/** For a command that stays behind with its move: it must give the date that the note has after `overtaking`. */
+export function withDateAfter(command: NoteCommand, overtaking: NoteCommand): NoteCommand {
+  if (command.kind !== 'note.dates') return command
+  if (overtaking.kind === 'note.dates')
+    return { ...command, updatedAt: overtaking.updatedAt ?? command.updatedAt }
+  const isEdit = overtaking.kind === 'note.change' || overtaking.kind === 'note.title'
+  return isEdit ? { ...command, updatedAt: overtaking.at } : command
 }

@@ -133,7 +133,10 @@ export function hasUnappliedText(
       note?.recent.findLast((each) => each.client === client && each.at === at),
     ].some((applied) => applied?.seq === seq && applied.at === at)
   const isRepeat = repeatsRescue(commands, purged?.rescued)
-  const unapplied = withoutRewrites(commands.slice(commands.findLastIndex(isApplied) + 1))
+  const unapplied = withoutRewrites(
+    commands.slice(commands.findLastIndex(isApplied) + 1),
+    note?.fields,
+  )
   return unapplied.some((each) => writesText(each) && !(isRepeat && each.kind === 'note.create'))
 }
 

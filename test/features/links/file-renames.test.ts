@@ -149,7 +149,7 @@ test('the rename of a tag, and its undo, change only tags in cards and filters',
   expect(await texts()).toEqual([board('fade/old'), base('fade/old')])
   const { allRenames } = (await device.member()).links
   value(await allRenames.restoreInlineTags())
-  value(await allRenames.restoreBases(change))
+  value(await allRenames.restoreNamers(change))
   expect(await texts()).toEqual([board('fade'), base('fade')])
 })
 

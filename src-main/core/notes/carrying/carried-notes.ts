@@ -27,6 +27,7 @@ import {
 } from '../../../logic/edits/parcels/rescue.ts'
 import { filterUnmarked, rescuedField } from '../../../logic/edits/parcels/rescue-marks.ts'
 import { isSameForm } from '../../../logic/edits/rejected-commands.ts'
+import { holdsRewriteInTrash } from '../../../logic/edits/rewrites/in-trash.ts'
 import { reviewedAlready } from '../../../logic/replicated/apply.ts'
 import { offloadFor } from '../../../logic/scheduling/offload.ts'
 import { restoreIdentities } from '../documents/long-merges.ts'
@@ -186,6 +187,7 @@ export class CarriedNotes {
 
   /** Receiving and replaying seal this device's own commands too. */
   #maySeal(document: Document): boolean {
+    if (!this.#ports.isGuest && holdsRewriteInTrash(document)) return false
     return canCarry(document) && !this.#ports.awaitsRename?.(document)
   }
 

@@ -7,6 +7,7 @@ import { needsHistory } from '../../../logic/edits/parcels/carrying.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import { handleResult } from '../../../logic/edits/rejected-commands.ts'
+import { keepPurge, keepTrashRecord } from '../../../logic/edits/rewrites/in-trash.ts'
 import { resend } from '../../../logic/edits/sending.ts'
 import type { Applied } from '../../../logic/replicated/apply-entry.ts'
 import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
@@ -243,7 +244,8 @@ export class LogFollower {
     // More commands may have been applied while a thread merged. Their stamps are still needed.
     const isNewest = document.note === this.#notes.committedNote(document.noteId)
     if (pending.carried !== undefined && isOnBase && isNewest) open.applied = noneApplied()
-    this.#notes.setDocument(open, document)
+    const kept = keepPurge(open.document, document, this.#ports.state().renames)
+    this.#notes.setDocument(open, keepTrashRecord(open.document, kept, this.#ports.clock.wall()))
     renumberWaiters(open, pending)
     this.#notes.update(open, this.#notes.withoutOutdated(open))
     if (isNewest) this.#correctDate(open)

@@ -57,6 +57,8 @@ export interface DocumentsPorts {
   logProgress?(): { readonly applied: number; readonly committed: number }
   /** See `BulkRenames.mustPrecede`. Absent: this device renames nothing. */
   awaitsRename?(document: Document): boolean
+  /** A guest's edits reach the log only as parcels. */
+  readonly isGuest?: boolean
 }
 
 /**

@@ -85,8 +85,7 @@ export class LateTexts {
   #pendingNotesWithOldTag(rename: Rename): readonly NoteId[] {
     const isMissed = (document: Document): boolean => {
       const kind = dataKindOfDocument(document)
-      const countIn = (text: string): number =>
-        editsFor(asMarkdown(kind, text), rename, true).length
+      const countIn = (text: string): number => editsFor(asMarkdown(kind, text), rename).length
       const count = countIn(document.text)
       if (count === 0) return false
       const before = countIn(document.pending.baseText)
@@ -150,7 +149,7 @@ function retagEdit(rename: Rename): Edit {
     const shown = shownNoteOf(document)
     if (shown === null || shown.purged) return ok(document)
     const kind = dataKindOf(shown.fields)
-    const inMarkdown = editsFor(asMarkdown(kind, document.text), rename, !shown.trashed)
+    const inMarkdown = editsFor(asMarkdown(kind, document.text), rename)
     const edits = sourceEdits(kind, document.text, inMarkdown)
     // The rename's own pass over the texts may not have reached this note yet. `step` is recorded in a field of the note, so that
     // the pass does not rename the result again. If it is recorded already, passing it would skip these edits.
@@ -166,12 +165,8 @@ function retagEdit(rename: Rename): Edit {
   }
 }
 
-function editsFor(text: string, rename: NameChange, withInline: boolean): readonly TextEdit[] {
-  return retaggingEdits(
-    text,
-    (tag) => renameOnce(tag, rename),
-    withInline && isInlineTag(rename.to),
-  )
+function editsFor(text: string, rename: NameChange): readonly TextEdit[] {
+  return retaggingEdits(text, (tag) => renameOnce(tag, rename), isInlineTag(rename.to))
 }
 
 /** After a rename of `a` to `a/b`, an `a/b` in a text may be its result, and so stays. */

@@ -6,7 +6,7 @@
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import { noteLinksMax } from '../../../../src-shared/markdown/limits.ts'
-import { trashedAsField, trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
+import { trashRecordOf } from '../../../../src-shared/notes/edited-in-trash.ts'
 import { propertyTagsOf } from '../../../../src-shared/notes/tags-property.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
 import {
@@ -15,6 +15,7 @@ import {
   repairRecord,
   stepRecord,
 } from '../../../logic/edits/rewrites/records.ts'
+import { isShownAsEditedInTrash } from '../../../logic/edits/trash-records.ts'
 import { keepDate, settingEdit, withMetadataEdits } from './metadata-edit.ts'
 import type { Edited } from './planned-edit.ts'
 import { withTextEdits } from './replacements.ts'
@@ -65,16 +66,15 @@ function withRecordedEdits(
   const recorded = withRecords(document, records, at)
   if (!recorded.ok) return recorded
   const rewritten = withTextEdits(recorded.value, edits, at)
-  return keepDate(document, keepTrashRecord(document, rewritten, at), at)
+  return keepDate(document, keepUnedited(document, rewritten, at), at)
 }
 
 /** A rewrite in Trash is nobody's unseen edit. */
-function keepTrashRecord(before: Document, after: Edited, at: string): Edited {
+function keepUnedited(before: Document, after: Edited, at: string): Edited {
   const shown = shownNoteOf(before)
-  if (!after.ok || !shown?.trashed) return after
-  const recordOf = ({ text }: Document) => trashRecordOf({ title: shown.title, text })
-  if (shown.fields[trashedAsField] !== recordOf(before).value) return after
-  return withMetadataEdits(after.value, [settingEdit(recordOf(after.value))], at)
+  if (!after.ok || !shown?.trashed || isShownAsEditedInTrash(before, shown)) return after
+  const record = trashRecordOf({ title: shown.title, text: after.value.text })
+  return withMetadataEdits(after.value, [settingEdit(record)], at)
 }
 
 export function isStepMade(document: Document, step: string): boolean {

@@ -31,7 +31,6 @@ import {
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import { knownRenameOf } from '../../../core/notes/renaming/rename-feed.ts'
 import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
-import { followRename } from '../../../features/daily/settings.ts'
 import { guest, nothing, route } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
 import { historyMark, listAt, moment, momentParams, readAt, whenOf } from '../past-routes.ts'
@@ -233,10 +232,7 @@ export const noteOperations = [
 
   // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
   guest.write('names/rename', nameChange, async (change, device, { wait }) => {
-    const member = await device.member()
-    const renamed = await member.links.allRenames.rename(change, wait)
-    if (renamed.ok) await followRename(member, change)
-    return renamed
+    return (await device.member()).links.allRenames.rename(change, wait)
   }),
   // The latest of those renames, from any device, oldest first.
   guest.call('names/renames', nothing, async (_request, device) => {
@@ -244,9 +240,9 @@ export const noteOperations = [
     const feed = device.renameFeed ?? { device: selfId, renames: renames.recent }
     return { device: feed.device, renames: feed.renames.map(knownRenameOf) }
   }),
-  // Takes a rename back in the views that have followed it.
+  // Takes a rename back in the views, queries and settings that have followed it.
   guest.write('names/restore-in-views', nameChange, async (change, device) => {
-    await (await device.member()).links.allRenames.restoreBases(change)
+    await (await device.member()).links.allRenames.restoreNamers(change)
     return ok(null)
   }),
   renameRoute('notebook'),
@@ -267,11 +263,9 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
     })),
     isPending,
     run: async ({ dataNotes, ...names }, device, { wait }) => {
-      const member = await device.member()
-      const { links, view } = member
+      const { links, view } = await device.member()
       const renamed = await links.allRenames.rename({ what, ...names }, wait)
       if (!renamed.ok) return renamed
-      await followRename(member, { what, ...names })
       const { index } = renamed.value
       const progress = index === null ? ({ state: 'saved' } as const) : { index }
       return {

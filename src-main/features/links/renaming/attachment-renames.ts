@@ -109,7 +109,7 @@ export class AttachmentRenames {
         const file = this.#attachments.unchanged.at(address)
         if (file === null) return fail(noSuchFile)
         return ok(
-          await this.#ports.withFiles(emptyPlan, { paths: new Map([[fileKey(file), path]]) }),
+          await this.#ports.withNamers(emptyPlan, { paths: new Map([[fileKey(file), path]]) }),
         )
       },
       apply: () => {

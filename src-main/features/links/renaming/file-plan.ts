@@ -1,7 +1,7 @@
-/** Adds to a plan what the rename changes in canvases, and in the links to files. */
+/** Works out what a rename changes in canvases, and in the links to files. */
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { isCanvas } from '../../../../src-shared/files/media.ts'
-import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import type { Attachments } from '../../../core/attachments/attachments.ts'
 import { isDataFile } from '../../../core/attachments/data-notes/data-files.ts'
 import { filesOf, type LinkPorts } from '../../../core/attachments/linked-files.ts'
@@ -11,19 +11,11 @@ import type { Renaming } from '../../../core/link-index/name-changes.ts'
 import { homeOfNote } from '../../../core/notes/note-home.ts'
 import type { RenamePlan, Repair } from '../../../core/notes/renaming/rename-job.ts'
 import { type CardRenames, canvasRepairs, rewriteCanvas } from './canvas-renames.ts'
-import { FileMoves, type OnRespelled } from './file-links.ts'
+import { FileMoves } from './file-links.ts'
+import type { RenamedThings } from './namers.ts'
 import type { PlanPorts } from './rename-plan.ts'
 
-/** All that one job renames. */
-export interface RenamedThings extends Pick<CardRenames, 'heading'> {
-  readonly renaming?: Renaming
-  readonly change?: NameChange
-  /** The new paths of attachments, by `fileKey`. */
-  readonly paths?: ReadonlyMap<string, string>
-  readonly onRespelled?: OnRespelled
-}
-
-interface Ports extends PlanPorts, Pick<LinkPorts, 'documents'> {
+export interface FilePlanPorts extends PlanPorts, Pick<LinkPorts, 'documents'> {
   readonly attachments: Attachments
   warn(error: unknown): void
 }
@@ -36,8 +28,8 @@ export function fileMovesOf(attachments: Attachments, things: RenamedThings): Fi
   return paths?.size ? new FileMoves([...files.records()], paths, things.onRespelled) : null
 }
 
-export async function planFiles(
-  ports: Ports,
+export async function planCanvases(
+  ports: FilePlanPorts,
   things: RenamedThings,
   moves: FileMoves | null,
 ): Promise<Pick<RenamePlan, 'repairs' | 'files'>> {
@@ -45,10 +37,10 @@ export async function planFiles(
   if (things.renaming === undefined && things.paths === undefined) return { repairs: [], files: [] }
   const renaming = things.renaming ?? { notes: [], before: index.names, after: index.names }
   const renames: CardRenames = { ...things, renaming, moves, files: attachments.names }
-  const repairs = moves === null ? [] : await planFileLinks(ports, moves, renaming)
+  const repairs: Repair[] = []
   const slice = slices()
   for (const file of [...attachments.dataFiles.records()]) {
-    if (!isCanvas(file) || file.state !== 'active') continue
+    if (!isCanvas(file)) continue
     const origin = homeOfNote(notes.note(file.note)?.origin ?? null)
     repairs.push(...canvasRepairs(attachments.dataFiles.textOf(file) ?? '', file, renames, origin))
     await slice()
@@ -65,7 +57,10 @@ function pathsOfDataNotes(
   { notes, after }: Renaming,
 ): ReadonlyMap<string, string> {
   const renamed = notes.flatMap(({ id }) => (dataFiles.of(id) && after.get(id)) ?? [])
-  const states = new Map(renamed.map((names) => [names.id, { names, trashed: false }]))
+  const isTrashed = (id: NoteId): boolean => dataFiles.of(id)?.state === 'trashed'
+  const states = new Map(
+    renamed.map((names) => [names.id, { names, trashed: isTrashed(names.id) }]),
+  )
   const paths = new Map<string, string>()
   for (const { note, path } of renamed.length === 0 ? [] : dataFiles.recordsAs(states)) {
     const file = dataFiles.of(note)
@@ -74,19 +69,21 @@ function pathsOfDataNotes(
   return paths
 }
 
-/** In Markdown notes. Those in Trash keep their links, which the former paths serve. */
-async function planFileLinks(
-  ports: Ports,
-  moves: FileMoves,
-  { after }: Renaming,
-): Promise<Repair[]> {
-  const { notes, attachments, slices } = ports
+/** In Markdown notes. */
+export async function planFileLinks(
+  ports: FilePlanPorts,
+  { renaming }: RenamedThings,
+  moves: FileMoves | null,
+): Promise<Partial<RenamePlan>> {
+  if (moves === null) return {}
+  const { index, notes, attachments, slices } = ports
+  const after = renaming?.after ?? index.names
   const repairs: Repair[] = []
   const slice = slices()
   for (const id of new Set(notes.ids())) {
     await slice()
     const note = notes.note(id)
-    if (note === null || note.trashed || attachments.dataFiles.of(id) !== null) continue
+    if (note === null || attachments.dataFiles.of(id) !== null) continue
     // The known links of a long text may be a second old.
     const isLong = (note.text?.length ?? 0) > eagerScanLengthMax
     if (!isLong && !filesOf(ports, id, () => note.origin).some((file) => moves.concerns(file)))
@@ -99,5 +96,5 @@ async function planFileLinks(
     })
     if (replacements.length > 0) repairs.push({ kind: 'files', id, replacements })
   }
-  return repairs
+  return { repairs }
 }

@@ -101,9 +101,9 @@ export class HeadingRenames {
     }
   }
 
-  /** Refused if a link cannot follow. */
+  /** Refused if a link outside Trash cannot follow. */
   async #plan(rename: Rename): Result<RenamePlan> {
-    const { index, notes, slices, withFiles } = this.#ports
+    const { index, notes, slices, withNamers } = this.#ports
     const { id, undo } = rename
     const before = await notes.text(id)
     const names = index.names.get(id)
@@ -118,12 +118,12 @@ export class HeadingRenames {
     const textOf = async (linker: NoteId) => texts.get(linker) ?? notes.markdown(linker)
     const repairs: PlannedRepair[] = []
     const slice = slices()
-    for (const linker of new Set([id, ...index.linkersOf([names])])) {
+    for (const linker of new Set([id, ...index.allLinkersOf([names])])) {
       await slice()
       const text = (await textOf(linker)) ?? ''
       const edits = this.#editsIn(linker, text, rename, plan)
-      if (!edits.ok) return edits
-      if (edits.value.length === 0) continue
+      if (!edits.ok && !index.get(linker)?.trashed) return edits
+      if (!edits.ok || edits.value.length === 0) continue
       const replacements = replacementsOf(text, edits.value)
       repairs.push({
         kind: 'heading',
@@ -135,14 +135,9 @@ export class HeadingRenames {
     }
     // A first heading may be the note's name as well. Those links are repaired in the texts as they will be by then.
     const requests = derivedTitle(after) === derivedTitle(before) ? [] : [{ id, text: after }]
-    const named = await planRename(
-      { ...this.#ports, notes: { ...notes, markdown: textOf } },
-      requests,
-    )
-    repairs.push(...named.repairs)
-    return ok(
-      await withFiles({ ...named, repairs }, { renaming: named.renaming, heading: { id, plan } }),
-    )
+    const named = await planRename(this.#ports, requests)
+    const things = { renaming: named.renaming, heading: { id, plan }, markdown: textOf }
+    return ok(await withNamers({ ...named, repairs }, things))
   }
 
   /** Also records what they replace. An undo restores each link as it was written. */
@@ -153,7 +148,7 @@ export class HeadingRenames {
     plan: HeadingPlan,
   ): Outcome<readonly TextEdit[], ApiError> {
     const { index, notes, isFile } = this.#ports
-    const from = index.names.get(linker)
+    const from = index.get(linker)?.names
     const origin = notes.note(linker)?.origin ?? null
     const edits = linkEdits(text, plan, (link) => {
       const name = linkNameOf(link)

@@ -8,7 +8,6 @@ import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import { type NotePath, namesOf } from '../../../../src-shared/links/note-names.ts'
 import { validateTitle } from '../../../../src-shared/notes/replicated/command-check.ts'
 import type { NameRequest, Renaming } from '../../../core/link-index/name-changes.ts'
-import type { RenamePlan } from '../../../core/notes/renaming/rename-job.ts'
 import { doesNotFit } from '../../../core/notes/writes/metadata-edit.ts'
 import { type ApiError, noSuchNote, notNow } from '../../../core/requests/errors.ts'
 import {
@@ -19,10 +18,10 @@ import {
 import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import { namesMore, namesOuterNote, outerLinkError } from '../outer-links.ts'
 import type { OnRespelled } from './file-links.ts'
+import type { RenamedThings } from './namers.ts'
 import {
   type LinkRepair,
   type NotesPlan,
-  type OnProgress,
   type Precedents,
   planRename,
   undoing,
@@ -109,25 +108,22 @@ export class NoteRenames {
     })
   }
 
-  /** Call in turn, with a current index. */
+  /** Call in turn, with a current index. `thingsOf`: all that is renamed together with these notes. */
   async plan(
     requests: readonly NameRequest[],
     precedents: Precedents,
-    onProgress?: OnProgress,
+    thingsOf: (renaming: Renaming) => RenamedThings,
   ): Promise<NotesPlan> {
     const last = precedents.preferred === undefined ? this.#latest : null
     const isReversal =
       last !== null && requests.every(isMove) && movesOf(requests) === movesOf(last.reverse)
-    const plan = await planRename(
-      this.#ports,
-      isReversal ? last.reverse : requests,
-      isReversal ? last : precedents,
-      onProgress,
-    )
-    const { undo: reverse, repairs } = plan
+    const named = await planRename(this.#ports, isReversal ? last.reverse : requests)
+    const { preferred } = isReversal ? last : precedents
+    const plan = await this.#ports.withNamers(named, { ...thingsOf(named.renaming), preferred })
+    const reverse = named.undo
     if (requests.length > 0)
-      this.#latest = reverse.every(isMove) ? { reverse, preferred: undoing(repairs) } : null
-    return plan
+      this.#latest = reverse.every(isMove) ? { reverse, preferred: undoing(plan.repairs) } : null
+    return { ...named, ...plan }
   }
 
   /** Returns the token for `undo`. */
@@ -145,22 +141,23 @@ export class NoteRenames {
     )
   }
 
-  /** Adds the links to files, the canvases and the view specs. Fails if the whole would reach beyond the notebooks. */
-  async #complete(
-    plan: RenamePlan,
-    renaming: Renaming,
-    notebooks: NotebookLimit,
-  ): Promise<Outcome<RenamePlan, ApiError>> {
+  /** Fails if the plan would reach beyond the notebooks. */
+  async #planWithin(
+    requests: readonly NameRequest[],
+    { notebooks, ...precedents }: RenameOptions,
+  ): Promise<Outcome<NotesPlan, ApiError>> {
     const ports = this.#ports
-    if (notebooks === undefined) return ok(await ports.withFiles(plan, { renaming }))
     const isInside = (id?: NoteId) =>
       id !== undefined && allowsNote(notebooks, ports.notes.note(id))
     let namesOuterFile = false
     const onRespelled: OnRespelled = (file, before, after) => {
       namesOuterFile ||= !isInside(file.note) && namesMore(before, after)
     }
-    const whole = await ports.withFiles(plan, { renaming, onRespelled })
-    const { changes, repairs, files } = whole
+    const whole = await this.plan(requests, precedents, (renaming) => ({ renaming, onRespelled }))
+    if (notebooks === undefined) return ok(whole)
+    const { changes, files, renaming } = whole
+    // An outer note in Trash keeps its links, which the former names serve.
+    const repairs = whole.repairs.filter(({ id }) => isInside(id) || !ports.notes.note(id)?.trashed)
     if (files.length > 0 || ![...changes, ...repairs].every(({ id }) => isInside(id)))
       return fail(beyondLimit('This would rewrite links'))
     if (namesOuterFile || repairs.some((repair) => namesOuterNote(ports, repair, notebooks)))
@@ -169,17 +166,17 @@ export class NoteRenames {
       const error = await outerLinkError(ports, { names, trashed: false }, notebooks)
       if (error !== null) return fail(error)
     }
-    return ok(whole)
+    return ok({ ...whole, repairs })
   }
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
-    const { undo: reverse, renaming, ...plan } = await this.plan(requests, options)
-    const whole = await this.#complete(plan, renaming, options.notebooks)
+    const whole = await this.#planWithin(requests, options)
     if (!whole.ok) return whole
+    const { undo: reverse, repairs } = whole.value
     await options.planned?.()
     const updated = await this.#runner.run(whole.value, { write: options.write, by: this.#by })
     if (!updated.ok) return updated
-    const preferred = undoing(plan.repairs)
+    const preferred = undoing(repairs)
     const back = options.undo ?? this.change.bind(this)
     return ok({ updated: updated.value, undo: this.keepUndo(() => back(reverse, { preferred })) })
   }

@@ -6,13 +6,10 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import { isInlineTag, planTagRename } from '../../../../src-shared/links/inline-tags.ts'
 import { invertRewrites } from '../../../../src-shared/links/link-repair.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'
-import type { NoteNames } from '../../../../src-shared/links/note-names.ts'
-import {
-  type NameChange,
-  nameAfterRename,
-} from '../../../../src-shared/notes/replicated/renaming.ts'
-import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
+import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
+import { isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import type { IndexedNote } from '../../../core/link-index/link-index.ts'
+import { afterChange } from '../../../core/link-index/name-changes.ts'
 import {
   emptyPlan,
   type RenamePlan,
@@ -21,8 +18,9 @@ import {
 } from '../../../core/notes/renaming/rename-job.ts'
 import { type ApiError, failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
+import type { RenamedThings } from './namers.ts'
 import type { NoteRenames } from './note-renames.ts'
-import type { OnProgress } from './rename-plan.ts'
+import type { OnProgress, PlanPorts } from './rename-plan.ts'
 import type { Done, RenameKind, RenameRunner, RenamesPorts, Updated } from './rename-runner.ts'
 
 export interface AllRenamesPorts extends RenamesPorts {
@@ -30,7 +28,7 @@ export interface AllRenamesPorts extends RenamesPorts {
   proposalBlocker(): ApiError | null
   /** Resolves when this device has a leader; false: the membership has ended before. */
   led(): Promise<boolean>
-  planRestoringViewSpecs(change: NameChange): Promise<RenamePlan>
+  planRestoring(change: NameChange): Promise<RenamePlan>
 }
 
 /** `notes`: those that had the name on this device. `index`: the log has the rename up to here; null: it is only saved. */
@@ -121,60 +119,78 @@ export class AllRenames {
     return this.#runner.inTurn(() => this.#runner.run({ ...emptyPlan, repairs }))
   }
 
-  restoreBases(change: NameChange): Promise<Updated> {
+  /** Takes a merge back in the namers that have followed it. */
+  restoreNamers(change: NameChange): Promise<Updated> {
     return this.#runner.inTurn(async () =>
-      this.#runner.run(await this.#ports.planRestoringViewSpecs(change)),
+      this.#runner.run(await this.#ports.planRestoring(change)),
     )
   }
 
-  /** Refused if the new name cannot stand in the texts. Inline tags in the trash stay. */
+  /** Refused if the new name cannot stand in the texts outside Trash. */
   async #planTag(change: NameChange, onProgress: OnProgress): Result<RenamePlan> {
-    const { index, notes, slices, withFiles } = this.#ports
+    const { index, notes, slices, withNamers } = this.#ports
     const { from, to } = change
-    const has = (tags: readonly string[] = []) => tags.some((tag) => isUnderTag(tag, from))
-    const isInline = ({ trashed, text }: IndexedNote) => !trashed && has(text?.tags)
-    const mayBeInline = ({ trashed, text }: IndexedNote) => !trashed && text?.cut.includes('tags')
-    const tagged = [...index.all()].filter(
-      (note) => isInline(note) || mayBeInline(note) || has(note.text?.propertyTags),
-    )
-    if (!isInlineTag(to) && tagged.some(isInline)) return fail(notInline(change))
+    const isInline = ({ trashed, text }: IndexedNote) => !trashed && hasUnder(text?.tags, from)
+    if (!isInlineTag(to) && [...index.all()].some(isInline)) return fail(notInline(change))
+    const plan = await withNamers(emptyPlan, { change })
+    const tagged = plan.repairs.filter(({ kind }) => kind === 'tag')
     const slice = slices()
     const undo: Repair[] = []
-    for (const { names, trashed } of tagged) {
-      const rewrites = trashed
-        ? []
-        : planTagRename((await notes.markdown(names.id)) ?? '', from, to)
-      undo.push({ kind: 'tag-undo', id: names.id, rewrites: deepCopy(invertRewrites(rewrites)) })
+    for (const { id } of tagged) {
+      const rewrites = planTagRename((await notes.markdown(id)) ?? '', from, to)
+      undo.push({ kind: 'tag-undo', id, rewrites: deepCopy(invertRewrites(rewrites)) })
       onProgress(undo.length, tagged.length)
       await slice()
     }
     this.#tagUndo = undo
-    const repairs = undo.map(({ id }): Repair => ({ kind: 'tag', id, from, to }))
-    return ok(await withFiles({ ...emptyPlan, repairs }, { change }))
+    return ok(plan)
   }
 
   async #planNotebook(change: NameChange, onProgress: OnProgress): Result<RenamePlan> {
-    const { index, withFiles } = this.#ports
-    const folderOf = ({ folder }: NoteNames) =>
-      folder && nameAfterRename(folder, change, isSameName)
-    const notes = [...index.names.notes()].filter((note) => folderOf(note) !== note.folder)
+    const { index } = this.#ports
+    const moved = [...index.all()].filter(
+      ({ names }) => afterChange(names, change).folder !== names.folder,
+    )
     // Leaving out the others keeps the rename of a notebook without links one entry in the log.
-    const mayHaveLinks = (note: NoteNames): boolean =>
-      note.dataKind !== undefined ||
-      index.linkersOf([note]).size > 0 ||
-      Boolean(index.get(note.id)?.text?.links.length)
-    const moves = notes
+    const mayHaveLinks = ({ names, text }: IndexedNote): boolean =>
+      names.dataKind !== undefined ||
+      index.allLinkersOf([names]).size > 0 ||
+      Boolean(text?.links.length)
+    const moves = moved
       .filter(mayHaveLinks)
-      .map((note) => ({ id: note.id, notebook: folderOf(note) }))
-    const plan = await this.#renames.plan(moves, {}, onProgress)
-    // View specs and canvases may name any of the notes.
-    const moved = notes.map((note) => ({
-      ...(plan.renaming.after.get(note.id) ?? note),
-      folder: folderOf(note),
-    }))
-    const renaming = { notes, before: index.names.with(notes), after: index.names.with(moved) }
-    return ok(await withFiles(plan, { renaming, change }))
+      .map(({ names }) => ({ id: names.id, notebook: afterChange(names, change).folder }))
+    // The links to a note in Trash follow too, unless they may mean another note by now.
+    const notes = moved
+      .filter(({ names, trashed }) => !trashed || !index.names.hasNamesakeOf(names))
+      .map(({ names }) => names)
+    const plan = await this.#renames.plan(moves, {}, ({ after }) => {
+      const planned = new Map(Array.from(after.notes(), (note) => [note.id, note]))
+      const placed = notes.map((note) => planned.get(note.id) ?? afterChange(note, change))
+      const renaming = { notes, before: index.names.with(notes), after: index.names.with(placed) }
+      return { renaming, change, onProgress }
+    })
+    return ok(plan)
   }
+}
+
+/** The repairs of `#tags` and of the `tags` property. */
+export function planTagsInTexts(
+  { index }: PlanPorts,
+  { change }: RenamedThings,
+): Partial<RenamePlan> {
+  if (change?.what !== 'tag') return {}
+  const { from, to } = change
+  const tagged = [...index.all()].filter(
+    ({ text }) =>
+      text?.cut.includes('tags') ||
+      hasUnder(text?.tags, from) ||
+      hasUnder(text?.propertyTags, from),
+  )
+  return { repairs: tagged.map(({ names }) => ({ kind: 'tag', id: names.id, from, to })) }
+}
+
+function hasUnder(tags: readonly string[] | undefined, parent: string): boolean {
+  return tags?.some((tag) => isUnderTag(tag, parent)) === true
 }
 
 function notInline({ from, to }: NameChange): ApiError {

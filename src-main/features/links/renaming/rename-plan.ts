@@ -5,7 +5,6 @@ import {
   invertRewrites,
   type LinkRewrite,
   planRepair,
-  type RepairRules,
 } from '../../../../src-shared/links/link-repair.ts'
 import { numberedName } from '../../../../src-shared/links/link-spelling.ts'
 import type { NameTable } from '../../../../src-shared/links/name-table.ts'
@@ -29,10 +28,15 @@ import { isSameName } from '../../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import type { Slices } from '../../../core/link-index/link-queries.ts'
-import type { NameRequest, Renaming } from '../../../core/link-index/name-changes.ts'
+import {
+  afterChange,
+  type NameRequest,
+  type Renaming,
+} from '../../../core/link-index/name-changes.ts'
 import type { NoteReader, ReadNote } from '../../../core/link-index/note-reader.ts'
 import type { PathChange, RenamePlan, Repair } from '../../../core/notes/renaming/rename-job.ts'
 import { settingEdit } from '../../../core/notes/writes/metadata-edit.ts'
+import type { RenamedThings } from './namers.ts'
 
 export interface LinkRepair {
   readonly id: NoteId
@@ -45,7 +49,6 @@ export type PlannedRepair = Repair & {
 }
 
 export interface NotesPlan extends RenamePlan {
-  readonly repairs: readonly (PlannedRepair & LinkRepair)[]
   /** The requests that reverse the plan. */
   readonly undo: readonly NameRequest[]
   readonly renaming: Renaming
@@ -53,7 +56,7 @@ export interface NotesPlan extends RenamePlan {
 
 /** Earlier link repairs that affect a new one; see `RepairContext`. */
 export interface Precedents {
-  readonly preferred?: readonly LinkRepair[]
+  readonly preferred?: readonly LinkRepair[] | undefined
 }
 
 /** Called after each note. */
@@ -78,12 +81,10 @@ interface Step {
 /** A larger move records the new path only where it is taken: each record is one more command. */
 const recordedMovesMax = 20
 
-/** The index must be current. */
+/** Only the notes' own names. The index must be current. */
 export async function planRename(
   ports: PlanPorts,
   requests: readonly NameRequest[],
-  precedents: Precedents = {},
-  onProgress?: OnProgress,
 ): Promise<NotesPlan> {
   const { index } = ports
   const steps: Step[] = []
@@ -100,7 +101,6 @@ export async function planRename(
       formerNames: [...numberedName(after, placed), ...after.formerNames],
     })),
   )
-  const repairs = await repairsOf(ports, listed, names, precedents, onProgress)
   const isFew = steps.length <= recordedMovesMax
   const changes = steps.map((step) => changeOf(index, step, names, isFew))
   const undo = steps.map(({ note, request, before }) => ({
@@ -113,12 +113,14 @@ export async function planRename(
   }))
   const notes = listed.map(({ before }) => before)
   const renaming = { notes, before: index.names.with(notes), after: names }
-  return { changes, repairs, files: [], undo, renaming }
+  return { changes, repairs: [], files: [], undo, renaming }
 }
 
-/** The inverse of these repairs. */
-export function undoing(repairs: readonly LinkRepair[]): readonly LinkRepair[] {
-  return repairs.map(({ id, rewrites }) => ({ id, rewrites: invertRewrites(rewrites) }))
+/** The inverse of the repairs of links among these. */
+export function undoing(repairs: readonly Repair[]): readonly LinkRepair[] {
+  return repairs.flatMap((each) =>
+    each.kind === 'links' ? { id: each.id, rewrites: invertRewrites(each.rewrites) } : [],
+  )
 }
 
 async function stepOf(ports: PlanPorts, request: NameRequest): Promise<Step | null> {
@@ -172,51 +174,37 @@ function changeOf(index: LinkIndex, step: Step, names: NameTable, isFew: boolean
   return { id: note.id, from: path(before), to: path(after), wishes: edits, rivals }
 }
 
-async function repairsOf(
-  ports: PlanPorts,
-  steps: readonly Step[],
-  names: NameTable,
-  { preferred = [] }: Precedents,
-  onProgress?: OnProgress,
-): Promise<NotesPlan['repairs']> {
-  const { index, slices } = ports
+/** The repairs of the links to notes. */
+export async function planNoteLinks(
+  { index, notes, slices, isFile }: PlanPorts,
+  { renaming, change, preferred = [], markdown = notes.markdown, onProgress }: RenamedThings,
+): Promise<Partial<RenamePlan>> {
+  if (renaming === undefined) return {}
+  const { before, after } = renaming
   const preferredIn = new Map(preferred.map(({ id, rewrites }) => [id, rewrites]))
-  const moved = steps.filter(({ before, after }) => before.folder !== after.folder)
+  const moved = renaming.notes.filter(({ id, folder }) => after.get(id)?.folder !== folder)
   const ids = new Set([
-    ...index.linkersOf(steps.flatMap(({ before, after }) => [before, after])),
-    ...moved.map(({ note }) => note.id).filter((id) => index.get(id)?.text?.links.length !== 0),
+    ...index.allLinkersOf([...renaming.notes, ...after.notes()]),
+    ...moved.map(({ id }) => id).filter((id) => index.get(id)?.text?.links.length !== 0),
     ...preferredIn.keys(),
   ])
   const slice = slices()
-  const repairs: (PlannedRepair & LinkRepair)[] = []
+  const repairs: PlannedRepair[] = []
   for (const [at, id] of [...ids].entries()) {
-    const rules = { preferred: preferredIn.get(id) ?? [] }
-    const repair = await repairOf(ports, id, { before: index.names, after: names }, rules)
-    if (repair !== null) repairs.push(repair)
     onProgress?.(at + 1, ids.size)
     await slice()
+    const text = await markdown(id)
+    const from = index.get(id)?.names
+    if (text === null || from === undefined) continue
+    const origin = notes.note(id)?.origin ?? null
+    const { plan, edits } = planRepair(text, {
+      before: { names: before, from },
+      after: { names: after, from: after.get(id) ?? afterChange(from, change) },
+      isFile: (link) => isFile(link, origin),
+      preferred: preferredIn.get(id) ?? [],
+    })
+    if (plan.length > 0)
+      repairs.push({ kind: 'links', id, rewrites: deepCopy(plan), ready: { text, edits } })
   }
-  return repairs
-}
-
-/** Null: no link of the note has to change. */
-async function repairOf(
-  { notes, isFile }: PlanPorts,
-  id: NoteId,
-  names: { readonly before: NameTable; readonly after: NameTable },
-  rules: RepairRules,
-): Promise<(PlannedRepair & LinkRepair) | null> {
-  const text = await notes.markdown(id)
-  const before = names.before.get(id)
-  const after = names.after.get(id)
-  if (text === null || before === undefined || after === undefined) return null
-  const origin = notes.note(id)?.origin ?? null
-  const { plan, edits } = planRepair(text, {
-    before: { names: names.before, from: before },
-    after: { names: names.after, from: after },
-    isFile: (link) => isFile(link, origin),
-    ...rules,
-  })
-  if (plan.length === 0) return null
-  return { kind: 'links', id, rewrites: deepCopy(plan), ready: { text, edits } }
+  return { repairs }
 }

@@ -26,12 +26,12 @@ import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
 import { notSaved } from '../../../core/notes/writes/write-errors.ts'
 import type { ApiError, Result } from '../../../core/requests/errors.ts'
 import { shownNoteOf } from '../../../logic/edits/document.ts'
-import type { RenamedThings } from './file-plan.ts'
+import type { RenamedThings } from './namers.ts'
 import type { OnProgress, PlannedRepair, PlanPorts } from './rename-plan.ts'
 import { withRepair } from './text-edits.ts'
 
 export type Done = Outcome<unknown, ApiError>
-/** The notes whose links or tags were rewritten. */
+/** The notes outside Trash whose links or tags were rewritten. */
 export type Updated = Outcome<readonly NoteId[], ApiError>
 
 /** What differs between the kinds of rename. */
@@ -52,8 +52,8 @@ export interface RenamesPorts extends PlanPorts {
   readonly attachments: Attachments
   /** Resolves when the edit is saved here. */
   write(id: NoteId, edit: Edit, by?: AssistantConnection): Promise<Done>
-  /** The plan with what the rename changes in view specs, in canvases and in the links to files. */
-  withFiles(plan: RenamePlan, things: RenamedThings): Promise<RenamePlan>
+  /** The plan with what the rename changes in everything that names these things. */
+  withNamers(plan: RenamePlan, things: RenamedThings): Promise<RenamePlan>
   writeFile(file: NewText): Promise<Done>
   hashOf(path: string): string | undefined
   /** Why writes are refused now; null: they are allowed. */
@@ -278,7 +278,8 @@ export class RenameRunner {
     for (const repair of repairs) {
       const edit: Edit = (document, at) => {
         const after = withRepair(this.#ports, document, repair, jobId, at)
-        if (after.ok && after.value !== document && repair.kind !== 'bases') updated.add(repair.id)
+        const isCounted = repair.kind !== 'bases' && !shownNoteOf(document)?.trashed
+        if (after.ok && after.value !== document && isCounted) updated.add(repair.id)
         return after
       }
       writing.push(this.#ports.write(repair.id, edit, by))

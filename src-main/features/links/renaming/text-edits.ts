@@ -3,6 +3,7 @@ import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import {
+  isInlineTag,
   renameInlineTag,
   retaggingEdits,
   tagEdits,
@@ -49,19 +50,13 @@ function editsOf(document: Document, repair: PlannedRepair): readonly Edit[] {
     return lineEdits(text, new Map(repair.replacements).get(text) ?? text)
   const markdown = asMarkdown(kind, text)
   const edits =
-    repair.ready?.text === markdown
-      ? repair.ready.edits
-      : markdownEdits(markdown, repair, !note?.trashed)
+    repair.ready?.text === markdown ? repair.ready.edits : markdownEdits(markdown, repair)
   return kind === 'canvas' && repair.kind !== 'heading'
     ? textCardEdits(text, edits)
     : sourceEdits(kind, text, edits)
 }
 
-function markdownEdits(
-  text: string,
-  repair: PlannedRepair,
-  withInlineTags: boolean,
-): readonly Edit[] {
+function markdownEdits(text: string, repair: PlannedRepair): readonly Edit[] {
   switch (repair.kind) {
     case 'cards':
       return []
@@ -74,7 +69,7 @@ function markdownEdits(
     case 'bases':
       return viewSpecFenceEdits(text, (yaml) => new Map(repair.replacements).get(yaml) ?? yaml)
     case 'tag':
-      return retaggingEdits(text, retagging(repair), withInlineTags)
+      return retaggingEdits(text, retagging(repair), isInlineTag(repair.to))
     case 'tag-undo':
       return tagEdits(text, repair.rewrites)
     case 'earlier-tag': {

@@ -12,6 +12,7 @@ import type { NoteCommand } from '../../../../src-shared/notes/replicated/comman
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { isIdle, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { type Document, withSteps } from '../document.ts'
+import { keepsDateOf, withDateAfter } from '../moves.ts'
 import type { PendingNote } from '../pending.ts'
 import { usesNames } from '../preconditions.ts'
 import { raisesRev, textAfter, unsealedOf, withCommands } from '../queue.ts'
@@ -247,15 +248,21 @@ function stackOf({
 /** Splits off the commands that cannot be sealed. Later commands overtake them, unless both concern the note's notebook or tags. */
 function partition(commands: readonly NoteCommand[]) {
   const sealable: NoteCommand[] = []
-  const unsealable: NoteCommand[] = []
+  let unsealable: NoteCommand[] = []
   const isNaming = (command: NoteCommand) =>
     command.kind === 'note.set' ? command.field === 'notebook' : usesNames(command)
   let followsReplacement = false
-  for (const command of commands) {
-    const stays = isWithdrawable(command) || (followsReplacement && isNaming(command))
+  for (const [at, command] of commands.entries()) {
+    const stays =
+      isWithdrawable(command) ||
+      keepsDateOf(commands[at - 1], command) ||
+      (followsReplacement && isNaming(command))
     followsReplacement ||= command.replaces !== undefined
     if (stays) unsealable.push(command)
-    else sealable.push(command)
+    else {
+      sealable.push(command)
+      if (followsReplacement) unsealable = unsealable.map((each) => withDateAfter(each, command))
+    }
   }
   return { sealable, unsealable }
 }

@@ -67,7 +67,7 @@ export function findUnapplied(
     !(isRepeat && command.kind === 'note.create')
   const left = held.filter((parcel) => !wasApplied(parcel)).map(({ command }) => command)
   const toRescue = (commands: readonly NoteCommand[]) =>
-    withoutRewrites(commands).filter(needsRescue)
+    withoutRewrites(commands, note?.fields).filter(needsRescue)
   return { parcels: toRescue(left), unsealed: toRescue(unsealedOf(pending)) }
 }
 

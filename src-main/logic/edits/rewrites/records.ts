@@ -7,6 +7,7 @@ import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../../src-shared/notes/replicated/forgetting.ts'
+import type { AppliedChange } from '../../../../src-shared/notes/replicated/note.ts'
 import { insertedTextOf, type Section } from '../../../../src-shared/notes/replicated/splice.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
 
@@ -73,14 +74,40 @@ function rewritesField(device: DeviceId): string {
   return deviceField(prefix, device)
 }
 
-/** Without the changes that insert nothing but the links' parts in the record before them. Those are nobody's words. */
-export function withoutRewrites(commands: readonly NoteCommand[]): readonly NoteCommand[] {
+/** The record of a tag or a heading has the `#`, which its edit leaves in place. */
+const signs = ['', '#']
+
+/** Whether the change only makes replacements that these fields record. */
+export function isRewrite({ changes, removed }: AppliedChange, fields: FieldMap): boolean {
+  const recorded = new Set(rewritesIn(fields).map((marks) => marks.join('')))
+  let end = 0
+  return changes.every((part) => {
+    if (typeof part === 'number') return true
+    const before = removed.slice(end, end + part[0])
+    end += part[0]
+    return signs.some((sign) =>
+      recorded.has(markOf(sign + before) + markOf(sign + insertedTextOf(part))),
+    )
+  })
+}
+
+/**
+ * Without the changes that insert nothing but the links' parts in the record before them. Those are nobody's words. `applied`: the
+ * note's fields, which have the record of a change that has become the first.
+ */
+export function withoutRewrites(
+  commands: readonly NoteCommand[],
+  applied: FieldMap = {},
+): readonly NoteCommand[] {
+  const keepsDate = commands.some(({ kind, at }) => kind === 'note.dates' && at === commands[0]?.at)
   return commands.filter((command, position) => {
+    if (command.kind !== 'note.change') return true
     const record = commands[position - 1]
-    if (command.kind !== 'note.change' || record?.kind !== 'note.set') return true
-    const marks = rewritesIn({}, [record]).map(([, after]) => after)
+    const records = record ? rewritesIn({}, [record]) : rewritesIn(keepsDate ? applied : {})
+    const marks = records.map(([, after]) => after)
     const isWritten = (part: Section) =>
-      typeof part !== 'number' && !marks.includes(markOf(insertedTextOf(part)))
+      typeof part !== 'number' &&
+      !signs.some((sign) => marks.includes(markOf(sign + insertedTextOf(part))))
     return marks.length === 0 || command.changes.some(isWritten)
   })
 }

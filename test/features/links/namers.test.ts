@@ -1,0 +1,148 @@
+/** A rename and its undo reach everything that names the renamed thing, and date no note. */
+import { expect, test } from 'vitest'
+import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
+import { textOf, value, wait } from '../../app/support/devices.ts'
+import { linksOn, notesOn, run } from '../../app/support/operations.ts'
+import { canvasText, card, fileCard } from '../../support/canvases.ts'
+import { addDataNote } from '../../support/data-notes.ts'
+import { unassignedPort } from '../../support/tcp-proxy.ts'
+import { agreed, household } from '../import/vault.ts'
+
+const saved = { ms: 0 }
+
+const create = async (device, note, until = wait) =>
+  value(await device.notes.create(note, until)).id
+const rename = async (device, what, from, to, until = wait) =>
+  value(await notesOn(device).renameAll({ what, from, to }, until))
+const textsOf = (device, ids) => Promise.all(ids.map((id) => textOf(device, id)))
+const datesOf = async (device, ids) =>
+  (await notesOn(device).summaries(ids)).map(({ updatedAt, editedInTrash }) => [
+    updatedAt,
+    editedInTrash,
+  ])
+
+test('a tag that is renamed offline and back dates no note, also one that was tagged offline', async (context) => {
+  const house = household(context)
+  const dir = await house.newDir()
+  const listen = { host: '127.0.0.1', port: await unassignedPort() }
+  const laptop = await house.start('Laptop')
+  let desktop = await house.start('Desktop', dir, { listen })
+  await house.pair(laptop, desktop)
+  await house.settled([laptop, desktop])
+  const ids = [
+    await create(laptop, { title: 'Field', body: 'Text', tags: ['café'] }),
+    await create(laptop, { title: 'Decomposed', body: 'Text', tags: ['cafe\u0301'] }),
+    await create(laptop, { body: '#café\n# Heading' }),
+    await create(laptop, { title: 'Tagged later', body: 'Text' }),
+  ]
+  await house.stop(desktop)
+  value(await laptop.notes.edit(ids[3], { tags: ['café'] }, saved))
+  ids.push(await create(laptop, { title: 'New', body: 'Text', tags: ['café/x'] }, saved))
+  const dates = await datesOf(laptop, ids)
+  await rename(laptop, 'tag', 'café', 'bar', saved)
+  expect(await datesOf(laptop, ids)).toEqual(dates)
+  desktop = await house.start('Desktop', dir, { listen })
+  await agreed(laptop, desktop)
+  for (const device of [laptop, desktop]) expect(await datesOf(device, ids)).toEqual(dates)
+  value(await linksOn(laptop).undo(inlineTagsUndo))
+  await rename(laptop, 'tag', 'bar', 'café')
+  await agreed(laptop, desktop)
+  for (const device of [laptop, desktop]) expect(await datesOf(device, ids)).toEqual(dates)
+})
+
+test('every kind of rename and its undo rewrite the notes in Trash, and mark none', async (context) => {
+  const house = household(context)
+  const [laptop, desktop] = await house.group('Laptop', 'Desktop')
+  const doc = await create(laptop, { title: 'Doc', body: '# Goal\n', notebook: 'Proj' })
+  const gone = await create(laptop, { title: 'Gone', body: 'Text', notebook: 'Proj' })
+  const live = await create(laptop, { title: 'Live', body: '[[Proj/Gone]]' })
+  const texts = (tag: string, book: string, name: string, heading: string) => [
+    `#${tag} [[${book}/${name}#${heading}]] [[${book}/Gone]]`,
+    `filters:\n  and:\n    - file.hasTag("${tag}")\n    - file.inFolder("${book}")\n`,
+    canvasText([
+      card('a', { text: `#${tag} [[${name}]]` }),
+      fileCard('b', `${book}/${name}.md`, { y: 100 }),
+    ]),
+    `[[${book}/Gone]]`,
+  ]
+  const before = texts('home', 'Proj', 'Doc', 'Goal')
+  const trashed = [
+    await create(laptop, { title: 'Old', body: before[0] }),
+    await addDataNote(laptop, 'List.base', before[1]),
+    await addDataNote(laptop, 'Plan.canvas', before[2]),
+  ]
+  await agreed(laptop, desktop)
+  for (const id of [...trashed, gone]) value(await notesOn(desktop).trash(id, wait))
+  await agreed(laptop, desktop)
+  const ids = [...trashed, live]
+  const dates = await datesOf(laptop, [...ids, gone])
+  const expectTexts = async (expected: readonly string[]) => {
+    await agreed(laptop, desktop)
+    expect(await textsOf(desktop, ids)).toEqual(expected)
+    expect(await datesOf(desktop, [...ids, gone])).toEqual(dates)
+  }
+
+  await rename(laptop, 'tag', 'home', 'house')
+  await rename(laptop, 'notebook', 'Proj', 'Work')
+  const note = value(await linksOn(laptop).rename(doc, 'Spec'))
+  const heading = value(
+    await run(laptop, 'links/rename-heading', {
+      id: doc,
+      heading: { words: 'Goal', twins: 0 },
+      words: 'Aim',
+    }),
+  )
+  await expectTexts(texts('house', 'Work', 'Spec', 'Aim'))
+  expect(note.updated).toEqual([])
+  for (const { undo } of [heading, note]) value(await linksOn(laptop).undo(undo))
+  await rename(laptop, 'notebook', 'Work', 'Proj')
+  value(await linksOn(laptop).undo(inlineTagsUndo))
+  await rename(laptop, 'tag', 'house', 'home')
+  await expectTexts(before)
+})
+
+const openDay = async (device, date: string, period = 'day') => {
+  const { id } = value(await run(device, 'daily/open', { date, period }, wait))
+  const [{ notebook }] = await notesOn(device).summaries([id])
+  return { id, notebook, text: await textOf(device, id) }
+}
+
+test.for([
+  ['day', 'Daily'],
+  ['week', 'Weekly'],
+])(
+  'the notes of each %s follow their notebook and back, without a setting',
+  async ([period, usual], context) => {
+    const device = await household(context).start('Laptop')
+    const { id } = await openDay(device, '2027-01-04', period)
+    const dates = await datesOf(device, [id])
+    await rename(device, 'notebook', usual, 'Me/Log')
+    expect((await openDay(device, '2027-01-12', period)).notebook).toBe('Me/Log')
+    await rename(device, 'notebook', 'Me', 'Life')
+    expect((await openDay(device, '2027-01-19', period)).notebook).toBe('Life/Log')
+    await rename(device, 'notebook', 'Life/Log', usual)
+    expect((await openDay(device, '2027-01-26', period)).notebook).toBe(usual)
+    expect(await datesOf(device, [id])).toEqual(dates)
+    expect(await device.notes.all()).toHaveLength(4)
+  },
+)
+
+test('the undo of a merge takes the journal’s notebook back', async (context) => {
+  const device = await household(context).start('Laptop')
+  await create(device, { title: 'Dream', body: '', notebook: 'Journal' })
+  await openDay(device, '2027-01-04')
+  await rename(device, 'notebook', 'Daily', 'Journal')
+  expect((await openDay(device, '2027-01-05')).notebook).toBe('Journal')
+  await run(device, 'names/restore-in-views', { what: 'notebook', from: 'Daily', to: 'Journal' })
+  expect((await openDay(device, '2027-01-06')).notebook).toBe('Daily')
+})
+
+test('daily notes keep their template when its notebook is renamed', async (context) => {
+  const device = await household(context).start('Laptop')
+  await create(device, { title: 'Daily', body: '## Plans\n', notebook: 'Templates' })
+  await rename(device, 'notebook', 'Templates', 'Vorlagen')
+  expect(await openDay(device, '2027-01-04')).toMatchObject({
+    notebook: 'Daily',
+    text: '## Plans\n',
+  })
+})
