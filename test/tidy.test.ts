@@ -339,6 +339,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-shared/members',
       'src-shared/ipc/steps.ts',
       'src-shared/tasks/fields.ts',
+      'src-main/logic/evaluator/query-names.ts',
     ],
     packages: [],
   },

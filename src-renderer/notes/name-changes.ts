@@ -8,6 +8,7 @@ import { type Notices, undoAction } from '../ui/announce.ts'
 import type { Readable } from '../ui/store.ts'
 import type { BrowseStore } from './browse-store.ts'
 import type { NotesStore } from './notes-store.ts'
+import { withUnchangedQueries } from './rename-notice.ts'
 import { type MadeEdit, undoEdits } from './undo-edits.ts'
 
 /**
@@ -39,8 +40,11 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
     const oldNames = namesIn(notes, empty.get(), what)
     const reverse = { what, from: to, to: from }
     const merges = isMerge(notes, empty.get(), change)
-    const done = describe(change, isVisibleMerge(notes, empty.get(), change))
-    if (!notices.report(await renameAll(change))) return
+    let done = describe(change, isVisibleMerge(notes, empty.get(), change))
+    const failure = await renameAll(change, (queries) => {
+      done = withUnchangedQueries(done, queries)
+    })
+    if (!notices.report(failure)) return
     if (what === 'tag') latestOfTag = change
     const unfollow = follow(what, renamer(change))
     const show = (name: string): void =>

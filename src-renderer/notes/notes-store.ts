@@ -7,6 +7,7 @@ import {
   type NoteSummary,
   summariesPerRequestMax,
 } from '../../src-shared/ipc/contract.ts'
+import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { inlineTagsUndo } from '../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../src-shared/notes/replicated/renaming.ts'
 import {
@@ -34,7 +35,10 @@ export interface NotesStore extends Readable<NotesStoreState> {
   edit(edit: NoteEdit): Promise<ErrorMessage>
   editAll(edits: readonly NoteEdit[]): Promise<ErrorMessage>
   /** Renames a notebook or a tag, and those nested in it. */
-  renameAll(change: NameChange): Promise<ErrorMessage>
+  renameAll(
+    change: NameChange,
+    onRenamed?: (queries: Renamed['unchangedQueries']) => void,
+  ): Promise<ErrorMessage>
   /** Takes back what the latest rename of a tag changed in texts. */
   restoreInlineTags(): Promise<ErrorMessage>
   /** Takes a merge back in the filters of views. */
@@ -116,7 +120,13 @@ export function createNotesStore(
     latest: (ids) => loadNotes(bridge, ids).catch(() => byId), // the write that follows reports the error
     edit: (edit) => errorMessageOf(bridge.call('notes/edit', edit)),
     editAll: (edits) => errorMessageOf(bridge.call('notes/edit-all', { edits })),
-    renameAll: (change) => errorMessageOf(bridge.call('names/rename', change)),
+    renameAll: (change, onRenamed) =>
+      errorMessageOf(
+        bridge.call('names/rename', change).then((response) => {
+          if (response.ok) onRenamed?.(response.value ?? undefined)
+          return response
+        }),
+      ),
     restoreInlineTags: () => errorMessageOf(bridge.call('links/undo', { undo: inlineTagsUndo })),
     restoreViews: (change) => errorMessageOf(bridge.call('names/restore-in-views', change)),
     // Callers have already asked the user where needed.

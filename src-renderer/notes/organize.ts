@@ -107,7 +107,7 @@ export function createOrganize(store: NotesStore, browse: BrowseStore, notices: 
     }
   }
   let sendRename = store.renameAll
-  const renameAll = (change: NameChange) => sendRename(change)
+  const renameAll: NotesStore['renameAll'] = (...request) => sendRename(...request)
   const rename = createRename({ store, browse, notices, empty, follow, renameAll })
   const countInTexts = (tag: string): number =>
     every().filter(

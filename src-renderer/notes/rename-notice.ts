@@ -1,4 +1,5 @@
 import type { NoteId } from '../../src-shared/basics/ids.ts'
+import { listOf, quoteName, translateText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { Renamed } from '../../src-shared/ipc/links.ts'
 import { type ErrorMessage, errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
@@ -10,6 +11,20 @@ export function withUpdatedLinks(done: string, { length: count }: Renamed['updat
   return `${done} ${t('Updated links in {count, plural, one {# note} other {# notes}}.', { count })}`
 }
 
+/** The message names this many notes with such a query, and counts the others. */
+export const namedQueriesMax = 3
+
+export function withUnchangedQueries(done: string, queries: Renamed['unchangedQueries']): string {
+  if (queries === undefined) return done
+  const titles = new Map(queries.map(({ noteId, noteTitle }) => [noteId, quoteName(noteTitle)]))
+  const notes = translateText(listOf([...titles.values()], namedQueriesMax))
+  const warning = t(
+    'Check the {count, plural, one {query} other {queries}} in {notes}, where a filter may find something else now.',
+    { count: queries.length, notes },
+  )
+  return `${done} ${warning}`
+}
+
 /** Runs the device's `undo`, with what the window must do before and after it. */
 type AroundUndo = (undo: () => Promise<ErrorMessage>) => Promise<ErrorMessage>
 
@@ -19,11 +34,11 @@ export function announceRename(
   notices: Notices,
   id: NoteId | null,
   done: string,
-  { updated, undo }: Renamed,
+  { updated, undo, unchangedQueries }: Renamed,
   about: readonly NoteId[] = [],
   around: AroundUndo = (run) => run(),
 ): void {
-  const text = withUpdatedLinks(done, updated)
+  const text = withUnchangedQueries(withUpdatedLinks(done, updated), unchangedQueries)
   if (undo === null) return notices.notify(text, null, about)
   const titleNow = (): Promise<string | undefined> =>
     bridge.call('notes/summaries', { ids: id === null ? [] : [id] }).then(

@@ -70,11 +70,20 @@ export interface TagCount {
   readonly count: number
 }
 
+/** A query with a filter that a rename could not rewrite safely. It may find something else now. */
+export interface UnchangedQuery {
+  readonly noteId: NoteId
+  readonly noteTitle: string
+  readonly source: string
+}
+
 export interface Renamed {
   /** The notes whose links were rewritten. */
   readonly updated: readonly NoteId[]
   /** For `links/undo`; null if nothing changed. */
   readonly undo: string | null
+  /** Absent: there is none. */
+  readonly unchangedQueries?: readonly UnchangedQuery[] | undefined
 }
 
 /** For `links/undo`: restores the inline tags that the latest rename of a tag rewrote. */

@@ -10,7 +10,7 @@ import { allLinksOf, areHeld, type MarkdownLink } from '../markdown/links.ts'
 import { type Parse, parseOnce } from '../markdown/parse.ts'
 import { eachTask } from '../markdown/structure.ts'
 import { distinctTags, eachTag } from '../markdown/tags.ts'
-import { viewSpecFencesIn } from '../markdown/view-fences.ts'
+import { viewFencesIn } from '../markdown/view-fences.ts'
 import { propertyTagsOf } from '../notes/tags-property.ts'
 import { isOpen, statusOf } from '../tasks/line.ts'
 import type { Anchor } from './anchors.ts'
@@ -58,7 +58,7 @@ export interface TextInfo {
   readonly propertyTags: readonly string[]
   readonly propertyNames: readonly string[]
   readonly hasOpenTasks: boolean
-  /** It has a view spec in a fence. The cache of derived texts stores this name. */
+  /** It has a view spec in a fence, or may have a query. The cache of derived texts stores this name. */
   readonly hasBase: boolean
   readonly cut: readonly CutList[]
 }
@@ -86,7 +86,7 @@ export function textInfoOf(
     propertyTags: propertyTagsOf(text),
     propertyNames: matter === null ? [] : namesIn(matter),
     hasOpenTasks,
-    hasBase: viewSpecFencesIn(text).length > 0,
+    hasBase: viewFencesIn(text).length > 0 || text.includes('`='),
     cut,
   })
 }

@@ -6,9 +6,9 @@ import {
   planCanvases,
   planFileLinks,
 } from '../../features/links/renaming/file-plan.ts'
+import { planNoteLinks } from '../../features/links/renaming/link-plan.ts'
 import type { Namer } from '../../features/links/renaming/namers.ts'
 import { planTagsInTexts } from '../../features/links/renaming/rename-all.ts'
-import { planNoteLinks } from '../../features/links/renaming/rename-plan.ts'
 import { ViewSpecRenames } from '../../features/views/view-spec-renames.ts'
 
 export function createNamers(

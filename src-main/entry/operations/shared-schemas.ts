@@ -47,6 +47,12 @@ export function withBytes<T extends { readonly bytes: string }>({
 /** The `state` of a change that is saved only on this device so far. */
 export const saved = z.literal('saved').optional()
 
+/** Absent: a rename has left no query to check. */
+export const unchangedQueries = z
+  .array(z.object({ noteId: string, noteTitle: string, source: string }))
+  .readonly()
+  .optional()
+
 export const isPending = (value: object): boolean => 'state' in value && value.state === 'saved'
 
 /** The response to a write of a note. */

@@ -8,7 +8,6 @@ import type { Target } from '../../../src-shared/ipc/views.ts'
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import { distinctTags } from '../../../src-shared/markdown/tags.ts'
-import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import type { TextFacts } from '../../core/derived/derive-text.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
 import { memoize } from '../../logic/evaluator/memoized.ts'
@@ -22,6 +21,7 @@ import {
   type ObjectValue,
   type VaultFile,
 } from '../../logic/evaluator/values.ts'
+import { vaultFolderOf } from './queried-names.ts'
 
 const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }
@@ -77,10 +77,7 @@ export class CatalogFile implements VaultFile {
   }
 
   get vaultFolder(): string | null {
-    const written = this.linkScope?.home.folder ?? ''
-    if (written === '' || written === this.folder) return null
-    const origin = notebookOfPath(`${written}/`) ?? ''
-    return notebookOfPath(`${this.folder}/`)?.endsWith(`/${origin}`) ? origin : null
+    return vaultFolderOf(this.folder, this.linkScope?.home.folder ?? '')
   }
 
   get links(): readonly Link[] {

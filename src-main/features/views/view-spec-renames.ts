@@ -1,8 +1,9 @@
-/** Works out what the rename of a notebook, a tag, a note or a file changes in view specs. */
+/** Works out what the rename of a notebook, a tag, a note or a file changes in view specs and queries. */
 
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { addressOf } from '../../../src-shared/files/file.ts'
 import { isViewSpec } from '../../../src-shared/files/media.ts'
+import type { UnchangedQuery } from '../../../src-shared/ipc/links.ts'
 import { pathLink, reaches, wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
@@ -14,6 +15,8 @@ import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Renaming } from '../../core/link-index/name-changes.ts'
 import { emptyPlan, type RenamePlan, type Repair } from '../../core/notes/renaming/rename-job.ts'
 import { UndoTable } from '../../core/undoing/undo-table.ts'
+import { eachQuery, type Query } from '../../logic/evaluator/query-names.ts'
+import { queriedNames, type RenamedNames } from './queried-names.ts'
 
 export interface ViewSpecRenamesPorts {
   readonly links: IndexedNotes
@@ -42,19 +45,22 @@ export class ViewSpecRenames {
 
   /** The link index must have been read since the start. */
   async plan(
-    { renaming, change }: { readonly renaming?: Renaming; readonly change?: NameChange },
+    things: RenamedNames,
     files: MovedFiles | null,
-  ): Promise<RenamePlan> {
-    if (this.#notes().length === 0 && ![...this.#ports.attachments.records()].some(isViewSpec))
-      return emptyPlan
+  ): Promise<RenamePlan & { readonly unchangedQueries?: readonly UnchangedQuery[] }> {
+    const { links, attachments } = this.#ports
+    const { renaming, change } = things
+    if (this.#notes().length === 0 && ![...attachments.records()].some(isViewSpec)) return emptyPlan
     const { renameInViewSpec } = await import('../../logic/evaluator/renamed-names.ts')
+    const { createQueryRenamer } = await import('../../logic/evaluator/renamed-queries.ts')
     const former = new Map<string, string>()
     if (change !== undefined) this.#former.add(keyOf(change), former)
-    const ofNote = renaming && linkRenamer(renaming)
-    const renamedLink = files
-      ? (name: string) => files.nameInViewSpec(ofNote?.(name) ?? name)
-      : ofNote
-    return this.#plan((yaml, home) => {
+    const renamerIn = (id?: NoteId) => {
+      const ofNote = renaming && linkRenamer(renaming, id)
+      return files ? (name: string) => files.nameInViewSpec(ofNote?.(name) ?? name) : ofNote
+    }
+    const renamedLink = renamerIn()
+    const inViewSpec: Change = (yaml, home) => {
       const filed = change
         ? renameInViewSpec(yaml, change.what, (name) => nameAfterRename(name, change, isSameName))
         : yaml
@@ -62,29 +68,44 @@ export class ViewSpecRenames {
       // An undo moves the notes back first, which may restore the links.
       if (filed !== yaml) for (const after of [filed, linked]) former.set(`${home}\n${after}`, yaml)
       return linked
+    }
+    let renameQuery: ReturnType<typeof createQueryRenamer> | undefined
+    const unchangedQueries: UnchangedQuery[] = []
+    const plan = await this.#plan(inViewSpec, (query, id) => {
+      renameQuery ??= createQueryRenamer(queriedNames(links, things))
+      const { source, isReported } = renameQuery(query, renamerIn(id) ?? String)
+      const noteTitle = links.notes.note(id)?.title ?? ''
+      if (isReported) unchangedQueries.push({ noteId: id, noteTitle, source })
+      if (source !== query.source) former.set(`${id}\n${source}`, query.source)
+      return source
     })
+    return { ...plan, unchangedQueries }
   }
 
-  /** Takes a rename back in the view specs that have not changed since. The reverse rename would not undo a merge. */
+  /** Takes a rename back in the view specs and queries that have not changed since. The reverse rename would not undo a merge. */
   async planRestoring(change: NameChange): Promise<RenamePlan> {
     const former = this.#former.take(keyOf(change))
-    return former?.size
-      ? this.#plan((yaml, home) => former.get(`${home}\n${yaml}`) ?? yaml)
-      : emptyPlan
+    const restore: Change = (source, home) => former?.get(`${home}\n${source}`) ?? source
+    return former?.size ? this.#plan(restore, ({ source }, id) => restore(source, id)) : emptyPlan
   }
 
   #notes() {
     return [...this.#ports.links.index.all()].filter(({ text }) => text?.hasBase)
   }
 
-  async #plan(change: Change): Promise<RenamePlan> {
+  async #plan(change: Change, inQuery: (query: Query, id: NoteId) => string): Promise<RenamePlan> {
     const { links, attachments, warn } = this.#ports
     await attachments.conversion.awaitDue(isViewSpec)
     const slice = links.slices()
     const repairs: Repair[] = []
     const inNote = async (id: NoteId): Promise<void> => {
       const replacements: [string, string][] = []
-      viewSpecFenceEdits((await links.notes.markdown(id)) ?? '', (yaml) => {
+      const text = (await links.notes.markdown(id)) ?? ''
+      for (const query of eachQuery(text)) {
+        const after = inQuery(query, id)
+        if (after !== query.source) replacements.push([query.source, after])
+      }
+      viewSpecFenceEdits(text, (yaml) => {
         const after = change(yaml, id)
         if (after !== yaml) replacements.push([yaml, after])
         return yaml
@@ -119,15 +140,16 @@ export class ViewSpecRenames {
   }
 }
 
-/** A link in a view spec that meant one of the notes, and no longer finds it by its name, gets the new one. */
-function linkRenamer({ notes, before, after }: Renaming): (name: string) => string {
-  const ids = new Set(notes.map(({ id }) => id))
-  const from = { id: '', source: notes[0]?.source ?? '', folder: '' }
+/** A link that no longer finds its note by its name gets the new one. `home`: the note of a query; a view spec's links start at the top. */
+function linkRenamer({ notes, before, after }: Renaming, home = ''): (name: string) => string {
+  const top = { id: '', source: notes[0]?.source ?? '', folder: '' }
+  const from = after.get(home) ?? top
   return (name) => {
     const like = { form: 'wiki', name } as const
-    const meant = before.resolve(from, like)
-    const note = meant && meant.by !== 'alias' && ids.has(meant.note.id) && after.get(meant.note.id)
+    const meant = before.resolve(before.get(home) ?? top, like)
+    const note = meant && meant.by !== 'alias' && after.get(meant.note.id)
     if (!note || reaches(after, from, like, note)) return name
+    if (note === meant.note && after.resolve(from, like)?.note === note) return name
     return name.includes('/')
       ? pathLink(after, from, note, { like, ending: '' })
       : wikiLinkTo(after, from, note)

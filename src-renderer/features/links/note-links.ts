@@ -58,9 +58,10 @@ export function noteLinks(bridge: WindowBridge, ports: NoteLinksPorts): NoteLink
     await waitUntilSent(ports.sessions, id)
     const renamed = await bridge.call('links/title-left', { id })
     if (!renamed.ok) return notices.notify(errorText(renamed.error), null, [id])
-    const { updated, undo } = renamed.value
+    const { updated, undo, unchangedQueries } = renamed.value
     // A step is undone as a whole, and the links then follow again. So its own notice stays.
-    if (updated.length === 0 || (isPartOfStep && notices.get()?.action)) return
+    if ((updated.length === 0 && !unchangedQueries) || (isPartOfStep && notices.get()?.action))
+      return
     // A note's first title is no rename.
     if (undo === null) return notices.notify(withUpdatedLinks('', updated).trimStart())
     const result = { ...renamed.value, undo: isPartOfStep ? null : undo }

@@ -51,9 +51,9 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
     if (query !== browse.get().query) browse.search(query)
   }
 
-  organize.renameWith((change) =>
+  organize.renameWith((change, onRenamed) =>
     inTurn(async () => {
-      const error = await store.renameAll(change)
+      const error = await store.renameAll(change, onRenamed)
       if (error === null) await catchUp(change).catch(unlessLost)
       return error
     }),

@@ -10,6 +10,7 @@ import { agreed, household } from '../import/vault.ts'
 
 const saved = { ms: 0 }
 
+const soon = (read: () => unknown) => expect.poll(read, { timeout: wait.ms })
 const create = async (device, note, until = wait) =>
   value(await device.notes.create(note, until)).id
 const rename = async (device, what, from, to, until = wait) =>
@@ -43,11 +44,11 @@ test('a tag that is renamed offline and back dates no note, also one that was ta
   expect(await datesOf(laptop, ids)).toEqual(dates)
   desktop = await house.start('Desktop', dir, { listen })
   await agreed(laptop, desktop)
-  for (const device of [laptop, desktop]) expect(await datesOf(device, ids)).toEqual(dates)
+  for (const device of [laptop, desktop]) await soon(() => datesOf(device, ids)).toEqual(dates)
   value(await linksOn(laptop).undo(inlineTagsUndo))
   await rename(laptop, 'tag', 'bar', 'café')
   await agreed(laptop, desktop)
-  for (const device of [laptop, desktop]) expect(await datesOf(device, ids)).toEqual(dates)
+  for (const device of [laptop, desktop]) await soon(() => datesOf(device, ids)).toEqual(dates)
 })
 
 test('every kind of rename and its undo rewrite the notes in Trash, and mark none', async (context) => {
@@ -76,10 +77,11 @@ test('every kind of rename and its undo rewrite the notes in Trash, and mark non
   await agreed(laptop, desktop)
   const ids = [...trashed, live]
   const dates = await datesOf(laptop, [...ids, gone])
+  expect(dates.filter(([, isEdited]) => isEdited)).toEqual([])
   const expectTexts = async (expected: readonly string[]) => {
     await agreed(laptop, desktop)
     expect(await textsOf(desktop, ids)).toEqual(expected)
-    expect(await datesOf(desktop, [...ids, gone])).toEqual(dates)
+    await soon(() => datesOf(desktop, [...ids, gone])).toEqual(dates)
   }
 
   await rename(laptop, 'tag', 'home', 'house')
@@ -145,4 +147,65 @@ test('daily notes keep their template when its notebook is renamed', async (cont
     notebook: 'Daily',
     text: '## Plans\n',
   })
+})
+
+const fence = (language: string, source: string) => `\`\`\`${language}\n${source}\n\`\`\`\n`
+
+test('queries in notes, cards and Trash follow each rename and its undo', async (context) => {
+  const device = await household(context).start('Laptop')
+  const doc = await create(device, { title: 'Doc', body: '- [ ] Go #urgent', notebook: 'Work' })
+  const queries = (tag: string, book: string, name: string) =>
+    fence('tasks', `tag includes #${tag}\nfolder includes ${book}\nfilename includes ${name}`) +
+    fence('dataview', `LIST FROM #${tag} AND "${book}" OR [[${book}/${name}]]`) +
+    fence('base', `filters: file.hasTag("${tag}")`) +
+    `\`= [[${name}]].due\``
+  const texts = (text: string) => [text, text, canvasText([card('a', { text })])]
+  const before = texts(queries('urgent', 'Work', 'Doc'))
+  const ids = [
+    await create(device, { title: 'Overview', body: before[0] }),
+    await create(device, { title: 'Old', body: before[1] }),
+    await addDataNote(device, 'Plan.canvas', before[2]),
+  ]
+  value(await notesOn(device).trash(ids[1], wait))
+  const dates = await datesOf(device, ids)
+  const responses = [
+    await rename(device, 'tag', 'urgent', 'now'),
+    await rename(device, 'notebook', 'Work', 'Job'),
+    value(await linksOn(device).rename(doc, 'Spec')),
+  ]
+  expect(responses.flatMap(({ unchangedQueries = [] }) => unchangedQueries)).toEqual([])
+  expect(await textsOf(device, ids)).toEqual(texts(queries('now', 'Job', 'Spec')))
+  value(await linksOn(device).undo(responses[2].undo))
+  await rename(device, 'notebook', 'Job', 'Work')
+  value(await linksOn(device).undo(inlineTagsUndo))
+  await rename(device, 'tag', 'now', 'urgent')
+  expect([await textsOf(device, ids), await datesOf(device, ids)]).toEqual([before, dates])
+})
+
+test('the undo of a merge restores the queries that followed it', async (context) => {
+  const device = await household(context).start('Laptop')
+  const body = fence('dataview', 'LIST FROM #a AND -#b')
+  const id = await create(device, { title: 'Overview', body, tags: ['a', 'b'] })
+  await rename(device, 'tag', 'a', 'b')
+  expect(await textOf(device, id)).toContain('FROM #b AND -#b')
+  await run(device, 'names/restore-in-views', { what: 'tag', from: 'a', to: 'b' })
+  expect(await textOf(device, id)).toBe(body)
+})
+
+test('a response names the query that stays, but not to a request that may not see its note', async (context) => {
+  const device = await household(context).start('Laptop')
+  const id = await create(device, { title: 'Plan', body: '#home #homework', notebook: 'Work' })
+  await create(device, { title: 'Plans', body: '' })
+  const source = 'tag includes #home\nfilename includes Plan'
+  const noteId = await create(device, { title: 'Overview', body: fence('tasks', source) })
+  const named = [{ noteId, noteTitle: 'Overview', source: `${source}\n` }]
+  const ofTag = await run(device, 'POST /v1/tags/rename', { from: 'home', to: 'house' }, wait)
+  expect(ofTag.unchangedQueries).toEqual(named)
+  const ofNote = await run(device, 'POST /v1/notes/{id}/rename', { id, name: 'Goals' }, wait)
+  expect(ofNote.unchangedQueries).toEqual(named)
+  const { renames } = (await device.member()).links
+  value(await renames.rename(id, 'Plan'))
+  const limited = value(await renames.rename(id, 'Goals', { notebooks: ['Work'] }))
+  expect(limited.unchangedQueries).toBeUndefined()
+  expect(await textOf(device, noteId)).toBe(fence('tasks', source))
 })

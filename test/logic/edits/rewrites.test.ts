@@ -11,6 +11,7 @@ import {
   rewritesMax,
 } from '../../../src-main/logic/edits/rewrites/records.ts'
 import { push } from '../../../src-main/logic/edits/window-steps.ts'
+import { queryEdits } from '../../../src-main/logic/evaluator/query-names.ts'
 import { renameInlineTag, retaggingEdits } from '../../../src-shared/links/inline-tags.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
@@ -63,6 +64,14 @@ const reheading =
     desk.document = value(withRewrites(desk.document, edits, desk.now))
   }
 
+/** Renames in the note's queries. */
+const requery =
+  (from: string, to: string): Step =>
+  (desk) => {
+    const edits = queryEdits(desk.text, ({ source }) => source.replaceAll(from, to))
+    desk.document = value(withRewrites(desk.document, edits, desk.now))
+  }
+
 interface Scene {
   /** Steps that both devices have seen. */
   readonly earlier?: readonly Step[]
@@ -97,8 +106,23 @@ const section = 'Keep.\n\nSee [[Garden#Tools]] today.'
 const gear = reheading('Tools', 'Hand gear')
 const book = '---\nyear: 1965\ncover: a.png\n---\nKeep.'
 const quotedCover = rename({ 'a.png': '"no #1.png"' })
+const query = (source: string) => `Keep.\n\n~~~dataview\n${source}\n~~~`
 
 test.each<[string, string, readonly Step[], readonly Step[], string]>([
+  [
+    'a deleted query stays deleted',
+    query('LIST FROM #home AND "Work"'),
+    [requery('#home', '#house'), requery('Work', 'Job')],
+    [write(() => 'Keep.')],
+    'Keep.',
+  ],
+  [
+    'an edited query gets the new name',
+    query('LIST FROM "Work"'),
+    [requery('Work', 'Job')],
+    [replace('LIST FROM "Work"', 'TASK FROM ("Work" OR #home)')],
+    query('TASK FROM ("Job" OR #home)'),
+  ],
   ['a deleted paragraph stays deleted', note, [yard], [deletion], 'Keep.'],
   [
     'a deleted cover stays deleted',

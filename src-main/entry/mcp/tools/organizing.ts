@@ -140,7 +140,10 @@ export const renameNote = tool({
       { id, dataNotes: true },
       { name: title },
     )
-    return device.describeWrite(written, { notesWithUpdatedLinks: written.updated.length })
+    return device.describeWrite(written, {
+      notesWithUpdatedLinks: written.updated.length,
+      ...(written.unchangedQueries && { queriesToCheck: written.unchangedQueries }),
+    })
   },
 })
 

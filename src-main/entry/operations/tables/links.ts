@@ -43,6 +43,7 @@ import {
   oneNote,
   originSchema,
   saved,
+  unchangedQueries,
 } from '../shared-schemas.ts'
 import { limitedWrite, within } from '../within.ts'
 
@@ -179,7 +180,7 @@ export const linkOperations = [
   route('POST /v1/notes/{id}/rename', 'Rename a note, and repair the links to it', {
     params: { ...limitedWrite, dataNotes: flag },
     body: z.strictObject({ name: string.trim().min(1).pipe(titleSchema) }),
-    output: object(() => ({ id: string, updated: strings, state: saved })),
+    output: object(() => ({ id: string, updated: strings, unchangedQueries, state: saved })),
     isPending,
     run: async ({ id, name, dataNotes }, device, { wait, within }) => {
       const renamed = await rename(device, id, name, { notebooks: within })
@@ -193,6 +194,7 @@ export const linkOperations = [
       return {
         id,
         updated: view.filterByKind(updated, { dataNotes }),
+        unchangedQueries: renamed.value.unchangedQueries,
         state: isApplied ? undefined : ('saved' as const),
       }
     },

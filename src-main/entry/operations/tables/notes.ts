@@ -42,6 +42,7 @@ import {
   oneNote,
   publicFile,
   saved,
+  unchangedQueries,
   written,
 } from '../shared-schemas.ts'
 import { limitedWrite, requireNotebook, within } from '../within.ts'
@@ -231,9 +232,14 @@ export const noteOperations = [
   }),
 
   // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
-  guest.write('names/rename', nameChange, async (change, device, { wait }) => {
-    return (await device.member()).links.allRenames.rename(change, wait)
-  }),
+  guest.write(
+    'names/rename',
+    nameChange,
+    async (change, device, { wait }) => {
+      return (await device.member()).links.allRenames.rename(change, wait)
+    },
+    (renamed) => renamed.unchangedQueries ?? null,
+  ),
   // The latest of those renames, from any device, oldest first.
   guest.call('names/renames', nothing, async (_request, device) => {
     const { selfId, renames } = await device.member()
@@ -259,6 +265,7 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
       to: string,
       notes: int,
       index: int.optional(),
+      unchangedQueries,
       state: saved,
     })),
     isPending,
@@ -271,6 +278,7 @@ function renameRoute<What extends 'notebook' | 'tag'>(what: What) {
       return {
         ...names,
         notes: view.filterByKind(renamed.value.notes, { dataNotes }).length,
+        unchangedQueries: renamed.value.unchangedQueries,
         ...progress,
       }
     },

@@ -1,5 +1,6 @@
 /** A namer is a kind of thing that can name a note, a notebook, a tag or a file. `app/membership/namers.ts` lists them. */
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import type { NameChange } from '../../../../src-shared/notes/replicated/renaming.ts'
 import type { Renaming } from '../../../core/link-index/name-changes.ts'
 import type { RenamePlan } from '../../../core/notes/renaming/rename-job.ts'
@@ -11,6 +12,8 @@ import type { OnProgress, Precedents } from './rename-plan.ts'
 export interface RenamedThings extends Pick<CardRenames, 'heading'>, Precedents {
   readonly renaming?: Renaming
   readonly change?: NameChange
+  /** `change` takes back a rename whose tags in texts are restored already. */
+  readonly isUndo?: boolean
   /** The new paths of attachments, by `fileKey`. */
   readonly paths?: ReadonlyMap<string, string>
   /** A note's Markdown as the job's earlier steps leave it. Absent: they change none. */
@@ -19,9 +22,11 @@ export interface RenamedThings extends Pick<CardRenames, 'heading'>, Precedents 
   readonly onProgress?: OnProgress
 }
 
+export interface WholePlan extends RenamePlan, Pick<Renamed, 'unchangedQueries'> {}
+
 export interface Namer {
   /** Only reads, and covers Trash too. The link index is current. `moves` null: no file gets another path. */
-  plan(things: RenamedThings, moves: FileMoves | null): Promise<Partial<RenamePlan>>
+  plan(things: RenamedThings, moves: FileMoves | null): Promise<Partial<WholePlan>>
   /** Takes back the merge of two notebooks or tags, which the reverse rename cannot. Absent: the rest of that undo does it. */
   planRestoring?(change: NameChange): Promise<Partial<RenamePlan>>
 }
@@ -30,11 +35,13 @@ export interface Namer {
 export async function planAll(
   namers: readonly Namer[],
   first: RenamePlan,
-  partOf: (namer: Namer) => Promise<Partial<RenamePlan>> | undefined,
-): Promise<RenamePlan> {
-  const parts: Partial<RenamePlan>[] = [first]
+  partOf: (namer: Namer) => Promise<Partial<WholePlan>> | undefined,
+): Promise<WholePlan> {
+  const parts: Partial<WholePlan>[] = [first]
   for (const namer of namers) parts.push((await partOf(namer)) ?? {})
+  const unchangedQueries = parts.flatMap((part) => part.unchangedQueries ?? [])
   return {
+    ...(unchangedQueries.length > 0 && { unchangedQueries }),
     changes: parts.flatMap(({ changes = [] }) => changes),
     repairs: parts.flatMap(({ repairs = [] }) => repairs),
     files: parts.flatMap(({ files = [] }) => files),

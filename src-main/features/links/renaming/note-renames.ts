@@ -166,19 +166,21 @@ export class NoteRenames {
       const error = await outerLinkError(ports, { names, trashed: false }, notebooks)
       if (error !== null) return fail(error)
     }
-    return ok({ ...whole, repairs })
+    const inside = whole.unchangedQueries?.filter(({ noteId }) => isInside(noteId))
+    return ok({ ...whole, repairs, unchangedQueries: inside?.length ? inside : undefined })
   }
 
   async #run(requests: readonly NameRequest[], options: RenameOptions): Promise<Result> {
     const whole = await this.#planWithin(requests, options)
     if (!whole.ok) return whole
-    const { undo: reverse, repairs } = whole.value
+    const { undo: reverse, repairs, unchangedQueries } = whole.value
     await options.planned?.()
     const updated = await this.#runner.run(whole.value, { write: options.write, by: this.#by })
     if (!updated.ok) return updated
     const preferred = undoing(repairs)
     const back = options.undo ?? this.change.bind(this)
-    return ok({ updated: updated.value, undo: this.keepUndo(() => back(reverse, { preferred })) })
+    const undo = this.keepUndo(() => back(reverse, { preferred }))
+    return ok({ updated: updated.value, undo, ...(unchangedQueries && { unchangedQueries }) })
   }
 }
 

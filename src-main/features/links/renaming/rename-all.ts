@@ -3,6 +3,7 @@ import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import type { Renamed } from '../../../../src-shared/ipc/links.ts'
 import { isInlineTag, planTagRename } from '../../../../src-shared/links/inline-tags.ts'
 import { invertRewrites } from '../../../../src-shared/links/link-repair.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'
@@ -18,7 +19,7 @@ import {
 } from '../../../core/notes/renaming/rename-job.ts'
 import { type ApiError, failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
-import type { RenamedThings } from './namers.ts'
+import type { RenamedThings, WholePlan } from './namers.ts'
 import type { NoteRenames } from './note-renames.ts'
 import type { OnProgress, PlanPorts } from './rename-plan.ts'
 import type { Done, RenameKind, RenameRunner, RenamesPorts, Updated } from './rename-runner.ts'
@@ -32,7 +33,7 @@ export interface AllRenamesPorts extends RenamesPorts {
 }
 
 /** `notes`: those that had the name on this device. `index`: the log has the rename up to here; null: it is only saved. */
-export interface RenamedNames {
+export interface RenamedNames extends Pick<Renamed, 'unchangedQueries'> {
   readonly notes: readonly NoteId[]
   readonly index: number | null
 }
@@ -42,6 +43,7 @@ interface Made {
   jobId: string
   notes: readonly NoteId[]
   edited: readonly NoteId[]
+  unchangedQueries?: Renamed['unchangedQueries']
 }
 
 export class AllRenames {
@@ -50,6 +52,7 @@ export class AllRenames {
   readonly #renames: NoteRenames
   /** Takes the latest rename of a tag back. */
   #tagUndo: readonly Repair[] = []
+  #latestOfTag: { readonly change: NameChange; isRestored: boolean } | null = null
 
   constructor(ports: AllRenamesPorts, runner: RenameRunner, renames: NoteRenames) {
     this.#ports = ports
@@ -66,7 +69,9 @@ export class AllRenames {
     const updated = await this.#runner.request({ kind: what, from, to }, this.kind(change, made))
     if (!updated.ok) return updated
     const notes = [...new Set(made.notes)]
-    return ok({ notes, index: await bulk.appliedAt(made.jobId, notes, made.edited, wait) })
+    const { unchangedQueries } = made
+    const index = await bulk.appliedAt(made.jobId, notes, made.edited, wait)
+    return ok({ notes, index, ...(unchangedQueries && { unchangedQueries }) })
   }
 
   kind(change: NameChange, made: Made = { jobId: '', notes: [], edited: [] }): RenameKind {
@@ -78,6 +83,7 @@ export class AllRenames {
         const { changes, repairs } = plan.ok ? plan.value : emptyPlan
         made.edited = [...changes, ...repairs].map(({ id }) => id)
         made.notes = repairs.filter(({ kind }) => kind === 'tag').map(({ id }) => id)
+        if (plan.ok) made.unchangedQueries = plan.value.unchangedQueries
         return plan
       },
       apply: async (jobId) => {
@@ -116,6 +122,7 @@ export class AllRenames {
   restoreInlineTags(): Promise<Updated> {
     const repairs = this.#tagUndo
     this.#tagUndo = []
+    if (this.#latestOfTag !== null) this.#latestOfTag.isRestored = true
     return this.#runner.inTurn(() => this.#runner.run({ ...emptyPlan, repairs }))
   }
 
@@ -127,12 +134,15 @@ export class AllRenames {
   }
 
   /** Refused if the new name cannot stand in the texts outside Trash. */
-  async #planTag(change: NameChange, onProgress: OnProgress): Result<RenamePlan> {
+  async #planTag(change: NameChange, onProgress: OnProgress): Result<WholePlan> {
     const { index, notes, slices, withNamers } = this.#ports
     const { from, to } = change
     const isInline = ({ trashed, text }: IndexedNote) => !trashed && hasUnder(text?.tags, from)
     if (!isInlineTag(to) && [...index.all()].some(isInline)) return fail(notInline(change))
-    const plan = await withNamers(emptyPlan, { change })
+    const last = this.#latestOfTag
+    const isUndo = last?.isRestored === true && last.change.from === to && last.change.to === from
+    this.#latestOfTag = { change, isRestored: false }
+    const plan = await withNamers(emptyPlan, { change, isUndo })
     const tagged = plan.repairs.filter(({ kind }) => kind === 'tag')
     const slice = slices()
     const undo: Repair[] = []
@@ -146,7 +156,7 @@ export class AllRenames {
     return ok(plan)
   }
 
-  async #planNotebook(change: NameChange, onProgress: OnProgress): Result<RenamePlan> {
+  async #planNotebook(change: NameChange, onProgress: OnProgress): Result<WholePlan> {
     const { index } = this.#ports
     const moved = [...index.all()].filter(
       ({ names }) => afterChange(names, change).folder !== names.folder,

@@ -1,14 +1,10 @@
-/** Works out all that a rename or a move changes, without changing anything. */
+/** Works out the names that a rename or a move gives to notes, without changing anything. */
 
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
-import {
-  invertRewrites,
-  type LinkRewrite,
-  planRepair,
-} from '../../../../src-shared/links/link-repair.ts'
+import type { Renamed } from '../../../../src-shared/ipc/links.ts'
+import { invertRewrites, type LinkRewrite } from '../../../../src-shared/links/link-repair.ts'
 import { numberedName } from '../../../../src-shared/links/link-spelling.ts'
 import type { NameTable } from '../../../../src-shared/links/name-table.ts'
-import { deepCopy } from '../../../../src-shared/links/note-links.ts'
 import {
   droppingName,
   type FormerName,
@@ -28,15 +24,10 @@ import { isSameName } from '../../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
 import type { LinkIndex } from '../../../core/link-index/link-index.ts'
 import type { Slices } from '../../../core/link-index/link-queries.ts'
-import {
-  afterChange,
-  type NameRequest,
-  type Renaming,
-} from '../../../core/link-index/name-changes.ts'
+import type { NameRequest, Renaming } from '../../../core/link-index/name-changes.ts'
 import type { NoteReader, ReadNote } from '../../../core/link-index/note-reader.ts'
 import type { PathChange, RenamePlan, Repair } from '../../../core/notes/renaming/rename-job.ts'
 import { settingEdit } from '../../../core/notes/writes/metadata-edit.ts'
-import type { RenamedThings } from './namers.ts'
 
 export interface LinkRepair {
   readonly id: NoteId
@@ -48,7 +39,7 @@ export type PlannedRepair = Repair & {
   readonly ready?: { readonly text: string; readonly edits: readonly Edit[] }
 }
 
-export interface NotesPlan extends RenamePlan {
+export interface NotesPlan extends RenamePlan, Pick<Renamed, 'unchangedQueries'> {
   /** The requests that reverse the plan. */
   readonly undo: readonly NameRequest[]
   readonly renaming: Renaming
@@ -172,39 +163,4 @@ function changeOf(index: LinkIndex, step: Step, names: NameTable, isFew: boolean
   if (naming !== undefined) edits.push({ kind: 'title', title: naming.title, ...seen })
   const path = ({ folder, name }: NotePath) => ({ folder, name })
   return { id: note.id, from: path(before), to: path(after), wishes: edits, rivals }
-}
-
-/** The repairs of the links to notes. */
-export async function planNoteLinks(
-  { index, notes, slices, isFile }: PlanPorts,
-  { renaming, change, preferred = [], markdown = notes.markdown, onProgress }: RenamedThings,
-): Promise<Partial<RenamePlan>> {
-  if (renaming === undefined) return {}
-  const { before, after } = renaming
-  const preferredIn = new Map(preferred.map(({ id, rewrites }) => [id, rewrites]))
-  const moved = renaming.notes.filter(({ id, folder }) => after.get(id)?.folder !== folder)
-  const ids = new Set([
-    ...index.allLinkersOf([...renaming.notes, ...after.notes()]),
-    ...moved.map(({ id }) => id).filter((id) => index.get(id)?.text?.links.length !== 0),
-    ...preferredIn.keys(),
-  ])
-  const slice = slices()
-  const repairs: PlannedRepair[] = []
-  for (const [at, id] of [...ids].entries()) {
-    onProgress?.(at + 1, ids.size)
-    await slice()
-    const text = await markdown(id)
-    const from = index.get(id)?.names
-    if (text === null || from === undefined) continue
-    const origin = notes.note(id)?.origin ?? null
-    const { plan, edits } = planRepair(text, {
-      before: { names: before, from },
-      after: { names: after, from: after.get(id) ?? afterChange(from, change) },
-      isFile: (link) => isFile(link, origin),
-      preferred: preferredIn.get(id) ?? [],
-    })
-    if (plan.length > 0)
-      repairs.push({ kind: 'links', id, rewrites: deepCopy(plan), ready: { text, edits } })
-  }
-  return { repairs }
 }

@@ -26,7 +26,7 @@ import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
 import { notSaved } from '../../../core/notes/writes/write-errors.ts'
 import type { ApiError, Result } from '../../../core/requests/errors.ts'
 import { shownNoteOf } from '../../../logic/edits/document.ts'
-import type { RenamedThings } from './namers.ts'
+import type { RenamedThings, WholePlan } from './namers.ts'
 import type { OnProgress, PlannedRepair, PlanPorts } from './rename-plan.ts'
 import { withRepair } from './text-edits.ts'
 
@@ -53,7 +53,7 @@ export interface RenamesPorts extends PlanPorts {
   /** Resolves when the edit is saved here. */
   write(id: NoteId, edit: Edit, by?: AssistantConnection): Promise<Done>
   /** The plan with what the rename changes in everything that names these things. */
-  withNamers(plan: RenamePlan, things: RenamedThings): Promise<RenamePlan>
+  withNamers(plan: RenamePlan, things: RenamedThings): Promise<WholePlan>
   writeFile(file: NewText): Promise<Done>
   hashOf(path: string): string | undefined
   /** Why writes are refused now; null: they are allowed. */

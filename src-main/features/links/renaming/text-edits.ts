@@ -21,6 +21,7 @@ import type { Edited } from '../../../core/notes/writes/planned-edit.ts'
 import { lineEdits } from '../../../core/notes/writes/replacements.ts'
 import { withRewrites } from '../../../core/notes/writes/rewrites.ts'
 import type { Document } from '../../../logic/edits/document.ts'
+import { queryEdits } from '../../../logic/evaluator/query-names.ts'
 import { cardEdits, textCardEdits } from './canvas-renames.ts'
 import { fileLinkEdits } from './file-links.ts'
 import { replacementEdits } from './heading-plan.ts'
@@ -66,8 +67,14 @@ function markdownEdits(text: string, repair: PlannedRepair): readonly Edit[] {
       return repairEdits(text, repair.rewrites)
     case 'heading':
       return replacementEdits(text, repair.replacements)
-    case 'bases':
-      return viewSpecFenceEdits(text, (yaml) => new Map(repair.replacements).get(yaml) ?? yaml)
+    case 'bases': {
+      const sources = new Map(repair.replacements)
+      const after = (source: string): string => sources.get(source) ?? source
+      return [
+        ...viewSpecFenceEdits(text, after),
+        ...queryEdits(text, ({ source }) => after(source)),
+      ]
+    }
     case 'tag':
       return retaggingEdits(text, retagging(repair), isInlineTag(repair.to))
     case 'tag-undo':

@@ -9,9 +9,10 @@ import { eachTag } from '../../../../src-shared/markdown/tags.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { insertedLength } from '../../../../src-shared/notes/replicated/splice.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
+import { eachQuery, namesInQuery } from '../../evaluator/query-names.ts'
 import type { RewriteGraph } from './records.ts'
 
-/** A link's path or label; or, with its `#`, a link's heading or a tag. */
+/** A link's path or label; or, with its `#`, a link's heading or a tag; or a name in a query. */
 export interface Site extends Span {
   /** The site's text. */
   readonly source: string
@@ -65,6 +66,12 @@ export function versionOf(text: string, graph: RewriteGraph): Version {
 function* eachOccurrence(text: string, graph: RewriteGraph): Generator<Occurrence> {
   const parse = parseOnce()
   for (const tag of eachTag(text, parse)) yield { ...tag, key: tagKey(tag.name) }
+  for (const query of eachQuery(text, parse)) {
+    for (const name of namesInQuery(query)) {
+      const key = JSON.stringify([query.language, name.field, name.test, name.text])
+      if (name.from < name.to) yield { ...query.spanOf(name), key }
+    }
+  }
   const sourceOf = ({ from, to }: Span): string => text.slice(from, to)
   for (const link of eachLink(text, parse)) {
     const { kind, quote, isAngled, pathSpan, labelSpan, destination, to } = link

@@ -1,7 +1,7 @@
 /** A line of filters in brackets or quotes, with NOT, XOR, AND and OR between them. */
 import { expressionDepthMax } from '../../../../src-shared/views/limits.ts'
 import { tooDeep } from '../expression.ts'
-import { type Filter, type FilterContext, readFilter } from './filters.ts'
+import type { Filter } from './filters.ts'
 import { notUnderstood } from './lines.ts'
 
 const closings: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '"': '"' }
@@ -14,11 +14,15 @@ const levels: readonly (readonly [string, (filters: readonly Filter[]) => Filter
   ['XOR', (filters) => (task) => filters.filter((filter) => filter(task)).length % 2 === 1],
 ]
 
-/** The line may also be a single filter. It throws a `Fault`. */
-export function readCondition(line: string, context: FilterContext): Filter {
+/** The line may also be a single filter. Filters are read from left to right. It throws a `Fault`. */
+export function readCondition(
+  line: string,
+  readFilter: (text: string) => Filter,
+  payForStep: () => void,
+): Filter {
   const [, opening = ''] = start.exec(line) ?? []
   const closing = closings[opening]
-  if (closing === undefined) return readFilter(line, context)
+  if (closing === undefined) return readFilter(line)
   let rest = line
   const take = (word: string): boolean => {
     if (!rest.startsWith(word)) return false
@@ -37,14 +41,14 @@ export function readCondition(line: string, context: FilterContext): Filter {
     const text = rest.slice(0, filterLength(rest, opening, closing)).trim()
     if (text === '') throw notUnderstood(line)
     take(text)
-    return readFilter(text, context)
+    return readFilter(text)
   }
   const operand = (depth: number): Filter => {
     if (depth > expressionDepthMax) throw tooDeep(0)
     if (take('NOT')) {
       const negated = operand(depth + 1)
       return (task) => {
-        context.scope.budget.spend(1)
+        payForStep()
         return !negated(task)
       }
     }

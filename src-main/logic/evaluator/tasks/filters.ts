@@ -6,7 +6,7 @@ import { withNotebookSpaces } from '../equality.ts'
 import { compilePattern, isMatch } from '../patterns.ts'
 import type { Scope } from '../scope.ts'
 import { type DayRange, readDayRange } from './day-range.ts'
-import { notUnderstood } from './lines.ts'
+import { notUnderstood, patternLiteral, textLine } from './lines.ts'
 import {
   type DateName,
   dateNames,
@@ -141,15 +141,12 @@ function partMatcher(wanted: string, isPath: boolean, scope: Scope): Matcher {
 }
 
 function patternMatcher(written: string, { scope, onUnicodeClass }: FilterContext): Matcher {
-  const [, source, flags = ''] = /^\/(.+)\/([gimsu]*)$/.exec(written) ?? []
+  const [, source, flags = ''] = patternLiteral.exec(written) ?? []
   if (source === undefined) throw notUnderstood(written)
   const pattern = compilePattern(source, flags, onUnicodeClass)
   scope.budget.spend(pattern.program.programSize())
   return (text) => isMatch(pattern, text, (steps) => scope.budget.spend(steps))
 }
-
-const textLine =
-  /^(\S+) (includes?|do(?:es)? not include|regex matches|regex does not match) (.+)$/i
 
 const textFilter: Reader = (text, context) => {
   const [, word = '', verb = '', wanted = ''] = textLine.exec(text) ?? []

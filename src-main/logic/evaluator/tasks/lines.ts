@@ -6,6 +6,12 @@ import { textOf } from '../text.ts'
 import { entryOf, isList, type VaultFile } from '../values.ts'
 import { pathParts } from './task.ts'
 
+/** A filter on a text: the field, the verb, and what is wanted. */
+export const textLine =
+  /^(\S+) (includes?|do(?:es)? not include|regex matches|regex does not match) (.+)$/i
+
+export const patternLiteral = /^\/(.+)\/([gimsu]*)$/
+
 export function notUnderstood(text: string): Fault {
   const params = { text: shorten(text) }
   return new Fault(

@@ -5,7 +5,7 @@ import { Fault, overLimit, shorten, withPosition } from '../../../../src-shared/
 import { sortKeysMax } from '../../../../src-shared/views/limits.ts'
 import type { Run, Work } from '../run.ts'
 import { readCondition } from './conditions.ts'
-import type { Filter, FilterContext } from './filters.ts'
+import { type Filter, type FilterContext, readFilter } from './filters.ts'
 import { fixedParts, type Layout, shownParts } from './layout.ts'
 import { instructionsIn, linesOf } from './lines.ts'
 import { type Grouping, groupings, type SortKey, sortKeys, tagKey } from './orders.ts'
@@ -90,6 +90,8 @@ export function* planOf(query: string, context: FilterContext, run: Run): Work<P
     isShort: false,
     remarks: [],
   }
+  const readSingle = (text: string): Filter => readFilter(text, context)
+  const payForStep = (): void => context.scope.budget.spend(1)
   for (const line of linesOf(query, run.scope.self)) {
     if (run.isTurnOver) yield
     const { self, budget } = run.scope.enter(null)
@@ -99,7 +101,7 @@ export function* planOf(query: string, context: FilterContext, run: Run): Work<P
         budget.spend(written.length)
         const text = written.toLowerCase().replace(/\s+/g, ' ')
         if (!readers.some((read) => read(text, plan)))
-          plan.filters.push(readCondition(written, context))
+          plan.filters.push(readCondition(written, readSingle, payForStep))
       }
       if (plan.sorts.length + plan.groups.length > sortKeysMax)
         throw overLimit('sortKeysMax', sortKeysMax)

@@ -1,0 +1,51 @@
+/** The names by which queries find tags and notes. */
+import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
+import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
+import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
+import { isSameName, isUnderTag } from '../../../src-shared/notes/scope.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
+import { afterChange, type Renaming } from '../../core/link-index/name-changes.ts'
+import { homeOfNote } from '../../core/notes/note-home.ts'
+import type { QueriedNames, Spellings } from '../../logic/evaluator/renamed-queries.ts'
+
+export interface RenamedNames {
+  readonly renaming?: Renaming
+  readonly change?: NameChange
+  /** `change` takes back a rename whose tags in texts are restored already. */
+  readonly isUndo?: boolean
+}
+
+/** A file's folder in its vault, if that was imported into a notebook and the file is still there. `written`: its folder in the import. */
+export function vaultFolderOf(folder: string, written: string): string | null {
+  if (written === '' || written === folder) return null
+  const origin = notebookOfPath(`${written}/`) ?? ''
+  return notebookOfPath(`${folder}/`)?.endsWith(`/${origin}`) ? origin : null
+}
+
+/** Before and after the rename. Those in Trash count, since they may return. */
+export function queriedNames(
+  { index, notes }: IndexedNotes,
+  { renaming, change, isUndo }: RenamedNames,
+): QueriedNames {
+  const all = [...index.all()]
+  if (change?.what === 'tag') {
+    const used = all.flatMap(({ tags, text }) =>
+      tags.concat(text?.tags ?? [], text?.propertyTags ?? []),
+    )
+    const tags = [...new Set(used)]
+      .filter((tag) => !(isUndo && isUnderTag(tag, change.to)))
+      .map((tag) => [[`#${tag}`], [`#${nameAfterRename(tag, change, isSameName)}`]] as const)
+    return { change, tags, notes: [] }
+  }
+  const spellingsOf = (names: NoteNames): Spellings => {
+    const written = homeOfNote(notes.note(names.id)?.origin ?? null).folder
+    const folder = vaultFolderOf(names.folder, written)
+    const path = pathOf(names) + names.ending
+    return folder === null ? [path] : [path, pathOf({ ...names, folder }) + names.ending]
+  }
+  const paths = all.map(({ names }) => {
+    const after = renaming?.after.get(names.id) ?? afterChange(names, change)
+    return [spellingsOf(names), spellingsOf(after)] as const
+  })
+  return { change, tags: [], notes: paths }
+}
