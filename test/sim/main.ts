@@ -8,6 +8,7 @@ import { fullDisks } from './full-disks.ts'
 import { group } from './group.ts'
 import { histories } from './histories.ts'
 import { mutants } from './mutants.ts'
+import { renames } from './renames.ts'
 
 const simulations: Readonly<
   Record<
@@ -27,6 +28,7 @@ const simulations: Readonly<
   histories,
   joining: (options) => group(options, 'joining'),
   mutants,
+  renames,
   returning: (options) => group(options, 'returning'),
   traveling: (options) => group(options, 'traveling'),
 }
