@@ -67,7 +67,7 @@ export function earlierStates(state: EditorState): readonly EditorState[] {
 }
 
 /** What the command would dispatch. */
-function dryRun(command: StateCommand, state: EditorState): Transaction | undefined {
+export function dryRun(command: StateCommand, state: EditorState): Transaction | undefined {
   const transactions: Transaction[] = []
   command({ state, dispatch: (transaction) => transactions.push(transaction) })
   return transactions[0]

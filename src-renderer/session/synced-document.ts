@@ -6,7 +6,9 @@ import { createStore } from '../ui/store.ts'
 import { confirmSteps, getSyncedVersion, receiveUpdates, sendableUpdates } from './collab.ts'
 import { fromCrLineEnds, toCrLineEnds } from './difference.ts'
 import { pushStepsMax, resynchronize } from './resynchronize.ts'
+import { withRewritesAsTyped } from './rewritten-links.ts'
 import type { ViewLike } from './session-ports.ts'
+import { historyOwner, takeOver } from './shared-history.ts'
 import { decodeSteps, encodeSteps } from './step-codec.ts'
 
 export class SyncedDocument {
@@ -98,7 +100,8 @@ export class SyncedDocument {
     const base = this.#base
     this.#base = doc
     if (confirmSteps(this.state, received)) this.#onReceived()
-    else this.#dispatch(receiveUpdates(this.state, received, base, isUndoable))
+    else if (isUndoable) this.#dispatch(receiveUpdates(this.state, received, base, true))
+    else this.#dispatchRemote(receiveUpdates(this.state, received, base))
     return true
   }
 
@@ -113,9 +116,15 @@ export class SyncedDocument {
       ...steps.slice(0, arrived),
       ...(changes.empty ? [] : [{ changes, author: '' }]),
     ]
-    if (received.length > 0) this.#dispatch(receiveUpdates(this.state, received, this.#base))
+    if (received.length > 0) this.#dispatchRemote(receiveUpdates(this.state, received, this.#base))
     this.#base = text
     this.version = version
+  }
+
+  #dispatchRemote(transaction: Transaction): void {
+    const typed = historyOwner(this.state) === null ? withRewritesAsTyped(transaction) : null
+    this.#dispatch(transaction)
+    if (typed !== null) this.#dispatch(this.state.update({ effects: takeOver(this.state, typed) }))
   }
 
   #dispatch(transaction: Transaction): void {

@@ -172,3 +172,21 @@ test('one Undo takes back a cut that took the title and more', async ({ page, de
   await note.becomes('Cat diary\nMonday\nDog diary\nTuesday')
   await expect.poll(() => device.text(index)).toBe('Index\n[[Cat diary]]')
 })
+
+test('undoing the typing of a link removes the path that it was given since', async ({
+  page,
+  device,
+  note,
+}) => {
+  await device.add({ body: 'Slides', notebook: 'Plugins', age: 5 })
+  await note.open('Talk\nHello.')
+  await press(page, 'ControlOrMeta+End')
+  await page.keyboard.insertText('[[Slides]]')
+  await note.becomes('Talk\nHello.[[Slides]]')
+  await device.add({ body: 'Slides' })
+  await note.becomes('Talk\nHello.[[Plugins/Slides]]')
+  await press(page, undo)
+  await note.becomes('Talk\nHello.')
+  await press(page, redo)
+  await note.becomes('Talk\nHello.[[Plugins/Slides]]')
+})
