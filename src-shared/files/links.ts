@@ -4,6 +4,7 @@
  */
 
 import { collect, distinctOf } from '../basics/collections.ts'
+import { dataKindOfPath } from '../basics/data-kind.ts'
 import { fileNameOf } from '../basics/paths.ts'
 import {
   decodePercents,
@@ -16,8 +17,9 @@ import { decodeEntities } from '../markdown/entities.ts'
 import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { isFileValue } from '../markdown/link.ts'
 import { eachLink, type MarkdownLink } from '../markdown/links.ts'
-import { type LinkHome, PathIndex, type VaultPath } from '../markdown/paths.ts'
+import { type LinkHome, nameKey, PathIndex, type VaultPath } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
+import { plainQuotes } from '../markdown/wiki-spelling.ts'
 import { type FileRecord, fileKey, sourceOf } from './file.ts'
 
 export type { LinkHome } from '../markdown/paths.ts'
@@ -134,7 +136,7 @@ export function pathIn(link: string): string | null {
 
 export interface FileMatch extends Reading {
   readonly file: FileRecord
-  /** The link finds the file only by a path that it had before. */
+  /** The link finds the file only by a path that it had before, or with other quotes. */
   readonly isFormer?: boolean
 }
 
@@ -157,6 +159,8 @@ export class FileNames {
     readonly files: ReadonlyMap<FileRecord, FileRecord>
   } | null = null
   readonly #endings = new Set<string>()
+  /** The names of canvases and view specs, by `plainNameOf`. Another file's name may be a note's title, which must keep its links. */
+  readonly #titles = new Map<string, string>()
   #mention: RegExp | undefined
 
   /** `leftKey`: the former `fileKey` of a file that is being renamed, until its links are rewritten. */
@@ -184,6 +188,7 @@ export class FileNames {
 
   #add(path: string, item: FileAtPath): void {
     this.#withFormer?.add({ source: item.file.source, path }, item)
+    if (dataKindOfPath(path) !== null) this.#titles.set(plainNameOf(path), fileNameOf(path))
     this.#endings.add(/\.([a-z\d]+)$/i.exec(path)?.[1]?.toLowerCase() ?? '')
   }
 
@@ -215,10 +220,24 @@ export class FileNames {
     return new Set(links.flatMap((link) => this.find(link, home) ?? []))
   }
 
-  /** Links are not rewritten while a rename is pending, so a link that finds a file without the pending renames means that file. */
   match(link: string, home: LinkHome): FileMatch | null {
+    const exact = this.#matchExactly(link, home)
+    if (exact !== null || this.#titles.size === 0) return exact
+    for (const reading of readingsOf(link)) {
+      const title = this.#titles.get(plainNameOf(reading.path))
+      if (title === undefined) continue
+      const path = reading.path.replace(/[^/]*$/, () => title)
+      const found = this.#matchExactly(link.startsWith('[[') ? `[[${path}]]` : linkTo(path), home)
+      if (found !== null) return { ...reading, file: found.file, isFormer: true }
+    }
+    return null
+  }
+
+  /** Links are not rewritten while a rename is pending, so a link that finds a file without the pending renames means that file. */
+  #matchExactly(link: string, home: LinkHome): FileMatch | null {
     const now = this.#matchNow(link, home)
-    const before = this.#beforeRenames?.names.match(link, home)
+    const earlier = this.#beforeRenames?.names
+    const before = earlier === undefined ? null : earlier.#matchExactly(link, home)
     const file = before && this.#beforeRenames?.files.get(before.file)
     if (!before || !file || file === now?.file) return now
     return { ...before, file, isFormer: before.isFormer === true || file.path !== before.file.path }
@@ -243,6 +262,10 @@ export class FileNames {
     this.#mention ??= new RegExp(`(?:\\.|%2e)(?:${[...this.#endings].join('|')})`, 'i')
     return this.#endings.size > 0 && this.#mention.test(text)
   }
+}
+
+function plainNameOf(path: string): string {
+  return plainQuotes(nameKey(fileNameOf(path)))
 }
 
 /** A rename that was taken back counts too: the path in between has become a former one. */

@@ -1,9 +1,14 @@
 /** Ranks notes by how well one of their names matches what was typed, for the quick switcher and for completion. */
+import { plainQuotes } from '../markdown/wiki-spelling.ts'
 
-/** Ignores case and accents. */
+/** Ignores case, accents and the style of quotes. */
 export function searchForm(text: string): string {
   const lower = text.toLowerCase()
-  return /^[ -~]*$/.test(lower) ? lower : lower.normalize('NFD').replace(/[\u0300-\u036f]/g, '')
+  return /^[ -~]*$/.test(lower)
+    ? lower
+    : plainQuotes(lower)
+        .normalize('NFD')
+        .replace(/[\u0300-\u036f]/g, '')
 }
 
 export const exactRank = 0

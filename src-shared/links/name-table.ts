@@ -5,6 +5,7 @@ import type { NoteId } from '../basics/ids.ts'
 import { fileNameOf } from '../basics/paths.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { pathRanking } from '../markdown/paths.ts'
+import { plainQuotes } from '../markdown/wiki-spelling.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { possibleIds, presentId } from '../notes/restored-id.ts'
 import { foldName } from '../notes/scope.ts'
@@ -22,8 +23,15 @@ export type LinkLocation = Pick<NoteNames, 'id' | 'source' | 'folder'>
 
 export interface Resolved {
   readonly note: NoteNames
-  /** `number`: as `Plan (2)`, the second of several notes with one path. A short name counts as a former one. */
+  /** `number`: as `Plan (2)`, the second of several notes with one path. A short name counts as a former one, and so does a name with other quotes. */
   readonly by: Exclude<Kind, 'short'> | 'id' | 'number'
+}
+
+interface Search {
+  readonly from: LinkLocation
+  readonly form: LinkName['form']
+  /** What is compared of a folded path. */
+  spell(path: string): string
 }
 
 /** The entries of this many names are kept at most. */
@@ -46,9 +54,13 @@ export function keysOf(note: NoteNames): ReadonlySet<string> {
   return new Set([note.id, ...entriesOf(note).map(({ path }) => keyOf(path))])
 }
 
-/** The last segment without endings and numbers, so that all spellings of a name share one key. */
+/** The last segment without endings and numbers and with plain quotes, so that all spellings of a name share one key. */
 function keyOf(path: string): string {
-  return fileNameOf(path).replace(/(?:\.(?:md|markdown|mdown|mkd|txt)| \(\d{1,6}\)){1,8}$/, '')
+  return lastSegmentOf(path).replace(/(?:\.(?:md|markdown|mdown|mkd|txt)| \(\d{1,6}\)){1,8}$/, '')
+}
+
+function lastSegmentOf(path: string): string {
+  return plainQuotes(fileNameOf(path))
 }
 
 export class NameTable {
@@ -126,19 +138,28 @@ export class NameTable {
       return note === undefined ? null : { note, by: 'id' }
     }
     const name = foldName(link.name)
-    const entry = this.#find(from, link.form, name) ?? this.#belowDestination(from, link.form, name)
-    if (entry === null) return this.#byNumber(from, link.form, name)
+    const { form } = link
+    const exact = this.#byName({ from, form, spell: (path) => path }, name)
+    const plain = exact === null ? plainQuotes(name) : ''
+    if (!/['"]/.test(plain)) return exact
+    const found = this.#byName({ from, form, spell: plainQuotes }, plain)
+    return found && { note: found.note, by: found.by === 'alias' ? 'alias' : 'former' }
+  }
+
+  #byName(search: Search, name: string): Resolved | null {
+    const entry = this.#find(search, name) ?? this.#belowDestination(search, name)
+    if (entry === null) return this.#byNumber(search, name)
     if (entry.kind !== 'former' && entry.kind !== 'short')
       return { note: entry.note, by: entry.kind }
     // A move records the number among the former names, also while the note still has it.
-    const counted = this.#byNumber(from, link.form, name)
+    const counted = this.#byNumber(search, name)
     return counted?.note === entry.note ? counted : { note: entry.note, by: 'former' }
   }
 
-  #byNumber(from: LinkLocation, form: LinkName['form'], name: string): Resolved | null {
+  #byNumber(search: Search, name: string): Resolved | null {
     const { stem, ending } = splitNoteEnding(name)
     const [, plain, number] = numbered.exec(stem) ?? []
-    const first = plain === undefined ? null : this.#find(from, form, plain + ending)
+    const first = plain === undefined ? null : this.#find(search, plain + ending)
     if (first === null) return null
     const nth = (notes: readonly NoteNames[]) =>
       notes.length < 2 ? undefined : notes[Number(number) - 1]
@@ -151,7 +172,7 @@ export class NameTable {
 
   /** The notes that had this path when the last of them got it, in the order of their numbers then. */
   #lastSharing(path: string): readonly NoteNames[] {
-    const entries = this.#lookUp(fileNameOf(path))
+    const entries = this.#lookUp(lastSegmentOf(path))
       .filter((entry) => (entry.kind === 'name' || entry.kind === 'former') && entry.path === path)
       .sort(byTime)
     const lastSince = entries.at(-1)?.since ?? ''
@@ -161,34 +182,36 @@ export class NameTable {
   }
 
   /** An import into a notebook has its root there, so `/Trip/Rome.md` may start at a notebook above the linking note. */
-  #belowDestination(from: LinkLocation, form: LinkName['form'], name: string): Entry | null {
+  #belowDestination(search: Search, name: string): Entry | null {
+    const { from, spell } = search
     if (from.source === '' || from.folder === '' || !name.startsWith('/')) return null
     let root = ''
     for (const level of from.folder.split('/')) {
       root += `/${foldName(level)}`
-      const entry = this.#find(from, form, root + name)
+      const entry = this.#find(search, spell(root) + name)
       if (entry?.note.source === from.source) return entry
     }
     return null
   }
 
-  #find(from: LinkLocation, form: LinkName['form'], name: string): Entry | null {
+  #find(search: Search, name: string): Entry | null {
+    const { from, spell } = search
     const spellings = [name, `${name}.md`]
-      .map((path) => ({ path, entries: this.#linkable(fileNameOf(path)) }))
+      .map((path) => ({ path, entries: this.#linkable(lastSegmentOf(path)) }))
       .filter(({ entries }) => entries.length > 0)
     const [only] = spellings
     if (only === undefined) return null
     // Nearly always a bare name that one note has.
     const [entry] = only.entries
     const isAlone = spellings.length === 1 && only.entries.length === 1
-    if (isAlone && entry?.nameLength === only.path.length && !name.includes('/')) return entry
-    const folder = foldFolder(from.folder)
+    if (isAlone && entry?.nameLength === only.path.length && !name.includes('/'))
+      return spell(entry.path).endsWith(only.path) ? entry : null
     for (const kind of kinds) {
       for (const isSameSource of [true, false]) {
         for (const { path, entries } of spellings) {
           const fits = (entry: Entry) =>
             entry.kind === kind && (entry.note.source === from.source) === isSameSource
-          const found = best(entries.filter(fits), path, folder, form)
+          const found = best(entries.filter(fits), path, search)
           if (found !== null) return found
         }
       }
@@ -197,7 +220,7 @@ export class NameTable {
   }
 
   #sharing(path: string, among: readonly Kind[] = ['name']): readonly NoteNames[] {
-    const entries = this.#lookUp(fileNameOf(path))
+    const entries = this.#lookUp(lastSegmentOf(path))
     return entries
       .filter((entry) => among.includes(entry.kind) && entry.path === path)
       .sort((a, b) => Number(b.note.isOriginal) - Number(a.note.isOriginal) || bySeniority(a, b))
@@ -223,7 +246,7 @@ export class NameTable {
   #makeEntries(key: string): readonly Entry[] {
     const entries = this.#ownersOf(key)
       .flatMap(entriesOf)
-      .filter(({ path }) => fileNameOf(path) === key)
+      .filter(({ path }) => lastSegmentOf(path) === key)
     if (this.#entries.size >= cachedNamesMax) this.#entries.clear()
     if (entries.length > 0) this.#entries.set(copyKey(key), entries)
     return entries
@@ -248,18 +271,13 @@ function copyKey(key: string): string {
 }
 
 function fileNamesOf(note: NoteNames): ReadonlySet<string> {
-  return new Set(entriesOf(note).map(({ path }) => fileNameOf(path)))
+  return new Set(entriesOf(note).map(({ path }) => lastSegmentOf(path)))
 }
 
 /** The best match within each import; among imports, the one that had its name first. */
-function best(
-  entries: readonly Entry[],
-  path: string,
-  folder: string,
-  form: LinkName['form'],
-): Entry | null {
+function best(entries: readonly Entry[], path: string, search: Search): Entry | null {
   if (entries.length === 0) return null
-  const rankOf = ranking(path, folder, form)
+  const rankOf = ranking(path, search)
   const bySource = new Map<string, { readonly entry: Entry; readonly rank: number }>()
   for (const entry of entries) {
     const rank = rankOf(entry)
@@ -273,15 +291,13 @@ function best(
 }
 
 /** Lower is better; null: the link does not fit. */
-function ranking(
-  written: string,
-  folder: string,
-  form: LinkName['form'],
-): (entry: Entry) => number | null {
+function ranking(written: string, { from, form, spell }: Search): (entry: Entry) => number | null {
+  const folder = spell(foldFolder(from.folder))
   const slash = written.lastIndexOf('/') + 1
   const path = foldFolder(written.slice(0, slash)) + written.slice(slash)
   const rankOf = pathRanking(path, folder, form === 'wiki' ? 'root-first' : 'folder-first')
-  return (entry) => (path.length < entry.nameLength && slash === 0 ? null : rankOf(entry.path))
+  return (entry) =>
+    path.length < entry.nameLength && slash === 0 ? null : rankOf(spell(entry.path))
 }
 
 function byPath(a: Entry, b: Entry): number {

@@ -12,6 +12,7 @@ import { type NoteNames, namesOf, pathOf } from '../../../src-shared/links/note-
 import { textNamesOf } from '../../../src-shared/links/text-names.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { exactPath, nameKey, PathIndex } from '../../../src-shared/markdown/paths.ts'
+import { plainQuotes } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
@@ -63,6 +64,8 @@ export class ExportNames {
     if (!isSame && path !== originPath(note)) this.#differing.add(note.id)
     this.#paths.set(note.id, path)
     this.#isAnyDiffering ||= !isSame || names.formerNames.length > 0 || names.shortNames.length > 0
+    // A link may have the other apostrophe or quotes.
+    this.#isAnyDiffering ||= /['"]/.test(plainQuotes(path + names.title))
   }
 
   /** False if every link to a note works as it is written. */
