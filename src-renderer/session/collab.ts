@@ -16,8 +16,9 @@ import {
 } from '@codemirror/state'
 import type { StepConflict } from '../../src-shared/ipc/steps.ts'
 import { wholeLineInsertions } from '../../src-shared/rebasing/line-order.ts'
-import { mapOnce, mergeOnce } from './concurrent-steps.ts'
+import { mergeOnce } from './concurrent-steps.ts'
 import { dataKindOfState } from './note-of.ts'
+import { mapOverRewrites } from './rewritten-links.ts'
 import { recordUndoGroup, restoration } from './undo-groups.ts'
 
 interface Step {
@@ -115,7 +116,7 @@ export function receiveUpdates(
     const start = text
     unconfirmed = unconfirmed.flatMap((waiting) => {
       const merged = mergeOnce(text, waiting.changes, over, kind)
-      const { local, remote } = merged ?? mapOnce(waiting.changes, over)
+      const { local, remote } = merged ?? mapOverRewrites(text, waiting.changes, over)
       const conflict =
         merged?.needsReview && waiting.conflict === undefined
           ? { base: start.toString(), ours: changes.apply(state.doc).toString() }

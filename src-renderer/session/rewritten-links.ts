@@ -10,10 +10,11 @@ import {
   redo,
   undo,
 } from '@codemirror/commands'
-import { type ChangeSet, EditorState, type Text, Transaction } from '@codemirror/state'
+import { ChangeSet, EditorState, type Text, Transaction } from '@codemirror/state'
 import { linksOf } from '../../src-shared/markdown/links.ts'
 import type { Span } from '../../src-shared/markdown/span.ts'
 import { tagsOf } from '../../src-shared/markdown/tags.ts'
+import { mapOnce } from './concurrent-steps.ts'
 import { dryRun, outsideStepOf } from './outside-steps.ts'
 
 /** A longer line is not parsed at each remote key. In UTF-16 units. */
@@ -52,6 +53,26 @@ export function withRewritesAsTyped({
   }
   for (; redone > 0; redone -= 1) state = dryRun(undo, state)?.state ?? state
   return state
+}
+
+/** A link may also be removed here while its rewrite is on the way. This is `mapOnce`, but leaves nothing of such a link. */
+export function mapOverRewrites(
+  text: Text,
+  local: ChangeSet,
+  remote: ChangeSet,
+): ReturnType<typeof mapOnce> {
+  const both = mapOnce(local, remote)
+  const remains = rewritesIn(remote, text, remote.apply(text))
+    .filter(
+      ({ start, part, insert }) =>
+        insert.length > 0 && local.touchesRange(start + 1, part.to - 1) === 'cover',
+    )
+    .map(({ insert, newFrom }) => ({
+      from: both.local.mapPos(newFrom, 1),
+      to: both.local.mapPos(newFrom + insert.length, -1),
+    }))
+  const removal = ChangeSet.of(remains, both.local.newLength)
+  return { local: both.local.compose(removal), remote: both.remote.compose(removal) }
 }
 
 /** The state after the rewrites. Null: no undo step has written their links. */
@@ -94,14 +115,14 @@ function mapped(rewrite: Rewrite, changes: ChangeSet): Rewrite {
 }
 
 /** The changes within a destination or a tag's name, and in the label of such a link. All other words are somebody's own. */
-function rewritesIn(changes: ChangeSet, before: Text, after: Text): readonly Rewrite[] {
-  const all: (Rewrite & { readonly isLabel: boolean })[] = []
+function rewritesIn(changes: ChangeSet, before: Text, after: Text) {
+  const all: (Rewrite & { readonly isLabel: boolean; readonly newFrom: number })[] = []
   changes.iterChanges((from, to, newFrom, newTo, insert) => {
     const old = partsNear(before, from).find(({ part }) => part.from <= from && to <= part.to)
     if (old === undefined || old.part.from === old.part.to) return
     const start = changes.mapPos(old.start, 1)
     if (partsNear(after, newFrom).some((now) => now.start === start && newTo <= now.end))
-      all.push({ ...old, from, to, insert })
+      all.push({ ...old, from, to, insert, newFrom })
   }, true)
   const renamed = new Set(all.filter(({ isLabel }) => !isLabel).map(({ start }) => start))
   return all.filter(({ start }) => renamed.has(start))

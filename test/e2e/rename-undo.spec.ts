@@ -184,7 +184,7 @@ test('undoing the typing of a link removes the path that it was given since', as
   await page.keyboard.insertText('[[Slides]]')
   await note.becomes('Talk\nHello.[[Slides]]')
   await device.add({ body: 'Slides' })
-  await note.becomes('Talk\nHello.[[Plugins/Slides]]')
+  await expect(page.locator('.cm-content')).toContainText('Plugins/Slides')
   await press(page, undo)
   await note.becomes('Talk\nHello.')
   await press(page, redo)

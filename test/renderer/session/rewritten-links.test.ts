@@ -82,6 +82,21 @@ test.each([
   expect(desk.all(redoWithGroups)).toEqual(texts.toReversed())
 })
 
+test.each([
+  ['[[Slides]]', { from: 8, insert: 'Plugins/' }],
+  ['[[Slides]]', { from: 8, to: 14, insert: 'Plugins/Slides' }],
+  [' #urgent', { from: 8, to: 14, insert: 'soon' }],
+])('an undo of %j that crosses its rewrite leaves nothing of it', (typed, rewrite) => {
+  const synced = new SyncedDocument(collab('me'), () => undefined)
+  synced.reset(synced.stateOf(Text.of([`Hello.${typed} Bye.`])))
+  const changes = synced.state.changes(rewrite).toJSON()
+  synced.state = synced.state.update({ changes: { from: 6, to: 6 + typed.length } }).state
+  synced.receive([{ author: 'device', changes }])
+  expect(synced.state.doc.toString()).toBe('Hello. Bye.')
+  synced.receive(synced.stepsToPush())
+  expect(synced.encode().text).toBe('Hello. Bye.')
+})
+
 test('undoing a completion gives back what was typed, also after two renames', () => {
   const desk = new Desk().type('[[]]').type('Sli', 2).edit({ from: 2, to: 5, insert: 'Slides' })
   desk.receive(['[[', 'Slides', 'Deck']).receive(['[[', '', 'Talks/'])
