@@ -90,11 +90,11 @@ test.each([
   const synced = new SyncedDocument(collab('me'), () => undefined)
   synced.reset(synced.stateOf(Text.of([`Hello.${typed} Bye.`])))
   const changes = synced.state.changes(rewrite).toJSON()
+  const onDevice = synced.state.update({ changes: rewrite }).newDoc
   synced.state = synced.state.update({ changes: { from: 6, to: 6 + typed.length } }).state
   synced.receive([{ author: 'device', changes }])
   expect(synced.state.doc.toString()).toBe('Hello. Bye.')
-  synced.receive(synced.stepsToPush())
-  expect(synced.encode().text).toBe('Hello. Bye.')
+  expect(synced.unconfirmed[0].apply(onDevice).toString()).toBe('Hello. Bye.')
 })
 
 test('undoing a completion gives back what was typed, also after two renames', () => {
@@ -143,10 +143,10 @@ test.each([
   expect(desk.all().at(-1)).toBe(long + left)
 })
 
-test('after any typing and renames, Undo leaves the first text with its own links renamed', () => {
+test('after any typing and renames, Undo leaves the first text with its own links renamed', async () => {
   const piece = fc.constantFrom('[[Plan]]', '[[Work/Plan|it]]', '#work', 'Plan', '\n')
   const step = fc.tuple(fc.option(piece, { freq: 4 }), fc.nat())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), fc.array(step, { maxLength: 20 }), (first, steps) => {
       let expected = first.map((each) => `${each} `).join('')
       const desk = new Desk(expected)
