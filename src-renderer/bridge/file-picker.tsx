@@ -43,7 +43,7 @@ export function FilePicker({ ref, purpose, label, endings = [], onPick }: FilePi
       type="file"
       hidden
       aria-label={label}
-      multiple={purpose !== 'picture'}
+      multiple={purpose !== 'picture' && purpose !== 'replacement'}
       accept={purpose === 'picture' ? 'image/*' : endings.join(',')}
       {...(purpose === 'import-folder' && { webkitdirectory: '' })}
       onChange={pick}

@@ -63,7 +63,7 @@ export function addLabel(name: string, label: string): string {
   return `${withinBytes(stem, chosenBytesMax - utf8Length(ending))} (${label})${ending}`
 }
 
-function splitName(name: string): { readonly stem: string; readonly ending: string } {
+export function splitName(name: string): { readonly stem: string; readonly ending: string } {
   const [ending = ''] = /\.[^. ]{1,16}$/u.exec(name) ?? []
   return { stem: name.slice(0, name.length - ending.length), ending }
 }

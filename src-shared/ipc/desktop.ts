@@ -127,7 +127,13 @@ export interface DesktopLockWindow {
   unlock(secret: string): Promise<string | null>
 }
 
-export const pickPurposes = ['attach', 'picture', 'import-files', 'import-folder'] as const
+export const pickPurposes = [
+  'attach',
+  'picture',
+  'replacement',
+  'import-files',
+  'import-folder',
+] as const
 
 export interface PickRequest {
   readonly purpose: (typeof pickPurposes)[number]

@@ -93,6 +93,14 @@ export interface AddedFile {
   readonly type: string
 }
 
+/** The result of a replacement. */
+export interface ReplacedFile {
+  /** The address of the file that has the new content. */
+  readonly path: string
+  /** The token for `links/undo`. Null: nothing has changed, because the file had this content. */
+  readonly undo: string | null
+}
+
 /** An attachment's text, or why it cannot be read as text. */
 export type FileText =
   | { readonly kind: 'text'; readonly hash: string; readonly text: string }

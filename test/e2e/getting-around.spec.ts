@@ -79,6 +79,7 @@ test('menus offer what applies: in Trash, on an attachment and during a search',
     'Open',
     'Save…',
     'Rename or move…',
+    'Replace…',
     'Delete',
   ])
   await item('Rename or move…').click()

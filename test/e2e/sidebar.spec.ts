@@ -159,7 +159,7 @@ test('an attachment shows its picture and its notes, and is deleted for good onl
   await expect(tile('coast.svg').locator('img')).toHaveJSProperty('naturalWidth', 900)
   await page.getByRole('button', { name: 'Open coast.svg' }).click()
   await expect(page.getByRole('dialog').getByRole('button')).toContainText(['Copy', 'Save…'])
-  await expect(page.getByRole('button', { name: 'Replace…' })).toHaveCount(0)
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Replace…' })).toBeVisible()
   await page.keyboard.press('Escape')
 
   await page.getByLabel('Filter by file or note name').fill('coast')

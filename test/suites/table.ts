@@ -506,6 +506,7 @@ const sweep = [
   'entry/cli/encryption.test.ts',
   'entry/operations/defaults.test.ts',
   'features/activity/devices.test.ts',
+  'features/files/replacing.test.ts',
   'features/history/alone/slow-reunion.test.ts',
   'features/import/apply/large-notes.test.ts',
   'features/import/changed-conversion.test.ts',

@@ -49,6 +49,32 @@ export const tooManyChanges: ApiError = notNow(
   ),
 )
 
+export const replacingErrors = {
+  notUsed: userError(
+    'changed-meanwhile',
+    message('attachment.not-used', 'Nothing was replaced: this note no longer uses the file.'),
+  ),
+  inTrash: userError('does-not-fit', message('attachment.note-in-trash', 'This note is in Trash.')),
+  otherKind: userError(
+    'malformed',
+    message(
+      'attachment.other-kind',
+      'Nothing was replaced. A note, canvas or base can’t be exchanged for another kind of file.',
+    ),
+  ),
+  changed: userError(
+    'changed-meanwhile',
+    message('attachment.changed-since', 'Not undone: the file has changed since.'),
+  ),
+  gone: userError(
+    'no-such-file',
+    message(
+      'attachment.former-gone',
+      'Not undone: the old file was deleted permanently, or isn’t on this device.',
+    ),
+  ),
+} satisfies Record<string, ApiError>
+
 export function purgeNeedsGroup(path: string): ApiError {
   return notNow(
     message(

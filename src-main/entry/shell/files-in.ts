@@ -46,7 +46,7 @@ export async function pickFiles(
 ): Promise<readonly PickedFile[] | null> {
   const request = pickSchema.parse(given)
   const { purpose } = request
-  const use = purpose === 'attach' || purpose === 'picture' ? 'attach' : 'import'
+  const use = purpose.startsWith('import') ? 'import' : 'attach'
   const chosen = await askWhatToOpen(owner, use, dialogOptions(request))
   if (chosen[0] === undefined) return null
   const found =
@@ -76,6 +76,8 @@ function dialogOptions({ purpose, endings }: PickRequest): OpenDialogOptions {
         filters: filters(t('Images')),
         properties: ['openFile'],
       }
+    case 'replacement':
+      return { title: t('Replacement file'), properties: ['openFile'] }
     case 'import-files':
       return {
         title: t('Files to import'),

@@ -15,6 +15,7 @@ import {
   isSpare,
   isUnused,
   type ListedFile,
+  type ReplacedFile,
   type Thumbnail,
 } from '../../../src-shared/ipc/files.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
@@ -22,26 +23,21 @@ import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
 import { joinPath } from '../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
-import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { noSuchFile, notHere } from '../../core/attachments/errors.ts'
-import type { LocalMember } from '../../core/cluster/local-member.ts'
-import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { movedTextEdits } from '../../core/link-keeping/meanings.ts'
-import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { markdownOfDocument } from '../../core/notes/writes/replacements.ts'
 import { failWith, notNow, type Result } from '../../core/requests/errors.ts'
 import { type UploadChunk, Uploads } from '../../core/requests/uploads.ts'
 import type { Wait } from '../../core/requests/wait.ts'
-import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
-import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { ByteChunks } from '../../storage/contents/contents.ts'
 import type { History } from '../../storage/history-files/history.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
 import { homeIn } from './link-names.ts'
 import { canvasesShowing, linkingTexts, mentionsOf } from './mentions.ts'
+import { type PutFile, type ReplacingParts, replaceEverywhere, replaceFile } from './replacing.ts'
 import { thumbnailOf } from './thumbnails.ts'
 import type { ProxyResolver } from './web/proxy.ts'
 import { RequestedImages } from './web/requested-images.ts'
@@ -50,16 +46,10 @@ import type { WebPage } from './web/web-page.ts'
 import type { WebOptions } from './web/web-request.ts'
 
 /** What the calls about attachments need of the current membership. */
-export interface FileParts {
-  readonly attachments: Attachments
-  readonly self: Pick<LocalMember, 'writeBlocker'>
-  readonly machine: Pick<StateMachine, 'state'>
-  readonly documents: Pick<Documents, 'get'>
+export interface FileParts extends ReplacingParts {
   readonly texts: Pick<TextEviction, 'wholeIfReadable'>
-  readonly derived: Pick<DerivedCache, 'texts'>
-  readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'filterByKind' | 'dataKind'>
+  readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'filterByKind' | 'dataKind' | 'summary'>
   readonly history: Pick<History, 'read'>
-  readonly conditions: ConditionWaiter
 }
 
 export interface ListFiles extends DataNotesOption {
@@ -76,14 +66,13 @@ export interface OpenedFile {
   stream(from: number, to: number): AsyncIterable<Uint8Array>
 }
 
-/** `applied`: the name is committed. `saved`: bytes and name are durable on this device, and will be replicated later. */
-export interface PutFile {
-  readonly info: FileInfo
-  readonly state: 'applied' | 'saved' | 'unchanged'
-}
-
 export interface AttachmentChunk extends UploadChunk {
   readonly note: NoteId
+  readonly name: string
+}
+
+interface ReplacementChunk extends UploadChunk {
+  readonly path: string
   readonly name: string
 }
 
@@ -99,12 +88,18 @@ export class FileApi {
   readonly requested = new RequestedImages()
   readonly #parts: () => Promise<FileParts>
   readonly #uploads: Uploads<AttachmentChunk, AddedFile>
+  readonly replacements: Uploads<ReplacementChunk, ReplacedFile>
 
   constructor(parts: () => Promise<FileParts>, web: Partial<WebOptions> = {}) {
     this.#parts = parts
     this.#web = web
     this.#uploads = new Uploads({
       consume: (bytes, { note, name }) => this.add(note, name, bytes),
+      atOnceMax: uploadsMax,
+      aborted: tooManyUploads,
+    })
+    this.replacements = new Uploads({
+      consume: async (bytes, first) => replaceEverywhere(await parts(), first, bytes),
       atOnceMax: uploadsMax,
       aborted: tooManyUploads,
     })
@@ -117,6 +112,7 @@ export class FileApi {
 
   windowClosed(window: WindowId): void {
     this.#uploads.windowClosed(window)
+    this.replacements.windowClosed(window)
   }
 
   /** Resolves a note's links to files. */
@@ -333,36 +329,6 @@ export class FileApi {
       type: added.value.type,
     })
   }
-}
-
-async function replaceFile(
-  { attachments, conditions, machine }: FileParts,
-  address: string,
-  bytes: ByteChunks,
-  wait: Wait,
-): Result<PutFile> {
-  const before = attachments.unchanged.committedAt(address)
-  const shown = attachments.at(address)
-  const replaced = await attachments.replace(address, bytes)
-  if (!replaced.ok) return replaced
-  const { hash } = replaced.value
-  const isSame =
-    replaced.value.state === 'committed' && before?.state === 'active' && before.hash === hash
-  // A note has its history, but scripts look for the former content among the deleted files.
-  const isNoteReplaced =
-    isDataFile(shown) && isDataFile(attachments.at(address)) && shown.hash !== hash
-  const former = isNoteReplaced ? await attachments.dataWriter.keepFormer(shown) : ok(null)
-  if (!former.ok) return former
-  const isFormerTrashed = (): boolean =>
-    former.value === null || machine.state.files.get(former.value)?.state === 'trashed'
-  const isCommitted = await conditions.until(
-    () => attachments.isCommitted(address) && isFormerTrashed(),
-    wait.ms,
-  )
-  const record = attachments.at(address)
-  if (record === null) return fail(noSuchFile) // another device has deleted it already
-  const state = isSame ? 'unchanged' : isCommitted ? 'applied' : 'saved'
-  return ok({ info: attachments.info(record), state })
 }
 
 async function openRecord(

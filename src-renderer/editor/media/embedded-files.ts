@@ -178,13 +178,14 @@ export function widgetFor(
   const file = lookUp(state, link, note)
   if (found.isEmbedded && file && !file.isTrashed) {
     const save = () => ports.save(file)
+    const replace = () => ports.replace(file, note)
     const viewer = ports.viewerOf(file)
     const embed =
       (file.isHere || viewer?.waitsForBytes) &&
-      viewer?.embed({ file, found, fragment: fragmentOf(link), note, save })
+      viewer?.embed({ file, found, fragment: fragmentOf(link), note, save, replace })
     if (embed) return embed
   }
-  return new FileWidget(found, file, ports)
+  return new FileWidget(found, file, ports, note)
 }
 
 /** For a picture inside other content, which is drawn once: waits for the lookup, then follows the file by itself. `note`: whose content it is. */

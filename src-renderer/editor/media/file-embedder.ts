@@ -36,6 +36,8 @@ export interface FileEmbed {
   readonly note: LinkOrigin | null
   /** Saves a copy outside the app. */
   save(): void
+  /** Asks for a file to take its place. */
+  replace(): void
 }
 
 /** What follows the first `#` of a link as `FoundLink` writes it. */

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { AddedFile, FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { AddedFile, FileInfo, ReplacedFile } from '../../../src-shared/ipc/files.ts'
 import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { attempt, type WindowBridge, whenConnected } from '../../bridge/bridge.ts'
 import { createLinkLookup } from '../../bridge/link-lookup.ts'
@@ -28,6 +28,8 @@ export interface FilesView extends Readable<number> {
   saveFromWeb(note: NoteId, address: string): Promise<Outcome<AddedFile, string>>
   /** Uploads a file to the device; a HEIC photo as a JPEG, if the browser can convert it. */
   add(note: NoteId, file: NamedBytes): Promise<Outcome<AddedFile, string>>
+  /** Gives the file other content, wherever it is used. */
+  replace(file: FileInfo, other: NamedBytes): Promise<Outcome<ReplacedFile, string>>
   /** Whether another program or a new tab can open the file. */
   opens(file: FileInfo): boolean
 }
@@ -63,6 +65,10 @@ export function createFileStore(bridge: WindowBridge): FilesView {
     webUrl: (address) => webUrl(bridge, address),
     saveFromWeb: (note, address) => attempt(bridge.call('files/keep', { note, address })),
     add: async (note, file) => upload(bridge, note, await convertHeic(file)),
+    replace: async ({ path }, other) =>
+      sendChunks(await convertHeic(other), (chunk) =>
+        attempt(bridge.call('files/replace', { ...chunk, path })),
+      ),
     opens: (file) => bridge.opensFile(file),
   }
 }
@@ -91,20 +97,35 @@ export function nameByTime(file: File): File {
   return new File([file], pastedPictureName(file.name.slice(5)), { type: file.type })
 }
 
-export async function upload(
+export function upload(
   bridge: Pick<WindowBridge, 'call'>,
   note: NoteId,
   file: NamedBytes,
 ): Promise<Outcome<AddedFile, string>> {
+  return sendChunks(file, (chunk) => attempt(bridge.call('files/add', { ...chunk, note })))
+}
+
+interface Chunk {
+  readonly run: string
+  readonly name: string
+  readonly from: number
+  /** In base64. */
+  readonly bytes: string
+  readonly isLast: boolean
+}
+
+/** `send` resolves to null while the device expects more. */
+async function sendChunks<T>(
+  file: NamedBytes,
+  send: (chunk: Chunk) => Promise<Outcome<T | null, string>>,
+): Promise<Outcome<T, string>> {
   const run = crypto.randomUUID()
   const { name, size } = file
   for (let from = 0; from === 0 || from < size; from += uploadBatchBytes) {
     const bytes = await base64Of(file.slice(from, from + uploadBatchBytes))
     if (bytes === null) break
     const isLast = from + uploadBatchBytes >= size
-    const response = await attempt(
-      bridge.call('files/add', { run, note, name, from, bytes, isLast }),
-    )
+    const response = await send({ run, name, from, bytes, isLast })
     if (!response.ok) return response
     if (response.value !== null) return ok(response.value)
   }

@@ -4,6 +4,7 @@ import { EditorView, WidgetType } from '@codemirror/view'
 import { heicType, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { currentLocale, t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
 import { offerItems } from '../../bridge/context-items.ts'
 import type { FoundLink } from '../../markdown/file-links.ts'
@@ -26,7 +27,9 @@ interface FileItem {
 
 export interface FilePorts {
   readonly store: FilesView
-  enlarge(file: FileInfo, alt: string): void
+  /** `from`: the note or canvas whose text shows the file. */
+  enlarge(file: FileInfo, alt: string, from: LinkOrigin | null): void
+  replace(file: FileInfo, from: LinkOrigin | null): void
   save(file: FileInfo): void
   /** Opens it in another program. */
   open(file: FileInfo): void
@@ -44,9 +47,16 @@ export class FileWidget extends WidgetType {
   readonly #file: FileInfo | null | undefined
   readonly #ports: FilePorts
   readonly #url: string | null
+  readonly #from: LinkOrigin | null
 
-  constructor(found: FoundLink, file: FileInfo | null | undefined, ports: FilePorts) {
+  constructor(
+    found: FoundLink,
+    file: FileInfo | null | undefined,
+    ports: FilePorts,
+    from: LinkOrigin | null,
+  ) {
     super()
+    this.#from = from
     this.#found = found
     this.#file = file
     this.#ports = ports
@@ -108,18 +118,19 @@ export class FileWidget extends WidgetType {
     }
     const file = this.#file
     if (!file?.isHere || file.isTrashed) return
-    const { enlarge, open, save, store, textItems, renameItems } = this.#ports
+    const { enlarge, open, replace, save, store, textItems, renameItems } = this.#ports
     const alt = box.querySelector('img')?.alt
     offerItems(event, [
       ...textItems(file),
       ...(alt === undefined
         ? []
-        : [{ id: 'enlarge', label: t('Enlarge'), run: () => enlarge(file, alt) }]),
+        : [{ id: 'enlarge', label: t('Enlarge'), run: () => enlarge(file, alt, this.#from) }]),
       ...(store.opens(file)
         ? [{ id: 'open', label: t('Open outside Quire'), run: () => open(file) }]
         : []),
       { id: 'save', label: t('Save…'), run: () => save(file) },
       ...renameItems(file),
+      { id: 'replace', label: t('Replace…'), run: () => replace(file, this.#from) },
     ])
   }
 
@@ -162,7 +173,7 @@ export class FileWidget extends WidgetType {
     enlarge.type = 'button'
     enlarge.title = t('Enlarge')
     enlarge.addEventListener('mousedown', (event) => event.preventDefault())
-    enlarge.addEventListener('click', () => this.#ports.enlarge(file, picture.alt))
+    enlarge.addEventListener('click', () => this.#ports.enlarge(file, picture.alt, this.#from))
     const frame = element('span', 'picture-frame', enlarge)
     limitHeight(frame, size)
     // A picture inside other content has no link of its own to rewrite.
@@ -200,6 +211,7 @@ export class FileWidget extends WidgetType {
     if (isShown || ports.store.opens(file))
       box.append(button(t('Open'), open, t('Open {name}', { name })))
     box.append(button(t('Save'), () => this.#ports.save(file), t('Save {name}', { name })))
+    box.append(button(t('Replace…'), () => ports.replace(file, this.#from)))
     if (isEmbedded && file.type === heicType) {
       const reason = t(
         'This HEIC photo is kept, but Quire can’t show it. To see it here, add it as a JPEG.',

@@ -3,6 +3,7 @@ import { createRef, lazy } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
 import { defer } from '../../ui/deferred.tsx'
+import { useStore } from '../../ui/store.ts'
 import type { Feature } from '../../workspace/feature.tsx'
 import type { FileViewer } from '../../workspace/file-viewer.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -11,6 +12,8 @@ import { PictureDialog } from './picture-dialog.tsx'
 
 const FilesPage = lazy(async () => ({ default: (await import('./files-page.tsx')).FilesPage }))
 const FilePage = lazy(async () => ({ default: (await import('./file-page.tsx')).FilePage }))
+// Preloaded, because a browser opens its file picker only right after the click.
+const ReplaceFile = defer(async () => (await import('./replace-file.tsx')).ReplaceFile)
 const Content = defer(async () => (await import('./picture-text-page.tsx')).PictureTextPage, {
   isPreloaded: false,
 })
@@ -35,6 +38,12 @@ export function attachmentsFeature(
   const files = createNoteFiles(services, viewers)
   const { router } = services
   const picker = createRef<FilePickerHandle>()
+  function Replacement() {
+    const replacing = useStore(files.replacing)
+    if (replacing === null) return null
+    const { key, file, from } = replacing
+    return <ReplaceFile key={key} file={file} from={from} additions={services.additions} />
+  }
   return {
     attach: files.attach,
     store: files.store,
@@ -62,6 +71,7 @@ export function attachmentsFeature(
             }}
           />
           <PictureDialog />
+          <Replacement />
         </>
       ),
     },

@@ -1,4 +1,4 @@
-import { Download, ExternalLink, ScanText } from 'lucide-react'
+import { Download, ExternalLink, Replace, ScanText } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -125,6 +125,11 @@ function FileButtons({ file }: { readonly file: FileInfo }) {
       {files.store.opens(file) ? (
         <IconButton label={t('Open outside Quire')} onClick={() => files.open(file)}>
           <ExternalLink size={16} aria-hidden />
+        </IconButton>
+      ) : null}
+      {files.canReplace(file, null) ? (
+        <IconButton label={t('Replace…')} onClick={() => files.replace(file, null)}>
+          <Replace size={16} aria-hidden />
         </IconButton>
       ) : null}
       <IconButton label={t('Save…')} onClick={() => files.save(file)}>

@@ -1,4 +1,16 @@
-import { Download, File, Film, Image, Music, Pencil, SearchX, Trash2, Undo2, X } from 'lucide-react'
+import {
+  Download,
+  File,
+  Film,
+  Image,
+  Music,
+  Pencil,
+  Replace,
+  SearchX,
+  Trash2,
+  Undo2,
+  X,
+} from 'lucide-react'
 import { type MouseEvent, useState } from 'react'
 import { isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -54,6 +66,7 @@ export function FileTile({ file, versions }: FileTileProps) {
         ]
       : [
           { label: t('Rename or move…'), startsGroup: true, run: () => attachments.rename(file) },
+          { label: t('Replace…'), run: () => attachments.replace(file, null) },
           { label: t('Delete'), run: () => mark('trashed') },
         ]
     showMenu(
@@ -92,6 +105,9 @@ export function FileTile({ file, versions }: FileTileProps) {
           <>
             <IconButton label={t('Rename or move…')} onClick={() => attachments.rename(file)}>
               <Pencil size={15} aria-hidden />
+            </IconButton>
+            <IconButton label={t('Replace…')} onClick={() => attachments.replace(file, null)}>
+              <Replace size={15} aria-hidden />
             </IconButton>
             <IconButton label={t('Delete')} onClick={() => mark('trashed')}>
               <Trash2 size={15} aria-hidden />
@@ -147,7 +163,7 @@ function pictureUrl({ store }: NoteFiles, file: ListedFile): string | null {
 
 /** Enlarges a picture, opens a document, and saves what is not safe to open. */
 function show(files: NoteFiles, router: Router, file: ListedFile, where: Where): void {
-  if (pictureUrl(files, file) !== null) files.enlarged.set({ file, alt: nameOf(file) })
+  if (pictureUrl(files, file) !== null) files.enlarged.set({ file, alt: nameOf(file), from: null })
   else if (files.viewerOf(file) !== undefined)
     router.openFile(file.path, { note: file.note, where })
   else if (files.store.opens(file)) files.open(file)

@@ -23,16 +23,22 @@ interface UsesProps {
   readonly file: ListedFile
 }
 
+/** Names a note that uses a file. */
+export function useTitleOfUser(): (id: NoteId) => string {
+  const { byId } = useStore(useNoteStore())
+  return (id) => {
+    const title = displayTitle(byId.get(id)?.title ?? '')
+    return byId.get(id)?.trashed ? t('In Trash: {title}', { title }) : title
+  }
+}
+
 /** The first note or canvas that uses the file, and a menu of the others. */
 export function Uses({ file, versions }: UsesProps) {
   const { notes, canvases = [] } = file
   const router = useRouter()
   const { byId } = useStore(useNoteStore())
   const isTrashed = (id: NoteId): boolean => byId.get(id)?.trashed === true
-  const titleOf = (id: NoteId): string => {
-    const title = displayTitle(byId.get(id)?.title ?? '')
-    return isTrashed(id) ? t('In Trash: {title}', { title }) : title
-  }
+  const titleOf = useTitleOfUser()
   const [first, ...others] = [...notes.filter((id) => !isTrashed(id)), ...notes.filter(isTrashed)]
   const onCanvases = canvases.map((path) => ({
     key: path,

@@ -1,10 +1,9 @@
 import type { Extension } from '@codemirror/state'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { isReadablePicture } from '../../../src-shared/files/picture-text.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'
-import type { AddedFile, FileInfo, ListedFile } from '../../../src-shared/ipc/files.ts'
+import type { FileInfo, ListedFile } from '../../../src-shared/ipc/files.ts'
+import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
 import { errorMessage, errorMessageOf } from '../../bridge/bridge.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
 import { embeddedFiles } from '../../editor/media/embedded-files.ts'
@@ -22,8 +21,13 @@ import { type Where, whereForLink } from '../../workspace/open-options.ts'
 import type { Services } from '../../workspace/services.ts'
 import { addFiles, addingFiles } from './adding-files.ts'
 
-interface Enlarged {
+export interface Replacing {
   readonly file: FileInfo
+  /** The note or canvas whose text shows the file. Null: it is shown by itself. */
+  readonly from: LinkOrigin | null
+}
+
+interface Enlarged extends Replacing {
   readonly alt: string
 }
 
@@ -32,6 +36,8 @@ export interface NoteFiles {
   readonly store: FilesView
   /** The picture shown in the picture dialog. */
   readonly enlarged: Store<Enlarged | null>
+  /** The latest request to replace a file. Each has its own key. */
+  readonly replacing: Store<(Replacing & { readonly key: number }) | null>
   /** For an editor. `attach` gets the files that are pasted into it. */
   inText(attach: (files: readonly File[], at: number) => void): Extension
   /** Saves a copy outside the app. */
@@ -44,8 +50,10 @@ export interface NoteFiles {
   textItems: FilePorts['textItems']
   /** The menu item that renames the file; none where it cannot be renamed. */
   renameItems: FilePorts['renameItems']
-  /** Replaces the file everywhere in the open note. */
-  replace(file: FileInfo, other: NamedBytes): Promise<void>
+  /** Asks for a file to take this one's place. */
+  replace: FilePorts['replace']
+  /** A phone replaces a file only within a note. */
+  canReplace(file: FileInfo, from: LinkOrigin | null): boolean
   mark(file: ListedFile, as: 'kept' | 'trashed' | 'purged'): Promise<void>
   /** Asks for the file's new name or folder. */
   rename(file: FileInfo): void
@@ -65,6 +73,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   const open = ports.workspace.editors.session.get
   const store = createFileStore(bridge)
   const enlarged = createStore<Enlarged | null>(null)
+  const replacing: NoteFiles['replacing'] = createStore(null)
   const notifyError = (error: unknown): void => notices.notify(errorMessage(error))
   const save = (file: FileInfo): void => {
     bridge
@@ -73,35 +82,23 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   }
   const openOutside = (file: FileInfo): void =>
     void bridge.openFile(outside(file)).then(notices.report, notifyError)
-  /** Adds a file, then points the matching links of the open note to it. */
-  const relink = async (
-    adding: (note: NoteId) => Promise<Outcome<AddedFile, string>>,
-    isMeant: (note: NoteId, link: string) => boolean,
-  ): Promise<void> => {
+  /** Stores the picture, then points the open note's links to it. */
+  const saveFromWeb = (address: string): void => {
     const session = open()
-    const note = session?.id ?? null
-    if (session === null || note === null) return
-    const linking = adding(note).then((added) => {
+    if (session === null || session.id === null) return
+    const linking = store.saveFromWeb(session.id, address).then((added) => {
       if (!added.ok) return notices.notify(added.error)
       session.change((state) => {
         const changes = relinking(state.doc.toString(), (link) =>
-          isMeant(note, link) ? added.value.link : null,
+          link === address ? added.value.link : null,
         )
         return state.update({ changes, userEvent: 'input.paste' })
       })
     })
-    await additions.track(session, linking)
+    void additions.track(session, linking)
   }
-  const saveFromWeb = (address: string): void =>
-    void relink(
-      (note) => store.saveFromWeb(note, address),
-      (_note, link) => link === address,
-    )
-  const replace = (file: FileInfo, other: NamedBytes): Promise<void> =>
-    relink(
-      (note) => store.add(note, other),
-      (note, link) => store.info(note, link)?.path === file.path,
-    )
+  const replace: NoteFiles['replace'] = (file, from) =>
+    replacing.set({ file, from, key: (replacing.get()?.key ?? 0) + 1 })
   const mark: NoteFiles['mark'] = async (file, as) => {
     const error = await errorMessageOf(
       bridge.call('files/mark', { path: file.path, as, queue: true }),
@@ -174,7 +171,8 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   }
   const embedded = embeddedFiles({
     store,
-    enlarge: (file, alt) => enlarged.set({ file, alt }),
+    enlarge: (file, alt, from) => enlarged.set({ file, alt, from }),
+    replace,
     save,
     open: openOutside,
     viewerOf,
@@ -192,6 +190,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   return {
     store,
     enlarged,
+    replacing,
     inText: (attach) => [addingFiles(attach), embedded],
     save,
     open: openOutside,
@@ -199,6 +198,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
     textItems,
     renameItems,
     replace,
+    canReplace: (file, from) => !file.isTrashed && (from !== null || bridge.shell !== 'phone'),
     mark,
     rename,
     attach,

@@ -1,16 +1,11 @@
-import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
-import { usePane } from '../../workspace/workspace.ts'
 import { useFiles } from './note-files.ts'
-
-const pictureEndings = ['.png', '.jpg', '.jpeg', '.gif', '.webp', '.avif', '.bmp', '.svg']
 
 /** A picture as large as the window allows. */
 export function PictureDialog() {
@@ -18,10 +13,8 @@ export function PictureDialog() {
   const notices = useNotices()
   const enlarged = useStore(files.enlarged)
   useStore(files.store)
-  const isInNote = useStore(usePane().session) !== null
-  const chooser = useRef<FilePickerHandle>(null)
   if (enlarged === null) return null
-  const { file, alt } = enlarged
+  const { file, alt, from } = enlarged
   const url = files.store.url(file)
   const close = () => files.enlarged.set(null)
   return (
@@ -56,22 +49,20 @@ export function PictureDialog() {
             {label}
           </Button>
         ))}
-        {isInNote ? <Button onClick={() => chooser.current?.open()}>{t('Replace…')}</Button> : null}
+        {files.canReplace(file, from) ? (
+          <Button
+            onClick={() => {
+              close()
+              files.replace(file, from)
+            }}
+          >
+            {t('Replace…')}
+          </Button>
+        ) : null}
         <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
         <Button variant="main" {...first} onClick={close}>
           {t('Done')}
         </Button>
-        <FilePicker
-          ref={chooser}
-          purpose="picture"
-          label={t('Replacement image')}
-          endings={pictureEndings}
-          onPick={([other]) => {
-            if (other === undefined) return
-            void files.replace(file, other.file)
-            close()
-          }}
-        />
       </DialogActions>
     </Dialog>
   )

@@ -1,5 +1,5 @@
 import type { EditorView } from '@codemirror/view'
-import { Download, Link, Pencil } from 'lucide-react'
+import { Download, Link, Pencil, Replace } from 'lucide-react'
 import { type MouseEvent, useEffect, useRef } from 'react'
 import { createRoot } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -34,7 +34,7 @@ export function mountEmbed(props: EmbedProps): () => void {
 }
 
 function PdfEmbed({ box, view, embed, ports }: EmbedProps) {
-  const { file, found, fragment, note, save } = embed
+  const { file, found, fragment, note, save, replace } = embed
   const handle = useRef<PdfViewHandle>(null)
   const linked = parseFragment(fragment).page
   const key = JSON.stringify([note, file.path, fragment])
@@ -85,6 +85,9 @@ function PdfEmbed({ box, view, embed, ports }: EmbedProps) {
           {controls}
           <IconButton label={t('Save {name}', { name })} onClick={save}>
             <Download size={16} aria-hidden />
+          </IconButton>
+          <IconButton label={t('Replace…')} onClick={replace}>
+            <Replace size={16} aria-hidden />
           </IconButton>
           {found.from === found.to ? null : (
             <>

@@ -5,6 +5,7 @@ import { cachedSessionsMax } from '../../../src-renderer/session/sessions.ts'
 import { pluginFile, shape } from '../../shared/drawings/scenes.ts'
 import { canvasText, card, nodeValues } from '../../support/canvases.ts'
 import { fileText } from '../../support/data-notes.ts'
+import { svgPicture } from '../support/editor-page.ts'
 import { test } from './support/phone-fixture.ts'
 import {
   adviceOf,
@@ -130,4 +131,22 @@ test('a drawing is not saved while a photo is added, and one that was cut off is
   await phone.reopen()
   await phone.showList()
   await expect(adviceOf(phone, /Not saved: “picture-.*”. Pick it again./)).toBeVisible()
+})
+
+test('a phone replaces a picture only in its note', async ({ host, phone }) => {
+  await host.attach('map.svg', svgPicture(160, 100))
+  const rome = await host.add({ body: 'Rome\n\n![](map.svg)' })
+  await host.add({ body: 'Milan\n\n![](map.svg)' })
+  await phone.pair()
+  await phone.openNote('Rome')
+  await phone.text.getByRole('img', { name: 'map.svg' }).tap()
+  const choosing = phone.page.waitForEvent('filechooser')
+  await phone.page.getByRole('button', { name: 'Replace…' }).tap()
+  const buffer = Buffer.from(svgPicture(180, 100))
+  await (await choosing).setFiles({ name: 'new.svg', mimeType: 'image/svg+xml', buffer })
+  const dialog = phone.page.getByRole('dialog', { name: 'Replace “map.svg”?' })
+  await expect(dialog.getByRole('listitem')).toHaveText(['Milan'])
+  await expect(dialog.getByRole('button', { name: 'Everywhere' })).toHaveCount(0)
+  await dialog.getByRole('button', { name: 'Only here' }).tap()
+  await expect.poll(() => host.text(rome)).toMatch(/^Rome\n\n!\[\]\(new[-\da-f]*\.svg\)$/)
 })

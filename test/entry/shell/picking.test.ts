@@ -111,6 +111,9 @@ test('each kind of dialog opens where it was last used, also after a restart, un
   owner = { ...owner, settings: new SettingsFile(home) }
   expect(await pick('picture')).toBeNull()
   expect(shownIn(dialog.showOpenDialog)).toBe(join(home, 'Photos'))
+  await pick('replacement')
+  expect(shownIn(dialog.showOpenDialog)).toBe(join(home, 'Photos'))
+  expect(dialog.showOpenDialog.mock.lastCall[1].properties).toEqual(['openFile'])
   await pick('import-folder')
   expect(shownIn(dialog.showOpenDialog)).toBe(join(home, 'Old'))
   await askForFolder(owner)

@@ -27,6 +27,7 @@ test('a picture is copied, saved and cut from its menu', async ({ machine }) => 
     'Open outside Quire',
     'Save…',
     'Rename or move…',
+    'Replace…',
     'Cut',
     'Copy',
   ])

@@ -26,6 +26,7 @@ import type { Result } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import type { ListFiles } from '../../../features/files/file-api.ts'
 import { homeIn, linkToPage, suggestFiles } from '../../../features/files/link-names.ts'
+import { replaceHere } from '../../../features/files/replacing.ts'
 import { findQuotes } from '../../../features/links/file-quotes.ts'
 import { stateFrom } from '../../../logic/replicated/files/codec.ts'
 import { call, fallible, guest, nothing, route } from '../operation.ts'
@@ -60,10 +61,12 @@ const noteText = z.strictObject({ note, text: string.max(mergedBodyBytesMax) })
 const shownNotes = z.strictObject({ ids: z.array(note).max(linksPerRequestMax) })
 const exportedNotes = z.strictObject({ ids: chosenNotesSchema.shape.ids.nullable() })
 const namedFile = z.strictObject({ path: string.max(2 * filePathLengthMax + 1) })
+const replacementChunk = fileChunk.omit({ note: true }).extend(namedFile.shape)
 const newPath = namedFile.shape.path.min(1)
 /** True: the change needs no majority. It is saved and shown here, and committed later. */
 const queue = z.boolean().optional()
 const newName = namedFile.extend({ to: newPath, queue })
+const newTarget = namedFile.extend({ from: originSchema, to: newPath })
 const mark = namedFile.extend({ as: z.enum(['kept', 'trashed', 'purged']), queue })
 const filePage = namedFile.extend({
   page: int.min(1),
@@ -198,6 +201,15 @@ export const fileOperations = [
   // A file for a note, in chunks. Null: send the next chunk. The last response waits until bytes and name are durable here.
   guest.fallible('files/add', fileChunk, (part, { files }, { window }) =>
     files.addChunk(withBytes(part), window),
+  ),
+  // Points a note's or a canvas's links to the file at `to`, the path that `files/add` has returned.
+  guest.fallible('files/replace-here', newTarget, async (request, device, { window }) => {
+    const member = await device.member()
+    return replaceHere(member, member.writes(window), request)
+  }),
+  // New content for a file, in chunks like those of `files/add`. It needs no majority.
+  fallible('files/replace', replacementChunk, (part, { files }, { window }) =>
+    files.replacements.add(withBytes(part), window),
   ),
   route('PUT /v1/files/{+path}', 'Add or replace an attachment', {
     params: { wait, path: filePath, replace: flag },
