@@ -488,6 +488,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/core/subprocess': { modules: [], packages: ['node:*'] },
   'src-main/features/attachment-text': deviceModule('attachment-text', 'pdfjs-dist'),
   'src-main/features/export': deviceModule('export', 'yazl', 'fflate'),
+  'src-main/features/replace': deviceModule('replace'),
   'src-main/features/tasks': deviceModule('tasks'),
   'src-main/features/activity': deviceModule('activity'),
   'src-main/features/assistants': deviceModule('assistants'),

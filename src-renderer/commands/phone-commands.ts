@@ -31,6 +31,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'deleted-data.open',
   'app.lock',
   'find.deleted',
+  'find.replace-all',
   'go.past',
   'note.origin',
   // Its pages and pictures would be downloaded with every update.

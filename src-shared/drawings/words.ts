@@ -36,6 +36,18 @@ function entriesStart(text: string, { from, to }: Part): number {
   return first === undefined ? to : from + first.index
 }
 
+/** Where a drawing has its texts and the Markdown around them, with its front matter. Links and formulas are left out. */
+export function writtenPartsOf(text: string): readonly Part[] {
+  const { sections } = layoutOf(text)
+  const entriesAt = entriesStart(text, sections)
+  const data = dataPartsOf(text)
+  const between = [{ from: 0, to: 0 }, ...data].map(({ to }, at) => ({
+    from: to,
+    to: data[at]?.from ?? text.length,
+  }))
+  return between.filter(({ from }) => from < entriesAt || from >= sections.to)
+}
+
 /** The Markdown that is searched, previewed and counted: properties, notes, texts, links and formulas. */
 export function withoutDrawingData(text: string): string {
   return replaceDataParts(text, () => '')

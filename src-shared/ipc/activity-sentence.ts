@@ -99,6 +99,8 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
         client: event.assistant?.client || message('activity.unnamed-assistant', 'An assistant'),
         notes,
       })
+    case 'replaced':
+      return message('activity.replaced', 'Text was replaced in {notes}', { notes })
     case 'attachments':
       return message(
         'activity.attachments',

@@ -20,6 +20,7 @@ const noteKinds = [
   'versions-deleted',
   'notes-restored',
   'assistant',
+  'replaced',
   'kept-both',
   'revived',
   'link-changed',
@@ -102,7 +103,7 @@ export interface ActivityEvent {
   readonly count: number
   /** The first `activityNotesMax`. */
   readonly notes: readonly NoteId[]
-  /** Only for the kind `assistant`. */
+  /** Only for the kinds `assistant` and `replaced`. */
   readonly assistant?: AssistantConnection
   /** Only for the `droppedKinds`, while the attachment exists. It is looked up when the log is listed. */
   readonly path?: string

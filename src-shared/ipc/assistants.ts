@@ -8,6 +8,13 @@ export const connectionHeader = 'quire-connection'
 export const clientHeader = 'quire-client'
 export const connectionIdPattern = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
+/** Replace in all notes records its edits as a connection whose id begins with this. No random UUID has that version. */
+export const replacementIdStart = '5e91ace0-0000-8000-'
+
+export function isReplacement({ id }: Pick<AssistantConnection, 'id'>): boolean {
+  return id.startsWith(replacementIdStart)
+}
+
 /** How a client starts `mcp` for this device. */
 export interface McpLaunch {
   /** The executable and its arguments before `mcp`. Null: this install cannot run it, and the npm package is needed. */

@@ -113,6 +113,7 @@ export const commands = [
     keys: 'if-possible',
   }),
   entry('edit', 'find.all', msg('Search all notes'), 'CmdOrCtrl+Shift+F'),
+  entry('edit', 'find.replace-all', msg('Replace in all notes…')),
   entry('edit', 'find.deleted', msg('Find deleted text…')),
   entry('edit', 'pictures.open', msg('Text in images…')),
   entry('edit', 'search.regex', msg('Toggle regular expressions in the search')),

@@ -22,19 +22,28 @@ const unsupported = message(
 )
 const tooLarge = message('search.regex-too-large', 'This regular expression is too complex.')
 
-/** Case is ignored, and `^` and `$` match at each line. */
-export function compileRegex(source: string): Outcome<SearchRegex, Text> {
+export type Program = RE2JS
+
+/** `^` and `$` match at each line. */
+export function compileProgram(
+  source: string,
+  { caseSensitive = false, sizeMax = regexSizeMax } = {},
+): Outcome<Program, Text> {
   const lookbehinds = /\(\?<[=!]/.test(source) ? RE2JS.LOOKBEHINDS : 0
-  let program: RE2JS
+  const flags = (caseSensitive ? 0 : RE2JS.CASE_INSENSITIVE) | RE2JS.MULTILINE | lookbehinds
   try {
-    program = RE2JS.compile(
-      RE2JS.translateRegExp(source),
-      RE2JS.CASE_INSENSITIVE | RE2JS.MULTILINE | lookbehinds,
-    )
+    const program = RE2JS.compile(RE2JS.translateRegExp(source), flags)
+    return program.programSize() > sizeMax ? fail(tooLarge) : ok(program)
   } catch {
     return fail(/\(\?[=!]|\\[1-9k]/.test(source) ? unsupported : invalid)
   }
-  if (program.programSize() > regexSizeMax) return fail(tooLarge)
+}
+
+/** Case is ignored. */
+export function compileRegex(source: string): Outcome<SearchRegex, Text> {
+  const compiled = compileProgram(source)
+  if (!compiled.ok) return compiled
+  const program = compiled.value
   const pieceLength = Math.max(pieceLengthMin, Math.floor(pieceStepsMax / program.programSize()))
   return ok({
     test: (line) => program.test(line),
@@ -68,8 +77,14 @@ function* matchesIn(program: RE2JS, piece: string, offset: number): Iterable<Spa
   const text = piece.replaceAll('\r\n', '\n')
   // Several times as fast as finding the place.
   if (!program.test(text)) return
-  const shortened = Array.from(piece.matchAll(/\r\n/g), ({ index }, count) => index - count)
-  const inSource = (at: number): number => offset + at + firstWhere(shortened, (end) => end >= at)
+  const inPiece = offsetsWithCr(piece)
+  const inSource = (at: number): number => offset + inPiece(at)
   const matcher = program.matcher(text)
   while (matcher.find()) yield { from: inSource(matcher.start()), to: inSource(matcher.end()) }
+}
+
+/** Maps an offset in `source` with `\n` for each `\r\n` to one in `source`. No result lies within such a pair. */
+export function offsetsWithCr(source: string): (at: number) => number {
+  const shortened = Array.from(source.matchAll(/\r\n/g), ({ index }, count) => index - count)
+  return (at) => at + firstWhere(shortened, (end) => end >= at)
 }

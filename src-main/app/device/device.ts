@@ -7,6 +7,7 @@ import type { WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
+import type { Replacer } from '../../features/replace/replacer.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import { type InboxText, inboxTexts } from '../encryption/inbox-files.ts'
 import type { Membership } from '../membership/membership.ts'
@@ -27,6 +28,7 @@ export class Device {
   readonly #ports: DevicePorts
   readonly #parts: DeviceParts
   #restorer: Restorer | null = null
+  #replacer: Replacer | null = null
   readonly notes: DeviceParts['notes']
   readonly backup: DeviceParts['backup']
   readonly mirror: DeviceParts['mirror']
@@ -207,6 +209,18 @@ export class Device {
     const { Restorer } = await import('./restoring/restorer.ts')
     this.#restorer ??= new Restorer(this.#parts)
     return this.#restorer
+  }
+
+  async replacer(): Promise<Replacer> {
+    const { Replacer } = await import('../../features/replace/replacer.ts')
+    const { recordLimits } = await import('../../features/assistants/record-store.ts')
+    this.#replacer ??= new Replacer({
+      random: this.#ports.random,
+      limits: recordLimits,
+      member: () => this.member(),
+      review: () => this.assistants.review(),
+    })
+    return this.#replacer
   }
 
   async status(): Promise<Status> {

@@ -15,6 +15,7 @@ import { reinsertInCanvas } from '../../features/history/deleted/canvas-reinsert
 import { reinsertPassage } from '../../features/history/deleted/reinsertion.ts'
 import { mergeVersion, remerge } from '../../features/history/remerge.ts'
 import { revertChange } from '../../features/history/revert-change.ts'
+import { findHits, remainingHits } from '../../features/replace/hits.ts'
 import { advance } from '../../logic/edits/advance.ts'
 import { encodeContents } from '../../logic/edits/bundles.ts'
 import { receive, replayAll } from '../../logic/edits/parcels/carrying.ts'
@@ -45,6 +46,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   encodeFrames,
   encodeNote,
   encodeRecord,
+  findHits,
   firstLinksOf,
   mentionsIn,
   quotesIn,
@@ -52,6 +54,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   rebaseEdit,
   rebaseFile,
   reinsertPassage,
+  remainingHits,
   remerge,
   remergeData,
   groupConflicts,

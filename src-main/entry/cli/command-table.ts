@@ -13,6 +13,7 @@ import { importNotes } from './commands/import.ts'
 import { mcp } from './commands/mcp.ts'
 import { pictures } from './commands/pictures.ts'
 import { list, search, show, tasks } from './commands/read.ts'
+import { replace } from './commands/replace.ts'
 import { restore } from './commands/restore.ts'
 import { service } from './commands/service.ts'
 import { open, serve } from './commands/start.ts'
@@ -31,6 +32,7 @@ export const commands: readonly Command[] = [
   search,
   show,
   edit,
+  replace,
   today,
   tasks,
   view,

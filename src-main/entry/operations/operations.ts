@@ -24,6 +24,7 @@ import { periodicOperations } from './tables/periodic.ts'
 import { phoneOperations } from './tables/phones.ts'
 import { pictureOperations } from './tables/pictures.ts'
 import { propertyOperations } from './tables/properties.ts'
+import { replaceOperations } from './tables/replace.ts'
 import { restoringOperations } from './tables/restoring.ts'
 import { searchOperations } from './tables/search.ts'
 import { statusOperations } from './tables/status.ts'
@@ -37,6 +38,7 @@ export const operations = [
   ...draftOperations,
   ...propertyOperations,
   ...searchOperations,
+  ...replaceOperations,
   ...linkOperations,
   ...historyOperations,
   ...historySearchOperations,

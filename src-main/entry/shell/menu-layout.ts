@@ -118,14 +118,15 @@ function editMenu(): Submenu {
       'find.here',
       'find.replace',
       'find.all',
-      'search.regex',
+      'find.replace-all',
       'find.deleted',
       'pictures.open',
-      menu('searches', tIn('menu', 'Saved searches'), [
-        'search.save',
-        'search.rename',
-        'search.remove',
-      ]),
+      menu(
+        'searches',
+        tIn('menu', 'Search'),
+        ['search.regex'],
+        ['search.save', 'search.rename', 'search.remove'],
+      ),
     ],
     ['switch.spelling'],
   )

@@ -9,13 +9,14 @@ import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { type ActivityEvent, activityNotesMax } from '../../../src-shared/ipc/activity.ts'
-import type {
-  ChangedNote,
-  ConnectionChanges,
-  NoteDifference,
-  NoteSide,
-  UndoneChanges,
-  UndoResult,
+import {
+  type ChangedNote,
+  type ConnectionChanges,
+  isReplacement,
+  type NoteDifference,
+  type NoteSide,
+  type UndoneChanges,
+  type UndoResult,
 } from '../../../src-shared/ipc/assistants.ts'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { displayTitleOf } from '../../../src-shared/notes/title.ts'
@@ -39,7 +40,7 @@ const batchSize = 64
 const eventIdMin = 2 ** 32
 
 interface UndoRequest {
-  /** An id, or `latest`. */
+  /** An id, or `latest` for the latest assistant. */
   readonly connection: string
   /** Absent: all. */
   readonly notes?: readonly NoteId[] | undefined
@@ -77,7 +78,7 @@ export class Review {
   async events(): Promise<readonly ActivityEvent[]> {
     return (await this.list()).map(({ id, client, since, at, notes }) => ({
       id: eventIdMin + crc32(id),
-      kind: 'assistant',
+      kind: isReplacement({ id }) ? 'replaced' : 'assistant',
       since,
       at,
       device: null,
@@ -118,8 +119,9 @@ export class Review {
     // A rename that a kill has interrupted is still adding to the records.
     await member.links.settled()
     const all = await this.list()
-    const found =
-      request.connection === 'latest' ? all[0] : all.find(({ id }) => id === request.connection)
+    const found = all.find((each) =>
+      request.connection === 'latest' ? !isReplacement(each) : each.id === request.connection,
+    )
     if (found === undefined) return fail(noChanges)
     const standing = found.notes.filter(({ undo }) => undo === null)
     const wanted = request.notes && new Set(request.notes)

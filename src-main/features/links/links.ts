@@ -14,6 +14,7 @@ import { replaceText } from '../../core/attachments/text-files.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { LinkIndex } from '../../core/link-index/link-index.ts'
+import type { NameRequest } from '../../core/link-index/name-changes.ts'
 import { createNoteReader } from '../../core/link-index/note-reader.ts'
 import { sliceMs } from '../../core/link-index/work-queue.ts'
 import { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
@@ -21,7 +22,7 @@ import type { KeepingPorts } from '../../core/link-keeping/ports.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
-import { emptyPlan, type Subject } from '../../core/notes/renaming/rename-job.ts'
+import { emptyPlan, type RenamePlan, type Subject } from '../../core/notes/renaming/rename-job.ts'
 import type { Writes, WritesPorts } from '../../core/notes/writes/writes.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
@@ -51,6 +52,8 @@ export interface Links
   readonly fileRenames: AttachmentRenames
   /** Loads on first use. */
   composer(): Promise<Composer>
+  /** All that these renames would write. Changes nothing. */
+  planRenames(requests: readonly NameRequest[]): Promise<RenamePlan>
   progress(): RenameProgress | undefined
   /** Resolves when the rename in progress is saved or refused. */
   settled(): Promise<void>
@@ -190,6 +193,11 @@ export function createLinks(member: LinksPorts): Links {
         newNoteId: () => newNoteId(random),
       })
     },
+    planRenames: (requests) =>
+      runner.inTurn(async () => {
+        await index.read()
+        return renames.plan(requests, {}, (renaming) => ({ renaming }))
+      }),
     progress: () => runner.progress,
     titles: new TypedTitles(ports, renames),
     checkWithin: (planned, notebooks) => checkOuterLinks(ports, planned, notebooks),

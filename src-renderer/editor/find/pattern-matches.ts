@@ -1,5 +1,7 @@
 /** Matches a regular expression in a text. It may take any time, so only the worker calls it. */
 
+import { expand, wordCharacters } from '../../../src-shared/notes/replacement-syntax.ts'
+
 export const patternMatchesMax = 50_000
 
 export interface PatternRequest {
@@ -23,7 +25,7 @@ export type PatternResult =
   | { readonly kind: 'invalid'; readonly reason: string }
   | { readonly kind: 'too-many' | 'too-slow' | 'failed' }
 
-const wordCharacter = '[\\p{L}\\p{M}\\p{N}_]'
+const wordCharacter = `[${wordCharacters}]`
 
 export function matchPattern(request: PatternRequest): PatternResult {
   const { text, pattern, replacement, caseSensitive, wholeWord } = request
@@ -47,31 +49,7 @@ export function matchPattern(request: PatternRequest): PatternResult {
     const to = end - (splits(end) ? 1 : 0)
     if (from === to && (from !== match.index || to !== end)) continue
     if (matches.length === patternMatchesMax) return { kind: 'too-many' }
-    matches.push({ from, to, insert: expand(replacement, match) })
+    matches.push({ from, to, insert: expand(replacement, match, match.groups) })
   }
   return { kind: 'matches', matches }
-}
-
-const escapes: Readonly<Record<string, string>> = {
-  $$: '$',
-  '\\n': '\n',
-  '\\t': '\t',
-  '\\\\': '\\',
-}
-
-/** A reference to a group that the pattern does not have stays as it is. */
-function expand(replacement: string, match: RegExpExecArray): string {
-  return replacement.replace(/\$(?:[$&]|\d\d?|<[^>]+>)|\\[nt\\]/g, (code) => {
-    if (code === '$&') return match[0]
-    if (code[1] === '<') {
-      const name = code.slice(2, -1)
-      const groups = match.groups ?? {}
-      return Object.hasOwn(groups, name) ? (groups[name] ?? '') : code
-    }
-    for (const length of [3, 2]) {
-      const group = Number(code.slice(1, length))
-      if (group < match.length) return (match[group] ?? '') + code.slice(length)
-    }
-    return escapes[code] ?? code
-  })
 }

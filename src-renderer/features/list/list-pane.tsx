@@ -1,4 +1,4 @@
-import { BookmarkPlus, Ellipsis, SquarePen, Trash2 } from 'lucide-react'
+import { BookmarkPlus, Ellipsis, Replace, SquarePen, Trash2 } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { SearchResult } from '../../../src-shared/ipc/contract.ts'
 import { useStatusStore } from '../../bridge/status.ts'
@@ -80,7 +80,7 @@ function foundText({ total: count, isComplete }: SearchResult, filter: Filter): 
 
 /** Shows the number of hits, and a button for the hits outside the current filter. */
 function FoundWhere() {
-  const { run } = useCommands()
+  const { has, run } = useCommands()
   const browse = useBrowse()
   const searches = useSearches()
   const { query, isRegex, problem, resultQuery, filter, counted } = useStore(browse)
@@ -95,6 +95,11 @@ function FoundWhere() {
           {t('Show {count, number} more in all notes', { count: elsewhere })}
         </Button>
       )}
+      {has('find.replace-all') && filter.kind !== 'trash' ? (
+        <IconButton label={t('Replace in all notes…')} onClick={() => run('find.replace-all')}>
+          <Replace size={15} aria-hidden />
+        </IconButton>
+      ) : null}
       {searches.active() === undefined ? (
         <IconButton label={t('Save this search')} onClick={() => run('search.save')}>
           <BookmarkPlus size={15} aria-hidden />

@@ -43,7 +43,7 @@ export function withPassageReplaced(text: string, request: Replacement): Outcome
 }
 
 /** The line breaks of `added` become CRLF if `text` has no others. */
-function withLineBreaksOf(text: string, added: string): string {
+export function withLineBreaksOf(text: string, added: string): string {
   const isCrlf = text.includes('\r\n') && !/(?<!\r)\n/.test(text)
   return isCrlf ? added.replace(/\r?\n/g, '\r\n') : added
 }

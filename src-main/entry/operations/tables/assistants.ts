@@ -1,7 +1,7 @@
 /** Reviewing and undoing what assistants have changed. */
 
 import { z } from 'zod'
-import { undoResults } from '../../../../src-shared/ipc/assistants.ts'
+import { isReplacement, undoResults } from '../../../../src-shared/ipc/assistants.ts'
 import {
   boolean,
   namedObject,
@@ -13,7 +13,7 @@ import { noteIdSchema, notesPerRequestMax, someFields } from '../../../../src-sh
 import { call, fallible, nothing } from '../operation.ts'
 import { note, segment, wait } from '../parameters.ts'
 
-const changedNote = namedObject('ChangedNote', () => ({
+export const changedNote = namedObject('ChangedNote', () => ({
   id: string,
   title: string,
   isCreated: boolean,
@@ -42,6 +42,9 @@ export const assistantOperations = [
     output: object(() => ({
       connections: z.array(z.object({ ...connectionFields(), since: string, at: string })),
     })),
+    present: ({ connections }) => ({
+      connections: connections.filter((each) => !isReplacement(each)),
+    }),
   }),
   fallible('assistants/difference', oneRecord, async (key, { assistants }) =>
     (await assistants.review()).difference(key),

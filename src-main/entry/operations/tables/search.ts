@@ -28,13 +28,15 @@ import { regexOf } from '../regex-query.ts'
 import { dataNotesField } from '../shared-schemas.ts'
 import { requireNoLimit, within } from '../within.ts'
 
+export const scopeSchema = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.enum(['all', 'pinned', 'archive', 'trash', 'review']) }),
+  z.strictObject({ kind: z.literal('notebook'), notebook: string.min(1).max(notebookLengthMax) }),
+  z.strictObject({ kind: z.literal('tag'), tag: string.min(1).max(tagLengthMax) }),
+])
+
 const search = z.strictObject({
   query: string.max(queryLengthMax),
-  within: z.discriminatedUnion('kind', [
-    z.strictObject({ kind: z.enum(['all', 'pinned', 'archive', 'trash', 'review']) }),
-    z.strictObject({ kind: z.literal('notebook'), notebook: string.min(1).max(notebookLengthMax) }),
-    z.strictObject({ kind: z.literal('tag'), tag: string.min(1).max(tagLengthMax) }),
-  ]),
+  within: scopeSchema,
   limit: int.min(1).max(searchLimitMax),
   /** Also count the matches beyond `limit`, which takes longer. */
   isCounted: boolean.optional(),

@@ -1,9 +1,10 @@
 import { useState } from 'react'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import type {
-  AssistantConnection,
-  ConnectionChanges,
+import {
+  type AssistantConnection,
+  type ConnectionChanges,
+  isReplacement,
 } from '../../../../src-shared/ipc/assistants.ts'
 import { attempt, useBridge } from '../../../bridge/bridge.ts'
 import { useCall, useQueries } from '../../../bridge/use-call.ts'
@@ -31,10 +32,7 @@ export function ChangesDialog({ connection, onClose }: ChangesDialogProps) {
   useKeysWait(isLoading ? 'waiting' : 'over')
   if (isLoading) return null
   const changes = data?.connections.find(({ id }) => id === connection.id)
-  const title =
-    connection.client === ''
-      ? t('Changes by an assistant')
-      : t('Changes by {client}', { client: escapeBidi(connection.client) })
+  const title = titleOf(connection)
   return (
     <Dialog title={title} placement={changes ? 'wide' : 'middle'} onClose={onClose}>
       {changes ? (
@@ -51,6 +49,13 @@ export function ChangesDialog({ connection, onClose }: ChangesDialogProps) {
       )}
     </Dialog>
   )
+}
+
+function titleOf(connection: AssistantConnection): string {
+  if (isReplacement(connection)) return t('Replaced text')
+  return connection.client === ''
+    ? t('Changes by an assistant')
+    : t('Changes by {client}', { client: escapeBidi(connection.client) })
 }
 
 function Review({ changes, onClose }: DialogProps & { readonly changes: ConnectionChanges }) {
@@ -87,7 +92,7 @@ function Review({ changes, onClose }: DialogProps & { readonly changes: Connecti
   return (
     <>
       <div className="dialog-body revert-summary">
-        <p role="status">{isUndoing ? t('Undoing…') : undoSummary(notes)}</p>
+        <p role="status">{isUndoing ? t('Undoing…') : undoSummary(changes, notes)}</p>
         {failure === null ? null : (
           <p className="revert-overlap" role="alert">
             {failure}
@@ -122,7 +127,7 @@ function Review({ changes, onClose }: DialogProps & { readonly changes: Connecti
           onConfirm={() => void undo()}
           onClose={() => setConfirming(false)}
         >
-          <p>{undoSummary(notUndone)}</p>
+          <p>{undoSummary(changes, notUndone)}</p>
         </Confirm>
       ) : null}
     </>

@@ -1,7 +1,11 @@
 import { useState } from 'react'
 import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import type { ChangedNote, NoteDifference } from '../../../../src-shared/ipc/assistants.ts'
+import {
+  type ChangedNote,
+  isReplacement,
+  type NoteDifference,
+} from '../../../../src-shared/ipc/assistants.ts'
 import { type Following, linksGapMs } from '../../../bridge/queries.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { classes } from '../../../ui/button.tsx'
@@ -28,11 +32,16 @@ export function NoteChanges({ connection, note }: NoteChangesProps) {
     <div className="history-text">
       {undo === null ? null : (
         <div className={classes('history-tools', undo === 'conflict' && 'is-conflict')}>
-          <p>{undoExplanation(undo)}</p>
+          <p>{undoExplanation(connection, undo)}</p>
           {mayHaveKept ? (
             <Segments
               label={t('Show')}
-              options={{ changes: t('Assistant’s changes'), kept: t('What was kept') }}
+              options={{
+                changes: isReplacement({ id: connection })
+                  ? t('Replaced text')
+                  : t('Assistant’s changes'),
+                kept: t('What was kept'),
+              }}
               value={view}
               onChange={setView}
             />

@@ -1,11 +1,13 @@
 /** The labels and sentences of the dialog that reviews and undoes an assistant's changes. */
 
 import { t } from '../../../../src-shared/i18n/translate.ts'
-import type {
-  ChangedNote,
-  NoteDifference,
-  NoteSide,
-  UndoResult,
+import {
+  type AssistantConnection,
+  type ChangedNote,
+  isReplacement,
+  type NoteDifference,
+  type NoteSide,
+  type UndoResult,
 } from '../../../../src-shared/ipc/assistants.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { escapeBidi } from '../../../ui/bidi.ts'
@@ -27,10 +29,12 @@ export function stateLabel({ undo, isCreated }: ChangedNote, isTrashed: boolean)
   }
 }
 
-export function undoExplanation(undo: UndoResult): string {
+export function undoExplanation(connection: string, undo: UndoResult): string {
   switch (undo) {
     case 'undone':
-      return t('The assistant’s changes are undone. Other edits were kept.')
+      return isReplacement({ id: connection })
+        ? t('The replacement is undone. Other edits were kept.')
+        : t('The assistant’s changes are undone. Other edits were kept.')
     case 'trashed':
       return t('The assistant created this note, so it was moved to Trash.')
     case 'kept':
@@ -43,10 +47,11 @@ export function undoExplanation(undo: UndoResult): string {
 }
 
 /** What an undo would do, or what has come of it. */
-export function undoSummary(notes: readonly ChangedNote[]): string {
+export function undoSummary(by: AssistantConnection, notes: readonly ChangedNote[]): string {
   const count = (...results: readonly (UndoResult | null)[]): number =>
     notes.filter(({ undo }) => results.includes(undo)).length
   if (count(null) === notes.length) {
+    if (isReplacement(by)) return t('Undo keeps what people have changed since.')
     return t(
       'Undo keeps what people have changed since. Notes that the assistant created go to Trash, unless someone has edited them.',
     )
