@@ -57,15 +57,28 @@ const allActivities: Named<Activity> = {
   snapshot: { prepare: editUntilNearlyDue, run: untilSnapshotAndSave },
 }
 
+const replacing: Named<Activity> = {
+  replace: { run: replaceInEveryTenth },
+  undoReplace: {
+    run: ({ api }) =>
+      api.call('POST /v1/replacements/{replacement}/undo', { replacement: 'latest' }),
+  },
+}
+
 export function measureImport(print: (line: object) => void): Promise<void> {
   return measureActivities(print, importAndRest)
+}
+
+export function measureReplace(print: (line: object) => void): Promise<void> {
+  return measureActivities(print, { ...importAndRest, ...replacing }, 20_000)
 }
 
 export async function measureActivities(
   print: (line: object) => void,
   activities = allActivities,
+  usualNotes = 5_000,
 ): Promise<void> {
-  for (const notes of noteCounts([5_000])) {
+  for (const notes of noteCounts([usualNotes])) {
     const vault = { zip: vaultZip(vaultFiles(notes, 2_000)), notes }
     const medians = await inTurns(projects(), (project) => measureTurn(project, vault, activities))
     for (const activity of Object.keys(activities)) {
@@ -172,6 +185,15 @@ async function whileTyping(
 async function importFile(api: ApiClient, name: string, bytes: Uint8Array, notes: number) {
   const { imported } = await api.call('POST /v1/import', { name }, Readable.from([bytes]))
   if (imported !== notes) throw new Error(`${imported} notes were imported from ${name}`)
+}
+
+/** With its preview. The hit is in a note's heading; its title is that of its file. */
+async function replaceInEveryTenth({ api, vault }: Setting): Promise<void> {
+  const query = { find: '^# Note (\\d*0)$', replace: '# Page $1', regex: true }
+  const { id: replacement } = await api.call('POST /v1/replacements', {}, query)
+  const { notes } = await api.call('POST /v1/replacements/{replacement}/apply', { replacement }, {})
+  if (notes.length !== Math.ceil(vault.notes / 10))
+    throw new Error(`${notes.length} notes were changed`)
 }
 
 const wordParagraph = (_: unknown, at: number): string =>
