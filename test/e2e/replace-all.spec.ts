@@ -43,6 +43,7 @@ test('Replace beside the search previews its matches, replaces the checked ones,
   await expect(page.getByText('Replaced 2 matches in 2 notes.')).toBeVisible()
   await expect(editor).toContainText('Call Acme today.')
   await expect(editor).toContainText(/Pay Zenith, see \W*Zenith contract/)
+  await expect(page.locator('.note-row', { hasText: 'Plan' })).toContainText('Pay Zenith')
 
   await page.getByRole('button', { name: 'Undo', exact: true }).click()
   await expect(editor).toContainText(/Pay Acme, see \W*Acme contract/)

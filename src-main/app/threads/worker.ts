@@ -7,7 +7,7 @@ import { quotesIn } from '../../../src-shared/markdown/pdf-quotes.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { deriveText } from '../../core/derived/derive-text.ts'
 import { deriveUncommented } from '../../core/derived/derive-uncommented.ts'
-import { revertByMerge, revertInTurn } from '../../core/undoing/reverted-texts.ts'
+import { revertByMerge, revertInPlace, revertInTurn } from '../../core/undoing/reverted-texts.ts'
 import { groupConflicts } from '../../features/history/choices/grouping.ts'
 import { retraceTheirs } from '../../features/history/choices/retracing.ts'
 import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
@@ -64,6 +64,7 @@ export const works: readonly ((...args: never) => unknown)[] = [
   returnedPassages,
   revertChange,
   revertByMerge,
+  revertInPlace,
   revertInTurn,
   textHash,
   walkFrames,

@@ -2,12 +2,19 @@
 
 import { countsOf } from '../../../src-shared/basics/collections.ts'
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import { isDrawing } from '../../../src-shared/drawings/layout.ts'
+import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
-import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import {
+  type Changes,
+  insertedTextOf,
+  splice,
+} from '../../../src-shared/notes/replicated/splice.ts'
 import { mergeEdit, mergeInputs } from '../../logic/edits/merge-edit.ts'
 import type { Texts } from '../../logic/edits/rewrites/follow.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
+import { keptSpans, shiftOf } from './kept-spans.ts'
 
 export interface RevertedText {
   /** Applies to today's text. */
@@ -51,6 +58,33 @@ export function revertInTurn(
     const reverted = revertByMerge({ before, after }, later, [], true, kind, 'now')
     text = splice(later, reverted.changes)
     hasConflict ||= reverted.hasConflict || !hasBothChanges(texts, text)
+  }
+  return { changes: diff(now, text), hasConflict }
+}
+
+/**
+ * Like `revertInTurn`, for changes of single words. Where that would leave the old sentence beside an edited one, each passage that is
+ * still there goes back in its place. The others stay as they were edited, which is a conflict.
+ */
+export function revertInPlace(...args: Parameters<typeof revertInTurn>): RevertedText {
+  const [made, now, , kind] = args
+  const merged = revertInTurn(...args)
+  if (!merged.hasConflict || kind !== null || isDrawing(now)) return merged
+  let text = now
+  let hasConflict = false
+  for (const { before, after } of made.toReversed()) {
+    const kept = keptSpans(text, after)
+    const edits: Edit[] = []
+    let to = 0
+    for (const section of diff(after, before)) {
+      const from = to
+      to += typeof section === 'number' ? section : section[0]
+      if (typeof section === 'number') continue
+      const shift = shiftOf(kept, { from, to })
+      if (shift === null) hasConflict = true
+      else edits.push({ from: from + shift, to: to + shift, insert: insertedTextOf(section) })
+    }
+    text = applyEdits(text, edits)
   }
   return { changes: diff(now, text), hasConflict }
 }

@@ -85,7 +85,11 @@ function candidateLines(notes: readonly ListedNote[]): string {
   return [...lines, ...(more > 0 ? [`  …and ${more} more`] : [])].join('\n')
 }
 
-export function pathOf({ notebook, title, dataKind }: ListedNote): string {
+export function pathOf({
+  notebook,
+  title,
+  dataKind,
+}: Pick<ListedNote, 'notebook' | 'title' | 'dataKind'>): string {
   return `${notebook ? `${notebook}/` : ''}${title || 'Untitled'}${dataKind ? `.${dataKind}` : ''}`
 }
 

@@ -120,13 +120,12 @@ function editMenu(): Submenu {
       'find.all',
       'find.replace-all',
       'find.deleted',
-      'pictures.open',
-      menu(
-        'searches',
-        tIn('menu', 'Search'),
-        ['search.regex'],
-        ['search.save', 'search.rename', 'search.remove'],
-      ),
+      menu('search-options', tIn('menu', 'Search options'), ['search.regex', 'pictures.open']),
+      menu('searches', tIn('menu', 'Saved searches'), [
+        'search.save',
+        'search.rename',
+        'search.remove',
+      ]),
     ],
     ['switch.spelling'],
   )

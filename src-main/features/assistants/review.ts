@@ -24,7 +24,7 @@ import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import type { Content } from '../../core/undoing/contents.ts'
-import { revertInTurn } from '../../core/undoing/reverted-texts.ts'
+import { revertInPlace, revertInTurn } from '../../core/undoing/reverted-texts.ts'
 import { rewritesIn } from '../../logic/edits/rewrites/records.ts'
 import { offloadFor } from '../../logic/scheduling/offload.ts'
 import { type NoteRecord, runsOf } from './note-record.ts'
@@ -159,7 +159,8 @@ export class Review {
       const renames = member.renames.recent
       const needsHistory = record !== null && (setsFields(record) || renames.length > 0)
       const history = needsHistory ? await member.history.frames(key.id) : []
-      const options = { offload: member.offload, isAlone, history, renames, report }
+      const revert = isReplacement({ id: key.connection }) ? revertInPlace : revertInTurn
+      const options = { offload: member.offload, revert, isAlone, history, renames, report }
       undo = record === null ? () => fail(noSuchNote) : undoEdit(record, options)
     }
     // The record is read in the note's turn, so that the connection adds no step before the undo.

@@ -15,7 +15,7 @@ import {
   revertContent,
   withContent,
 } from '../../core/undoing/contents.ts'
-import { type RevertedText, revertInTurn } from '../../core/undoing/reverted-texts.ts'
+import type { RevertedText, revertInTurn } from '../../core/undoing/reverted-texts.ts'
 import {
   type Document,
   dataKindOfDocument,
@@ -33,6 +33,7 @@ import { hasConflictSince, overwrittenFields } from './unseen-edits.ts'
 
 interface UndoOptions {
   readonly offload: Offload
+  readonly revert: typeof revertInTurn
   /** The connection's other notes stay as they are. */
   readonly isAlone: boolean
   /** The note's; needed only if the record sets a field, or there are `renames`. */
@@ -60,7 +61,7 @@ export function undoEdit(record: NoteRecord, options: UndoOptions): Edit {
 }
 
 function firstUndo(stored: NoteRecord, options: UndoOptions): Edit {
-  const { offload, isAlone, history, renames, report } = options
+  const { offload, revert, isAlone, history, renames, report } = options
   const { record, doubtful } = followRenames(stored, renames, history)
   return offloadEdit(offload, (planned) => {
     const shown = contentIn(planned)
@@ -96,7 +97,7 @@ function firstUndo(stored: NoteRecord, options: UndoOptions): Edit {
       rewritesOf(planned),
       dataKindOfDocument(planned),
     ]
-    return ok({ work: revertInTurn, args, length: lengthOf(runs) + shown.text.length, finish })
+    return ok({ work: revert, args, length: lengthOf(runs) + shown.text.length, finish })
   })
 }
 

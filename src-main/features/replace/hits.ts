@@ -8,10 +8,8 @@ import {
   type ReplaceQuery,
 } from '../../../src-shared/ipc/replace.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
-import type { Span } from '../../../src-shared/markdown/span.ts'
-import { diff } from '../../../src-shared/merging/diff.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
-import { insertedLength } from '../../../src-shared/notes/replicated/splice.ts'
+import { type Kept, keptSpans, shiftOf } from '../../core/undoing/kept-spans.ts'
 import { matchesIn } from './matches.ts'
 import { passagesOf } from './passages.ts'
 import { type Placed, placesOf } from './places.ts'
@@ -85,34 +83,13 @@ export function remainingHits(
     .reverse()
   const byStart = new Map(chosen.map((hit) => [hit.from, hit]))
   const wasChosen = (hit: Hit, kept: readonly Kept[]): boolean => {
-    const span = kept[firstWhere(kept, ({ to }) => to >= hit.to)]
-    if (span === undefined || span.from > hit.from) return false
-    const old = byStart.get(hit.from + span.shift)
-    return old?.to === hit.to + span.shift && old.insert === hit.insert && old.place === hit.place
+    const shift = shiftOf(kept, hit)
+    if (shift === null) return false
+    const old = byStart.get(hit.from + shift)
+    return old?.to === hit.to + shift && old.insert === hit.insert && old.place === hit.place
   }
   const hits = findHits(query, kind, now) ?? []
   return hits.filter((hit) => wasChosen(hit, fromStart) && wasChosen(hit, fromEnd))
-}
-
-/** A range of the later text that the earlier has too, `shift` units further on. */
-interface Kept extends Span {
-  readonly shift: number
-}
-
-function keptSpans(earlier: string, later: string): readonly Kept[] {
-  const kept: Kept[] = []
-  let from = 0
-  let shift = 0
-  for (const section of diff(earlier, later)) {
-    if (typeof section === 'number') {
-      kept.push({ from, to: from + section, shift })
-      from += section
-    } else {
-      from += insertedLength(section)
-      shift += section[0] - insertedLength(section)
-    }
-  }
-  return kept
 }
 
 /** With a line break behind it, so that its last line equals the others. */

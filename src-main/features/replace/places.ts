@@ -4,7 +4,11 @@ import { firstWhere } from '../../../src-shared/basics/collections.ts'
 import type { HitPlace } from '../../../src-shared/ipc/replace.ts'
 import type { LinkName } from '../../../src-shared/links/name-table.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
-import { frontMatterOf, isTagsField } from '../../../src-shared/markdown/front-matter.ts'
+import {
+  fieldsUnder,
+  frontMatterOf,
+  isTagsField,
+} from '../../../src-shared/markdown/front-matter.ts'
 import { eachLink } from '../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
@@ -16,6 +20,7 @@ export interface Placed {
   readonly place: HitPlace
   /** If the hit lies within the path of a link. */
   readonly link?: LinkName
+  readonly isInAliases?: boolean
 }
 
 /** Block ids and the labels of footnotes and references are what links name. */
@@ -57,6 +62,8 @@ export function placesOf(text: string, edits: readonly Edit[]): readonly Placed[
   const matter = frontMatterOf(text)
   const bodyStart = matter?.end ?? 0
   if (matter !== null) {
+    for (const { value } of fieldsUnder(matter, 'aliases', 'alias'))
+      mark(value, { place: 'text', isInAliases: true })
     markAll(matter.source, addressInValue, 'address')
     markAll(matter.source, linkInValue, 'link')
     for (const { value } of matter.fields.filter(isTagsField)) mark(value, { place: 'tag' })

@@ -255,3 +255,23 @@ test('the API keeps to its scope and to `within`, and apart from assistants', as
   expect(errorOf(await apply(device, previews[0], [])).message).toContain('no longer kept')
   value(await apply(device, previews[1], []))
 })
+
+test.for([
+  ['Zenith Ltd and Zenith and Zenith', 'Acme Ltd and Acme and Acme', 'undone'],
+  ['Zenith and Bob and Zenith!', 'Acme and Bob and Acme!', 'conflict'],
+])('Undo repeats no line that was edited to “%s”', async ([edited, expected, result]) => {
+  const { device } = await start()
+  const id = await create(device, 'Plan\nAcme and Acme and Acme\n')
+  value(await apply(device, await preview(device)))
+  value(await device.notes.putText(id, { body: `Plan\n${edited}\n`, baseRev: null }, now))
+  expect(await undo(device)).toEqual([result])
+  expect(await textsOf(device, id)).toEqual([`Plan\n${expected}\n`])
+})
+
+test('an alias starts unchecked if a link uses it', async () => {
+  const { device } = await start()
+  await create(device, '---\naliases: [Acme Inc]\n---\nA')
+  await create(device, '---\naliases: [Acme Ltd]\n---\nB')
+  await create(device, 'C\n[[Acme Inc]]')
+  expect(hitsOf(await preview(device)).map(({ place }) => place)).toEqual(['link', 'text', 'link'])
+})
