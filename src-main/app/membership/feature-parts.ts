@@ -149,6 +149,7 @@ export function createFeatureParts(
     random: parts.options.random,
     frames: (id) => history.frames(id),
     report: async (report) => void (await events.linkChanged?.(report)),
+    outbox: parts.files.outbox,
     isBehind: () => parts.files.storage.lastIndex() > machine.index,
     attachments,
     derived,

@@ -155,7 +155,6 @@ export function createNoteParts(
       proposalBlocker,
       by,
       ...hooks,
-      beforeWrite: (change, isInBatch) => keeper().beforeWrite(change, isInBatch),
       onWrite: (change, isInBatch) => keeper().onWrite(change, isInBatch),
       inBatch: (work) => keeper().inBatch(work),
       record: connection && recorder && ((planned) => recorder.record(connection, planned)),

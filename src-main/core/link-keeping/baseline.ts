@@ -3,7 +3,6 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import { packLinks } from '../../../src-shared/links/note-links.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { writesText } from '../../logic/edits/queue.ts'
 import type { NameChange, NamedNote } from './meanings-file.ts'
 import { committedNames } from './name-changes.ts'
 import { NameView } from './name-view.ts'
@@ -13,8 +12,8 @@ export class Baseline {
   readonly view: NameView
   /** The log index at that moment. */
   readonly seen: number
-  /** The changes since then that this device has made and that may redirect a link. They are stored, so that a kill loses no baseline. */
-  readonly ownChanges: NameChange[]
+  /** The changes since then that were made here and may redirect a link, by id or hash. They are stored, so that a kill loses no baseline. */
+  readonly ownChanges: Map<string, NameChange>
   /** The notes that other devices, or the run before this one, have written since, each with the packed links that it is known to have had. */
   readonly arrived = new Map<NoteId, readonly string[]>()
   /** The names without this device's pending changes, as those devices had them. Null: nothing was pending. */
@@ -28,12 +27,16 @@ export class Baseline {
     const added = new Set(changes.flatMap((change) => (change.kind === 'file' ? change.hash : [])))
     const earlier = new Map(notes.map(({ id, before }) => [id, before]))
     this.view = changes.length === 0 ? new NameView(ports) : viewBefore(ports, earlier, added)
-    this.ownChanges = [...changes]
+    this.ownChanges = new Map(
+      changes.toReversed().map((change) => ['id' in change ? change.id : change.hash, change]),
+    )
     this.seen = changes.reduce((first, { seen }) => Math.min(first, seen), ports.machine.index)
-    // What was written since may have been written for the later names.
-    for (const { id, index } of changes.length > 0 ? ports.machine.state.notes.values() : []) {
-      const isPending = ports.documents.pending(id)?.pending.commands.some(writesText)
-      if (index > this.seen || isPending) this.arrived.set(id, [])
+    // What others or an import have written since may have been written for the later names. This device's own new links have pins.
+    for (const id of changes.length > 0 ? ports.notes.ids() : []) {
+      const note = ports.machine.state.notes.get(id)
+      const writers = Object.entries(note?.seqs ?? {}).filter(([, { index }]) => index > this.seen)
+      const isNew = note === undefined || (note.rev <= 1 && writers.length > 0)
+      if (isNew || writers.some(([client]) => client !== ports.selfId)) this.arrived.set(id, [])
     }
   }
 

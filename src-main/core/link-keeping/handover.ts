@@ -28,11 +28,7 @@ export async function handOver(
     if (all.length > 0) pins.set(id, all)
     await slice()
   }
-  for (const id of ids.map(idOf)) {
-    const before = indexedNames(to.ports.index, id)
-    to.memory.remember(id, before)
-    void to.memory.addOwn({ kind: 'note', id, before, seen: to.ports.machine.index })
-  }
+  for (const id of ids.map(idOf)) to.memory.addNote(id, indexedNames(to.ports.index, id))
   const follow = (pin: Pin): Pin => ({ ...pin, target: pin.target && idOf(pin.target) })
   for (const [id, all] of pins) to.memory.unwrittenPins.set(idOf(id), all.map(follow))
   await to.memory.save()

@@ -95,7 +95,7 @@ async function awaitsImport(
     typeof now === 'string'
       ? index.get(now)?.names.source === source && earlier.notes.get(now) === null
       : now?.source === source && !earlier.files.files.some(({ hash }) => hash === now.hash)
-  if (!isAdded || baseline.ownChanges.length === 0) return isAdded
+  if (!isAdded || baseline.ownChanges.size === 0) return isAdded
   // A repeated import must not take a link that was written here.
   return notes.note(id)?.origin?.imported.text === textHash((await notes.text(id)) ?? '')
 }

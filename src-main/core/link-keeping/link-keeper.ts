@@ -9,6 +9,7 @@ import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { commonStart } from '../../../src-shared/merging/common-ends.ts'
 import { type Document, dataKindOfDocument, shownNoteOf } from '../../logic/edits/document.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
+import { readDocument } from '../link-index/note-reader.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
@@ -81,29 +82,10 @@ export class LinkKeeper implements NoteObserver {
     return this.#memory.eraseForgotten()
   }
 
-  /** Call before each write of this device. A write that may redirect a link should wait for the result, so that no kill loses its baseline. */
-  beforeWrite({ before, after }: NoteChange, isInBatch: boolean): Promise<unknown> | null {
-    const { index, runner, machine } = this.#ports
-    const { noteId: id } = after
-    const was = before && (index.heldNames.has(id) ? indexedNames(index, id) : namedNoteOf(before))
-    const now = namedNoteOf(after)
-    if (!isNameChange(was, now)) return null
-    // The links that have just arrived are older than this change.
-    if (!isInBatch && this.#memory.baselines.at(-1)?.arrived.size) this.#memory.begin()
-    this.#memory.remember(id, was)
-    if (isInBatch && was === null) this.#created.set(id, now)
-    // Namesakes within an import redirect no link, and a rename's job repairs the links to what it renames.
-    const mayClash = this.#created.has(id)
-      ? this.#memory.baselines.at(-1)?.view.hasNamesakeOf(now)
-      : mayRedirect(index, runner.running === null ? was : null, now)
-    const storing = mayClash
-      ? this.#memory.addOwn({ kind: 'note', id, before: was, seen: machine.index })
-      : null
-    return isInBatch || runner.running !== null ? null : storing
-  }
-
-  /** Returns the write's document with the pins of its new links, which are saved with it. */
-  onWrite({ before, after }: NoteChange, isInBatch: boolean): Document {
+  /** Call before each write of this device is saved. Returns its document with the pins of its new links. */
+  onWrite(change: NoteChange, isInBatch: boolean): Document {
+    const { before, after } = change
+    this.#storeClash(change, isInBatch)
     if (this.#memory.hasOwnChanges) queueMicrotask(() => void this.#runRound())
     // A batch may create a whole collection. Its links get pins only when they are in danger.
     if ((isInBatch && before === null) || repairedDocuments.has(after)) return after
@@ -116,8 +98,27 @@ export class LinkKeeper implements NoteObserver {
     const isInProperties =
       commonStart(before.text, after.text) < (frontMatterOf(after.text)?.end ?? 0)
     this.#memory.typing = isInProperties ? after.noteId : null
+    if (isInProperties || readDocument(before)?.title !== readDocument(after)?.title)
+      this.#storeClash({ before, after }, false)
     const isLong = after.text.length > pinnedAtOnceLengthMax
     return this.#pin(after, { before: before.text, kind: 'keys' }, isLong)
+  }
+
+  #storeClash({ before, after }: NoteChange, isInBatch: boolean): void {
+    const { index, runner } = this.#ports
+    const { noteId: id } = after
+    const was = before && (index.heldNames.has(id) ? indexedNames(index, id) : namedNoteOf(before))
+    const now = namedNoteOf(after)
+    if (!isNameChange(was, now)) return
+    // The links that have just arrived are older than this change.
+    if (!isInBatch && this.#memory.baselines.at(-1)?.arrived.size) this.#memory.begin()
+    this.#memory.remember(id, was)
+    if (isInBatch && was === null) this.#created.set(id, now)
+    // Namesakes within an import redirect no link, and a rename's job repairs the links to what it renames.
+    const mayClash = this.#created.has(id)
+      ? this.#memory.baselines.at(-1)?.view.hasNamesakeOf(now)
+      : mayRedirect(index, runner.running === null ? was : null, now)
+    if (mayClash) this.#memory.addNote(id, was)
   }
 
   #pin(after: Document, write: TextWrite, isLater: boolean): Document {
@@ -150,8 +151,7 @@ export class LinkKeeper implements NoteObserver {
   async beforeNaming(files: readonly NamedFile[]): Promise<void> {
     const names = this.#memory.baselines.at(-1)?.view.files
     const clashing = files.filter(({ path, hash }) => names?.isNameOfOther(fileNameOf(path), hash))
-    const seen = this.#ports.machine.index
-    await Promise.all(clashing.map(({ hash }) => this.#memory.addOwn({ kind: 'file', hash, seen })))
+    await Promise.all(clashing.map(({ hash }) => this.#memory.addFile(hash)))
   }
 
   /** The links that `work` writes mean what they mean when it has ended. */
@@ -183,11 +183,19 @@ export class LinkKeeper implements NoteObserver {
 
   /** The link index has not read the change yet, so it still has the names before. */
   changed(id: NoteId, layer: 'applied' | 'pending'): void {
-    const { index, machine, selfId } = this.#ports
+    const { index, machine, documents, selfId, isGuest } = this.#ports
     const note = layer === 'applied' ? machine.state.notes.get(id) : undefined
     this.#memory.remember(id, indexedNames(index, id) ?? (this.#hasRun ? null : undefined))
     if (note !== undefined && note.seqs[selfId]?.index !== note.index)
       for (const baseline of this.#memory.baselines) baseline.onArrived(id)
+    // A phone leaves to its host the links that it has not seen.
+    const parcels = layer === 'pending' && !isGuest ? documents.pending(id) : null
+    if (parcels?.pending.carried !== undefined) {
+      const was = indexedNames(index, id)
+      const now = namedNoteOf(parcels)
+      const isShared = this.#memory.baselines.at(-1)?.view.hasNamesakeOf(now)
+      if (isShared && this.#hasRun && isNameChange(was, now)) this.#memory.addNote(id, was)
+    }
     this.wake()
   }
 
@@ -242,7 +250,7 @@ export class LinkKeeper implements NoteObserver {
         this.#hasRun = true
         this.#cancelRetry()
         await runRound(this.#ports, this.#memory)
-        if (this.#memory.due.size > 0 && isDue())
+        if (this.#memory.due.size + this.#memory.unsent.size > 0 && isDue())
           this.#cancelRetry = this.#ports.clock.after(retryMs, () => this.wake())
       })
       .catch(warn)

@@ -21,6 +21,8 @@ export class Memory {
   readonly reported = new Map<NoteId, readonly Target[]>()
   /** The notes whose pins are still to be compared with their links. */
   readonly due = new Set<NoteId>()
+  /** The notes with a link that may have got its target in the last round. They get pins if their text is still unsent in the next. */
+  readonly unsent = new Set<NoteId>()
   /** The note in whose properties the last key was typed. It keeps its baseline, because half of an alias is no name. */
   typing: NoteId | null = null
   readonly #ports: KeepingPorts
@@ -58,12 +60,28 @@ export class Memory {
   }
 
   get hasOwnChanges(): boolean {
-    return this.baselines.some(({ ownChanges }) => ownChanges.length > 0)
+    return this.baselines.some(({ ownChanges }) => ownChanges.size > 0)
   }
 
-  /** Resolves when the change is stored. */
-  addOwn(change: NameChange): Promise<unknown> {
-    this.baselines.at(-1)?.ownChanges.push(deepCopy(change))
+  /** Stores the note's names at the baseline. Its change gets into the outbox only after them, so that no kill loses the baseline. */
+  addNote(id: NoteId, before: NamedNote | null): void {
+    this.remember(id, before)
+    const baseline = this.baselines.at(-1)
+    if (baseline === undefined || baseline.ownChanges.has(id)) return
+    const names = deepCopy(baseline.view.notes.get(id) ?? null)
+    baseline.ownChanges.set(id, {
+      kind: 'note',
+      id,
+      before: names,
+      seen: this.#ports.machine.index,
+    })
+    this.#ports.outbox.putAfter(this.save())
+  }
+
+  /** The same for a content that gets another's name. Resolves when that is stored. */
+  addFile(hash: string): Promise<unknown> {
+    const seen = this.#ports.machine.index
+    this.baselines.at(-1)?.ownChanges.set(hash, { kind: 'file', hash, seen })
     return this.save()
   }
 
@@ -104,7 +122,7 @@ export class Memory {
 
   #items(): readonly StoredItem[] {
     return [
-      ...this.baselines.flatMap(({ ownChanges }) => ownChanges),
+      ...this.baselines.flatMap(({ ownChanges }) => [...ownChanges.values()]),
       ...Array.from(this.unwrittenPins, ([id, pins]) => ({ kind: 'pins', id, pins }) as const),
       ...Array.from(this.reported, ([id, targets]) => ({ kind: 'reported', id, targets }) as const),
     ]

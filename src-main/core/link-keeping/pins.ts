@@ -30,6 +30,8 @@ const pinsPerField = 50
 const fieldLetters = [...'ABCDEFGHIJKLMNOPQRST']
 /** For one note and device. The links at the end of a longer note have no pin. */
 export const pinsMax = pinsPerField * fieldLetters.length
+/** With unwritten pins for more notes, as after a large join, only the notes with a link that misses get theirs. */
+export const pinnedNotesMax = 200
 
 const pinPattern = /([0-9a-f]{6})([0-9a-f]{16}):(\d{1,9}):([0-9a-f.]*)/g
 

@@ -3,6 +3,7 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
+import type { Outbox } from '../../storage/outbox/outbox.ts'
 import type { Attachments } from '../attachments/attachments.ts'
 import type { IndexedNotes } from '../link-index/indexed-notes.ts'
 import type { Documents } from '../notes/documents/documents.ts'
@@ -23,6 +24,7 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
   readonly clock: Clock
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly documents: Pick<Documents, 'pending' | 'withPending'>
+  readonly outbox: Pick<Outbox, 'putAfter'>
   readonly attachments: Attachments
   /** It runs the renames one at a time. `running`: the id of the one that is making its edits. */
   readonly runner: {

@@ -4,17 +4,15 @@ import type { Baseline } from './baseline.ts'
 import { inferPins } from './inference.ts'
 import type { Memory } from './memory.ts'
 import { indexedNames } from './name-changes.ts'
-import { hasPins } from './pins.ts'
+import { hasPins, pinnedNotesMax } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { repairNote } from './repairs.ts'
 import { findSuspects } from './suspects.ts'
-
-/** With unwritten pins for more notes, as after a large join, only the notes with a link that misses get theirs. */
-export const pinnedNotesMax = 200
+import { pinUnsent } from './unsent-links.ts'
 
 /** The names must be current. */
 export async function runRound(ports: KeepingPorts, memory: Memory): Promise<void> {
-  const { index, machine } = ports
+  const { index } = ports
   const { baselines, due, hasOwnChanges, typing } = memory
   const earlier = [...baselines]
   memory.begin()
@@ -23,13 +21,14 @@ export async function runRound(ports: KeepingPorts, memory: Memory): Promise<voi
   for (const id of index.heldNames.keys()) {
     const typed = index.get(id)?.names
     if (typed && index.mayShareName({ ...typed, name: typed.title }))
-      void memory.addOwn({ kind: 'note', id, before: indexedNames(index, id), seen: machine.index })
+      memory.addNote(id, indexedNames(index, id))
   }
   memory.resolveAwaited()
   // A phone sees only a part of what is under way, so it leaves the clashes of others to its host.
   const isConcerned = hasOwnChanges || !ports.isGuest
   for (const baseline of isConcerned ? earlier : []) await inferSince(ports, memory, baseline)
   baselines.splice(0, earlier.length)
+  await pinUnsent(ports, memory, earlier)
   for (const id of memory.unwrittenPins.keys()) due.add(id)
   // Entries that are not applied yet may have repaired a note, or moved it to Trash. Only a clash that was made here does not wait for them.
   const mayWrite = ports.writeBlocker() === null && (hasOwnChanges || !ports.isBehind())

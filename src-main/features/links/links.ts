@@ -63,7 +63,7 @@ export interface Links
 
 export interface LinksPorts
   extends Pick<RenamesPorts, 'progressed'>,
-    Pick<KeepingPorts, 'disk' | 'frames' | 'report' | 'isBehind'> {
+    Pick<KeepingPorts, 'disk' | 'outbox' | 'frames' | 'report' | 'isBehind'> {
   readonly selfId: DeviceId
   readonly clock: Clock
   readonly random: Random

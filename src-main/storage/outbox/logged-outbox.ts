@@ -73,6 +73,7 @@ export class LoggedOutbox {
   /** The failure after which nothing is written any more. */
   #failed: { readonly cause: unknown } | null = null
   #draining: Promise<void> | null = null
+  #earlierWrite: Promise<unknown> | null = null
   #isClosed = false
   /** After a full disk, compaction is postponed until the file has this size. */
   #compactAtBytes = 0
@@ -117,6 +118,11 @@ export class LoggedOutbox {
       this.#queue.set(noteId, { pending, callers })
       this.#draining ??= this.#drain()
     })
+  }
+
+  /** What is put from now on becomes durable only after this write of another file, which must not reject. */
+  putAfter(write: Promise<unknown>): void {
+    this.#earlierWrite = write
   }
 
   /** Call when typing pauses: removes committed commands from the log, unless another write has done so. */
@@ -182,6 +188,7 @@ export class LoggedOutbox {
     await null // Puts of the same turn share one batch.
     do {
       const batch = this.#dequeueBatch()
+      if (this.#earlierWrite !== null) await this.#earlierWrite
       try {
         if (this.#failed !== null) throw this.#failed.cause
         await this.#write(

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { type Computer, Killed } from '../../sim/clashes/computer.ts'
 import { stride } from '../../support/volume.ts'
-import { create, idWith, importFolder, openedBy, rest, withGroup } from './support.ts'
+import { create, idWith, importFolder, openedBy, rest, roundMs, withGroup } from './support.ts'
 
 /** Plays with a kill at the first change of the disk, then at the second, and so on, until `play` ends without one. */
 async function killAtEachWrite(play: (changes: number) => Promise<boolean>): Promise<void> {
@@ -57,26 +57,113 @@ test('an imported link keeps its target when a kill ends the typing of a namesak
     expect(await openedBy(on, await idWith(on, 'See'))).toEqual([plan])
   }))
 
-test(
-  'a link that was written apart keeps its target after a kill at any write of the reunion',
+/** Each takes the name Roadmap from the note that has it as an alias. */
+const clashes: Record<string, (on: Computer, draft: string, plan: string) => Promise<unknown>> = {
+  'a new note': (on) => create(on, 'Roadmap'),
+  'an import': (on) => importFolder(on, 'Other', { 'Roadmap.md': 'Another one.' }),
+  'a rename': (on, draft) => on.call('links/rename', { id: draft, name: 'Roadmap' }),
+  'a typed first line': async (on, draft) => {
+    await on.typeIn(draft, () => '# Roadmap')
+    await on.world.run(roundMs)
+    await on.call('notes/close', { id: draft })
+  },
+  'an alias that is deleted by keys': (on, _draft, plan) =>
+    on.typeIn(plan, (text) => text.replace('Roadmap', 'R')),
+}
+
+test.for(
+  Object.keys(clashes).flatMap((cause) => [
+    [cause, 'committed'],
+    [cause, 'unsent'],
+  ]),
+)(
+  'after %s, links without a pin in a text that is %s outlast a kill at any write',
   { timeout: 600_000 },
-  () =>
+  ([cause, state]) =>
+    killAtEachWrite(async (changes) => {
+      let isKilled = false
+      await withGroup(state === 'unsent' ? 2 : 1, async (cast, on) => {
+        const agenda = await create(on, 'Agenda', 'See [[Roadmap]].')
+        const plan = await create(on, 'Work/Plan', '---\naliases: [Roadmap]\n---\n')
+        const { id: draft } = await on.call('notes/create', { body: '# Draft' })
+        await rest(cast, 3_000)
+        if (state === 'unsent') {
+          cast.world.apart.add(on.machine)
+          await on.typeIn(agenda, (text) => `${text} Soon.`)
+          await cast.world.run(3_000)
+        }
+        isKilled = await withKill(on, changes, async () => {
+          await on.done(cause, clashes[cause](on, draft, plan))
+          await cast.world.run(roundMs)
+        })
+        await rest(cast)
+        expect(await openedBy(on, agenda), `write ${changes}`).toEqual([plan])
+      })
+      return isKilled
+    }),
+)
+
+const apartWays: Record<string, (on: Computer) => Promise<unknown>> = {
+  written: (on) => create(on, 'Agenda', 'See [[Plan]].'),
+  imported: (on) => importFolder(on, 'Vault', { 'Agenda.md': 'See [[Plan]].' }),
+}
+
+test.for([
+  ['written', 'after'],
+  ['written', 'before'],
+  ['imported', 'after'],
+])(
+  'a link that was %s apart, %s its note was made, outlasts a kill at any write of the reunion',
+  { timeout: 600_000 },
+  ([way, when]) =>
     killAtEachWrite(async (changes) => {
       let isKilled = false
       await withGroup(2, async (cast, laptop, desktop) => {
-        const plan = await create(desktop, 'Work/Plan')
+        let plan = when === 'after' ? await create(desktop, 'Work/Plan') : ''
         await rest(cast)
         cast.world.apart.add(laptop.machine)
+        await cast.world.run(5_000)
         await create(desktop, 'Plan')
-        const agenda = await create(laptop, 'Agenda', 'See [[Plan]].')
+        await apartWays[way](laptop)
+        if (when === 'before') plan = await create(laptop, 'Work/Plan')
+        await cast.world.run(5_000)
+        const agenda = await idWith(laptop, 'See')
         isKilled = await withKill(laptop, changes, async () => {
           cast.world.meet()
-          await laptop.waitFor('the repair to arrive', async () =>
-            (await desktop.textOf(agenda))?.includes('Work/Plan'),
+          await laptop.waitFor('the repair', async () =>
+            (await laptop.textOf(agenda)).includes('Work/Plan'),
           )
         })
         await rest(cast)
         expect(await openedBy(desktop, agenda), `write ${changes}`).toEqual([plan])
+      })
+      return isKilled
+    }),
+)
+
+test(
+  'a link without a pin outlasts a kill of the host at any write of a phone’s clash',
+  { timeout: 600_000 },
+  () =>
+    killAtEachWrite(async (changes) => {
+      let isKilled = false
+      await withGroup(1, async (cast, host) => {
+        const plan = await create(host, 'Work/Plan')
+        await cast.addPhone()
+        const [phone] = cast.phones
+        cast.world.apart.add(phone.machine)
+        await create(phone, 'Plan')
+        await importFolder(host, 'Vault', { 'Agenda.md': 'See [[Plan]].' })
+        await cast.world.run(3_000)
+        const agenda = await idWith(host, 'See')
+        isKilled = await withKill(host, changes, async () => {
+          cast.world.meet()
+          await host.waitFor('the repair', async () =>
+            (await host.textOf(agenda)).includes('Work/Plan'),
+          )
+        })
+        await rest(cast)
+        expect(await openedBy(host, agenda), `write ${changes}`).toEqual([plan])
       })
       return isKilled
     }),

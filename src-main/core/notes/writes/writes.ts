@@ -48,8 +48,6 @@ export interface WritesPorts {
   readonly by?: WindowId
   /** Adds what must be saved together with an edit of a text or a title. */
   amend?(before: Document, after: Document, at: string): Document
-  /** Learns of each edit before it is made. The edit waits for the result. */
-  beforeWrite?(change: NoteChange, isInBatch: boolean): Promise<unknown> | null
   /** Adds to an edit what keeps links on their targets. */
   onWrite?(change: NoteChange, isInBatch: boolean): Document
   /** Lets the repair of links wait for the end of `work`. */
@@ -122,11 +120,8 @@ export class Writes {
     return this.#submitNew(this.#ports.documents.openWith(pending), wait)
   }
 
-  async #submitNew(open: OpenNote, wait: Wait): Promise<Result> {
-    const change = { before: null, after: open.document }
-    const storing = this.#ports.beforeWrite?.(change, this.#isInBatch)
-    if (storing) await storing
-    return this.#submitChange(open, change, wait)
+  #submitNew(open: OpenNote, wait: Wait): Promise<Result> {
+    return this.#submitChange(open, { before: null, after: open.document }, wait)
   }
 
   /** The writes that `work` makes here count as one, so their links mean what they mean when it has ended. */
@@ -271,7 +266,6 @@ export class Writes {
     const record = this.#admit
     let recorded: { readonly at: string; readonly confirm: Confirm } | undefined
     let made: NoteChange | null = null
-    let isStored = false
     const earlier = documents.writeOrder.enter(id)
     if (earlier !== null) await earlier
     try {
@@ -294,13 +288,6 @@ export class Writes {
             if (!confirm.ok) return confirm
             recorded = { at, confirm: confirm.value }
             continue // the edit is made anew, on what was typed meanwhile
-          }
-          const storing = this.#ports.beforeWrite?.(planned, this.#isInBatch)
-          if (storing && !isStored) {
-            documents.release(open)
-            await storing
-            isStored = true
-            continue
           }
           made = planned
           // Not awaited: the document has the edit at once, and the next write need not wait for the group.
