@@ -3,7 +3,6 @@
  * may be stored and sent. Pure.
  */
 
-import { pushTo } from '../../../src-shared/basics/collections.ts'
 import { byTarget } from '../../../src-shared/files/links.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { allLinksOf, areHeld, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -98,21 +97,12 @@ export function pairLinks<Earlier extends Anchor, Later extends Anchor>(
   const pairs = new Map<Later, Earlier>()
   const left = new Set(earlier)
   for (const parts of evidence) {
-    const groups = new Map<string, { earlier: Earlier[]; later: Later[] }>()
     const keyOf = ({ around }: Anchor) => parts.map((part) => around[part]).join()
-    for (const each of left) {
-      const group = groups.get(keyOf(each)) ?? { earlier: [], later: [] }
-      groups.set(keyOf(each), group)
-      group.earlier.push(each)
-    }
-    for (const each of later) if (!pairs.has(each)) groups.get(keyOf(each))?.later.push(each)
-    for (const group of groups.values()) {
-      const found = pairAlike(
-        group.earlier,
-        group.later,
-        parts.length > 1 ? isRewrite : () => false,
-      )
-      for (const [now, was] of found) {
+    const candidates = Map.groupBy(left, keyOf)
+    const unpaired = later.filter((each) => !pairs.has(each))
+    const mayBeRewrite = parts.length > 1 ? isRewrite : () => false
+    for (const [key, group] of Map.groupBy(unpaired, keyOf)) {
+      for (const [now, was] of pairAlike(candidates.get(key) ?? [], group, mayBeRewrite)) {
         pairs.set(now, was)
         left.delete(was)
       }
@@ -133,8 +123,7 @@ function pairAlike<Earlier extends Anchor, Later extends Anchor>(
   if (earlier.length === later.length && earlier.every(isInPlace))
     return new Map(later.map((each, at) => [each, earlier[at] as Earlier]))
   const pairs = new Map<Later, Earlier>()
-  const byMark = new Map<string, Earlier[]>()
-  for (const each of earlier) pushTo(byMark, each.mark, each)
+  const byMark = Map.groupBy(earlier, ({ mark }) => mark)
   const claim = (each: Later, mark: string | undefined): void => {
     const found = mark === undefined ? undefined : byMark.get(mark)?.shift()
     if (found === undefined) return
@@ -142,11 +131,10 @@ function pairAlike<Earlier extends Anchor, Later extends Anchor>(
     if (byMark.get(found.mark)?.length === 0) byMark.delete(found.mark)
   }
   for (const each of later) claim(each, each.mark)
-  for (const each of later.filter((it) => !pairs.has(it)))
-    claim(
-      each,
-      [...byMark.keys()].find((mark) => isRewrite(mark, each.mark)),
-    )
+  for (const each of later.filter((it) => !pairs.has(it))) {
+    const former = [...byMark.keys()].find((mark) => isRewrite(mark, each.mark))
+    claim(each, former)
+  }
   return pairs
 }
 

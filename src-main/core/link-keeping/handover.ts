@@ -1,12 +1,10 @@
 /** Takes the targets of links along into another membership: at a join, a recovery, or a phone's move to another log. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { sitesIn } from './anchors.ts'
+import { pinsOfAllLinks } from './inference.ts'
 import type { Memory } from './memory.ts'
 import { indexedNames } from './name-changes.ts'
-import { NameView } from './name-view.ts'
 import type { Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
-import { targetOf } from './targets.ts'
 
 interface Side {
   readonly ports: KeepingPorts
@@ -24,7 +22,8 @@ export async function handOver(
   const pins = new Map(from.memory.unwrittenPins)
   const slice = from.ports.slices()
   for (const id of ids) {
-    const all = await pinsOfAllLinks(from, id)
+    const rank = from.memory.pinsOf(id).nextRank
+    const all = (await pinsOfAllLinks(from.ports, from.memory, id)).map((pin) => ({ ...pin, rank }))
     if (all.length > 0) pins.set(id, all)
     await slice()
   }
@@ -32,15 +31,4 @@ export async function handOver(
   const follow = (pin: Pin): Pin => ({ ...pin, target: pin.target && idOf(pin.target) })
   for (const [id, all] of pins) to.memory.unwrittenPins.set(idOf(id), all.map(follow))
   await to.memory.save()
-}
-
-async function pinsOfAllLinks({ ports, memory }: Side, id: NoteId): Promise<readonly Pin[]> {
-  const sites = sitesIn((await ports.notes.markdown(id)) ?? '')
-  const known = memory.pinsOf(id)
-  const found = known.find(sites)
-  const view = new NameView(ports)
-  return sites.flatMap((site) => {
-    const target = found.get(site)?.target ?? targetOf(view.meaningWithTrash(id, site.link))
-    return target ? { mark: site.mark, around: site.around, target, rank: known.nextRank } : []
-  })
 }

@@ -1,4 +1,4 @@
-/** Gives a pin to each link that has lost its target since a baseline, and has none that counts. */
+/** Finds the targets of links without a pin. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
@@ -27,6 +27,19 @@ interface Inquiry {
   readonly id: NoteId
 }
 
+/** A link without a pin gets an inferred one, for what it opens now. */
+export async function pinsOfAllLinks(ports: KeepingPorts, memory: Memory, id: NoteId) {
+  const sites = sitesIn((await ports.notes.markdown(id)) ?? '')
+  const found = memory.pinsOf(id).find(sites)
+  const view = new NameView(ports)
+  return sites.flatMap((site): Pin | [] => {
+    const { link, mark, around } = site
+    const target = found.get(site)?.target ?? targetOf(view.meaningWithTrash(id, link))
+    return target ? { mark, around, target, rank: found.get(site)?.rank ?? inferred } : []
+  })
+}
+
+/** Pins each link that has lost its target since the baseline, and has no pin that counts. */
 export async function inferPins(inquiry: Inquiry, memory: Memory): Promise<void> {
   const { ports, id } = inquiry
   const markdown = (await ports.notes.markdown(id)) ?? ''

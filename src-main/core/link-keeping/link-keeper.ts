@@ -27,8 +27,6 @@ import { runRound } from './rounds.ts'
 
 /** A round begins after this long without a change, or after `waitMsMax` if they do not stop. */
 const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
-/** A round that has left notes unchecked, as on a full disk, is repeated after this long. */
-const retryMs = 2_000
 /** The links that are typed into a longer note get their pins at the next pause, so that no key waits for a parse. */
 export const pinnedAtOnceLengthMax = 20_000
 
@@ -45,7 +43,6 @@ export class LinkKeeper implements NoteObserver {
   /** Until a round has run, the link index may lack any note. */
   #hasRun = false
   #nextRound: Promise<void> | null = null
-  #cancelRetry: () => void = () => undefined
 
   constructor(ports: KeepingPorts) {
     this.#ports = ports
@@ -68,7 +65,6 @@ export class LinkKeeper implements NoteObserver {
   async close(): Promise<void> {
     if (this.#memory.hasOwnChanges) await this.#runRound()
     this.#timer.stop()
-    this.#cancelRetry()
     this.#isStarted = false
   }
 
@@ -248,10 +244,8 @@ export class LinkKeeper implements NoteObserver {
         await this.#pinAll()
         await this.#ports.index.waitForNames()
         this.#hasRun = true
-        this.#cancelRetry()
         await runRound(this.#ports, this.#memory)
-        if (this.#memory.due.size + this.#memory.unsent.size > 0 && isDue())
-          this.#cancelRetry = this.#ports.clock.after(retryMs, () => this.wake())
+        if (this.#memory.due.size + this.#memory.unsent.size > 0) this.wake()
       })
       .catch(warn)
     return this.#nextRound

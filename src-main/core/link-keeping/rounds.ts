@@ -1,14 +1,14 @@
 /** One round: find the links that may have been redirected since the last one, pin those without a pin, and repair. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { writesText } from '../../logic/edits/queue.ts'
 import type { Baseline } from './baseline.ts'
-import { inferPins } from './inference.ts'
+import { inferPins, pinsOfAllLinks } from './inference.ts'
 import type { Memory } from './memory.ts'
-import { indexedNames } from './name-changes.ts'
-import { hasPins, pinnedNotesMax } from './pins.ts'
+import { indexedNames, isNameChange, keysOfNotes } from './name-changes.ts'
+import { hasPins, inferred, pinnedNotesMax } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { repairNote } from './repairs.ts'
 import { findSuspects } from './suspects.ts'
-import { pinUnsent } from './unsent-links.ts'
 
 /** The names must be current. */
 export async function runRound(ports: KeepingPorts, memory: Memory): Promise<void> {
@@ -59,4 +59,23 @@ async function inferSince(ports: KeepingPorts, memory: Memory, baseline: Baselin
   // A reported link may have followed another note to a name that its target never had.
   for (const [id, targets] of memory.reported)
     if (targets.some((target) => view.notes.has(target))) memory.due.add(id)
+}
+
+/** Only this device knows what the links of an unsent text open, and a kill at the reunion would lose its baseline. */
+async function pinUnsent(ports: KeepingPorts, memory: Memory, earlier: readonly Baseline[]) {
+  const { index, documents } = ports
+  const isUnsent = (id: NoteId) => documents.pending(id)?.pending.commands.some(writesText)
+  for (const id of [...memory.unsent].filter(isUnsent)) {
+    const pins = (await pinsOfAllLinks(ports, memory, id)).filter(({ rank }) => rank === inferred)
+    if (pins.length > 0) memory.addPins(id, pins)
+  }
+  memory.unsent.clear()
+  const renamed = earlier
+    .flatMap(({ view }) => [...view.notes])
+    .filter(([id, before]) => id !== memory.typing && isNameChange(before, indexedNames(index, id)))
+    .map(([id]) => id)
+  if (renamed.length === 0 || renamed.length > pinnedNotesMax) return
+  await index.read(Array.from(documents.withPending(), ({ noteId }) => noteId))
+  const keys = new Set(keysOfNotes(...renamed.map((id) => indexedNames(index, id))))
+  for (const id of [...renamed, ...index.linkersWith(keys)]) if (isUnsent(id)) memory.unsent.add(id)
 }

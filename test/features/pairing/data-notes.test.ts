@@ -182,6 +182,8 @@ test('two canvases that were made as notes stay two, and links and cards keep th
   const [home, away] = devices
   const { id } = applied(await away.notes.create({ body: '![[Trip.canvas]]' }, wait))
   await house.pair(home, away, true)
+  await until('the link is respelled', async () => (await textOf(away, id)) !== '![[Trip.canvas]]')
+  await (await away.member()).links.settled()
   await settledCanvases(away)
   expect(await textOf(away, id)).toBe('![[Trip-2.canvas]]')
   expect(nodeValues(await fileText(away, 'Trip.canvas'), 'file')).toEqual(['map.png'])
