@@ -18,6 +18,8 @@ import { type MadeEdit, undoEdits } from './undo-edits.ts'
 export type NameFollower = (
   what: NameChange['what'],
   renamed: (name: string) => string,
+  /** Absent: the notebook is removed. */
+  change?: NameChange,
 ) => () => void
 
 interface RenamePorts {
@@ -46,7 +48,7 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
     })
     if (!notices.report(failure)) return
     if (what === 'tag') latestOfTag = change
-    const unfollow = follow(what, renamer(change))
+    const unfollow = follow(what, renamer(change), change)
     const show = (name: string): void =>
       browse.show(
         what === 'tag' ? { kind: 'tag', tag: name } : { kind: 'notebook', notebook: name },
@@ -89,7 +91,7 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
       // Renaming it back takes along what was filed there since.
       const error = await renameAll(reverse)
       if (error !== null) return error
-      follow(what, renamer(reverse))
+      follow(what, renamer(reverse), reverse)
       followBack()
       return null
     }

@@ -100,8 +100,8 @@ export function createOrganize(store: NotesStore, browse: BrowseStore, notices: 
         ])
     },
   ]
-  const follow: NameFollower = (what, renamed) => {
-    const undos = followers.map((follower) => follower(what, renamed))
+  const follow: NameFollower = (...request) => {
+    const undos = followers.map((follower) => follower(...request))
     return () => {
       for (const undo of undos) undo()
     }

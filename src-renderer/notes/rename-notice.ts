@@ -12,7 +12,7 @@ export function withUpdatedLinks(done: string, { length: count }: Renamed['updat
 }
 
 /** The message names this many notes with such a query, and counts the others. */
-export const namedQueriesMax = 3
+const namedQueriesMax = 3
 
 export function withUnchangedQueries(done: string, queries: Renamed['unchangedQueries']): string {
   if (queries === undefined) return done

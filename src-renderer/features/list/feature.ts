@@ -9,6 +9,7 @@ import type { Services } from '../../workspace/services.ts'
 import { type MenuRequest, provideMenu } from './context-menu.tsx'
 import { followMovedPins } from './moved-pins.ts'
 import { followRenames } from './rename-feed.ts'
+import { notebookRenamer } from './renamed-search.ts'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
 import { provideSearchField } from './search-field.tsx'
 import { collapseAll, followBranches, revealChosenRows } from './sidebar-branches.ts'
@@ -28,7 +29,11 @@ export function listFeature({
   store,
 }: Services): Feature {
   const searches = createSavedSearches(browse, notices)
-  organize.onRename(searches.follow)
+  organize.onRename((what, renamed, change) => {
+    if (change?.what !== 'notebook') return searches.follow(what, renamed)
+    const notebooks = Array.from(store.get().byId.values(), ({ notebook }) => notebook ?? '')
+    return searches.follow(what, notebookRenamer(change, notebooks))
+  })
   organize.onRename(followPins)
   organize.onRename(followBranches)
   revealChosenRows(browse)

@@ -46,7 +46,7 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
     const due = changesMissedBy(storedArray(localStorage, key))
     shownIds = [device, ...renames.map(({ id }) => id)]
     tryToStore(localStorage, key, JSON.stringify(shownIds))
-    for (const change of due) organize.follow(change.what, renamer(change))
+    for (const change of due) organize.follow(change.what, renamer(change), change)
     if (JSON.stringify(filter) !== JSON.stringify(browse.get().filter)) browse.show(filter)
     if (query !== browse.get().query) browse.search(query)
   }

@@ -1,13 +1,16 @@
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
+import { foldName, isInNotebook } from '../../../src-shared/notes/scope.ts'
 import type { Filter } from '../../notes/browse.ts'
+import { renamer } from '../../notes/name-changes.ts'
 
 interface Search {
   readonly query: string
   readonly filter: Filter
 }
 
-/** `tag:x`, `notebook:"x y"` and `#x`. Phrases are matched too, so that nothing inside them is. */
-const terms = /(?<=^-?|[\s(]-?)(?:(tag:|notebook:)(?:"([^"]*)"|([^\s"]+))|#([^\s"]+))|"[^"]*"/gi
+/** `tag:x`, `notebook:"x y"`, `path:x/y` and `#x`. Phrases are matched too, so that nothing inside them is. */
+const terms =
+  /(?<=^-?|[\s(]-?)(?:(tag:|notebook:|path:)(?:"([^"]*)"|([^\s"]+))|#([^\s"]+))|"[^"]*"/gi
 
 /** The search after a rename. Invariant: only names that `renamed` changes are touched; one that becomes "" stays. A regular expression has none. */
 export function renameInSearch(
@@ -23,7 +26,8 @@ export function renameInSearch(
     word?: string,
     hashed?: string,
   ): string => {
-    if (hashed === undefined ? key?.toLowerCase() !== `${what}:` : what !== 'tag') return all
+    const isOfTag = hashed !== undefined || key?.toLowerCase() === 'tag:'
+    if ((key ?? hashed) === undefined || isOfTag !== (what === 'tag')) return all
     const written = quoted ?? word ?? hashed ?? ''
     // The parenthesis that closes a group.
     const end = quoted === undefined && /^[^(]*\)$/.test(written) ? ')' : ''
@@ -38,4 +42,18 @@ export function renameInSearch(
     return { ...filter, notebook: follow(filter.notebook) }
   }
   return { query: isRegex ? query : query.replace(terms, term), filter: within() }
+}
+
+/** A search also finds a nested notebook by its own name. That follows too, unless another of the `notebooks` has the old or the new one. */
+export function notebookRenamer(
+  change: NameChange,
+  notebooks: readonly string[],
+): (name: string) => string {
+  const ownName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+  const own = { ...change, from: ownName(change.from), to: ownName(change.to) }
+  const isShared = notebooks
+    .filter((each) => !isInNotebook(each, change.from) && !isInNotebook(each, change.to))
+    .flatMap((each) => foldName(each).split('/'))
+    .some((level) => level === foldName(own.from) || level === foldName(own.to))
+  return (name) => renamer(isShared || isInNotebook(name, change.from) ? change : own)(name)
 }

@@ -6,7 +6,7 @@ import { linksOn, notesOn, run } from '../../app/support/operations.ts'
 import { canvasText, card, fileCard } from '../../support/canvases.ts'
 import { addDataNote } from '../../support/data-notes.ts'
 import { unassignedPort } from '../../support/tcp-proxy.ts'
-import { agreed, household } from '../import/vault.ts'
+import { agreed, household, importVault, noteOn } from '../import/vault.ts'
 
 const saved = { ms: 0 }
 
@@ -208,4 +208,40 @@ test('a response names the query that stays, but not to a request that may not s
   const limited = value(await renames.rename(id, 'Goals', { notebooks: ['Work'] }))
   expect(limited.unchangedQueries).toBeUndefined()
   expect(await textOf(device, noteId)).toBe(fence('tasks', source))
+})
+
+test('a query that is written apart from a rename follows it', async (context) => {
+  const house = household(context)
+  const dirs = [await house.newDir(), await house.newDir()]
+  const ports = [await unassignedPort(), await unassignedPort()]
+  const start = (at: number) =>
+    house.start(`Device ${at}`, dirs[at], { listen: { host: '127.0.0.1', port: ports[at] } })
+  const paired = [await start(0), await start(1)]
+  await house.pair(paired[0], paired[1])
+  await house.settled(paired)
+  await house.stop(paired[1])
+  const text = (tag: string, book: string) =>
+    fence('dataview', `LIST FROM #${tag} AND "${book}"`) +
+    fence('base', `filters: file.inFolder("${book}")`)
+  const id = await create(paired[0], { title: 'Overview', body: text('home', 'Work') }, saved)
+  await house.stop(paired[0])
+  const renamer = await start(1)
+  await rename(renamer, 'tag', 'home', 'house', saved)
+  await rename(renamer, 'notebook', 'Work', 'Job', saved)
+  await start(0)
+  await soon(() => textOf(renamer, id)).toBe(text('house', 'Job'))
+})
+
+test('the rename of an attachment and its undo reach a note in Trash', async (context) => {
+  const device = await household(context).start('Laptop')
+  await importVault(device, { 'Trip.md': '![[map.png]]', 'map.png': 'Map' })
+  const { id } = await noteOn(device, 'Trip')
+  value(await notesOn(device).trash(id, wait))
+  const dates = await datesOf(device, [id])
+  const { undo } = value(
+    await run(device, 'files/rename', { path: 'Vault/map.png', to: 'rome.png' }),
+  )
+  expect(await textOf(device, id)).toBe('![[rome.png]]')
+  value(await linksOn(device).undo(undo))
+  expect([await textOf(device, id), await datesOf(device, [id])]).toEqual(['![[map.png]]', dates])
 })

@@ -1,9 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { renameInSearch } from '../../../src-renderer/features/list/renamed-search.ts'
+import {
+  notebookRenamer,
+  renameInSearch,
+} from '../../../src-renderer/features/list/renamed-search.ts'
 import { createSavedSearches } from '../../../src-renderer/features/list/saved-searches.ts'
 import type { BrowseStore } from '../../../src-renderer/notes/browse-store.ts'
 import type { NotesStore } from '../../../src-renderer/notes/notes-store.ts'
 import { createOrganize } from '../../../src-renderer/notes/organize.ts'
+import { withUnchangedQueries } from '../../../src-renderer/notes/rename-notice.ts'
 import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import type { NoteEdit, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
@@ -215,6 +219,38 @@ test.each([
     query: expected,
     filter: { kind: 'tag', tag: what === 'tag' ? to : 'food' },
   })
+})
+
+test.each([
+  [
+    ['Work/Buyers'],
+    'notebook:Clients path:Work/Clients/Acme',
+    'notebook:Buyers path:Work/Buyers/Acme',
+  ],
+  [
+    ['Home/Clients'],
+    'notebook:Clients notebook:Work/Clients',
+    'notebook:Clients notebook:Work/Buyers',
+  ],
+])('beside %j, a search for a nested notebook follows: %s', (notebooks, query, expected) => {
+  const change = { what: 'notebook', from: 'Work/Clients', to: 'Work/Buyers' } as const
+  const search = { query, filter: { kind: 'all' } } as const
+  expect(renameInSearch(search, 'notebook', notebookRenamer(change, notebooks)).query).toBe(
+    expected,
+  )
+})
+
+test('the message of a rename names the notes whose queries have stayed', () => {
+  const queries = ['A', 'A', 'B', 'C', 'D'].map((name) => ({
+    noteId: name,
+    noteTitle: name,
+    source: '',
+  }))
+  expect(withUnchangedQueries('Done.', undefined)).toBe('Done.')
+  expect(withUnchangedQueries('Done.', queries.slice(0, 1))).toContain(
+    'Done. Check the query in “A”,',
+  )
+  expect(withUnchangedQueries('Done.', queries)).toContain('queries in “A”, “B”, “C” and 1 more,')
 })
 
 test('renaming there and back gives the same query', () => {

@@ -1,4 +1,4 @@
-import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
+import { type DataKind, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
@@ -10,7 +10,10 @@ import {
 import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import type { NameChange, Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
 import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
+import { viewSpecFenceEdits } from '../../../../src-shared/views/editing/view-spec-texts.ts'
 import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/edits/document.ts'
+import { hasTextEdits } from '../../../logic/edits/queue.ts'
+import { type Query, queryEdits } from '../../../logic/evaluator/query-names.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Documents } from '../documents/documents.ts'
 import type { Edit } from '../writes/planned-edit.ts'
@@ -28,7 +31,7 @@ export interface LateTextsPorts {
 /**
  * Rewrites the texts that a rename has missed. The device that renames a tag rewrites the `#tags` in the texts that it has. When the
  * rename is applied, that device also rewrites what others have committed meanwhile, and every other device rewrites its own pending
- * edits. The filters of view specs are rewritten in the same way, for notebooks too.
+ * edits. View specs and queries are rewritten in the same way, for notebooks too.
  */
 export class LateTexts {
   readonly #ports: LateTextsPorts
@@ -51,8 +54,8 @@ export class LateTexts {
       if (rename.index <= this.#last) continue
       this.#last = rename.index
       const ids = this.#missedNotes(rename)
-      const viewSpecs = this.#missedViewSpecs(rename)
-      if (viewSpecs.size > 0) void this.#followInViewSpecs(rename, viewSpecs)
+      const withViews = this.#missedViews(rename)
+      if (withViews.size > 0) void this.#followInViews(rename, withViews)
       this.#madeAt.delete(rename.id)
       // If the write is refused, the note keeps the old name beside the new one, which loses nothing.
       queueMicrotask(() => {
@@ -95,41 +98,47 @@ export class LateTexts {
     return [...this.#ports.documents.withPending()].filter(isMissed).map(({ noteId }) => noteId)
   }
 
-  /** The view specs to check, each with the text that the renaming device may have rewritten already. */
-  #missedViewSpecs(rename: Rename): ReadonlyMap<NoteId, string> {
-    const { selfId, state, documents } = this.#ports
-    if (rename.client === selfId) {
-      const isViewSpec = (id: NoteId): boolean =>
-        dataKindOf(state().notes.get(id)?.fields) === 'base'
-      return new Map(
-        this.#notesChangedByOthers(rename)
-          .filter(isViewSpec)
-          .map((id) => [id, '']),
-      )
-    }
-    const held = [...documents.withPending()].filter(
-      (document) => dataKindOfDocument(document) === 'base',
-    )
+  /** The notes to check for views, each with the text that the renaming device may have rewritten already. */
+  #missedViews(rename: Rename): ReadonlyMap<NoteId, string> {
+    const { selfId, documents } = this.#ports
+    if (rename.client === selfId)
+      return new Map(this.#notesChangedByOthers(rename).map((id) => [id, '']))
+    const held = [...documents.withPending()].filter(({ pending }) => hasTextEdits(pending))
     return new Map(held.map(({ noteId, pending }) => [noteId, pending.baseText]))
   }
 
-  async #followInViewSpecs(rename: Rename, viewSpecs: ReadonlyMap<NoteId, string>): Promise<void> {
+  async #followInViews(rename: Rename, notes: ReadonlyMap<NoteId, string>): Promise<void> {
     const { renameInViewSpec } = await import('../../../logic/evaluator/renamed-names.ts')
-    const rewrite = (yaml: string) => {
+    const { createQueryRenamer } = await import('../../../logic/evaluator/renamed-queries.ts')
+    const renameQuery = createQueryRenamer({
+      change: rename,
+      tags: [],
+      notes: [],
+      isIncomplete: true,
+    })
+    const inQuery = (query: Query): string =>
+      isNested(rename) ? query.source : renameQuery(query, String).source
+    const rewrite = (kind: DataKind | null, text: string) => {
       let count = 0
-      const text = renameInViewSpec(yaml, rename.what, (name) => {
-        const renamed = renameOnce(name, rename)
-        if (renamed !== name) count++
-        return renamed
-      })
-      return { text, count }
+      const inViewSpec = (yaml: string): string =>
+        renameInViewSpec(yaml, rename.what, (name) => {
+          const renamed = renameOnce(name, rename)
+          if (renamed !== name) count++
+          return renamed
+        })
+      const markdown = asMarkdown(kind, text)
+      const inQueries = queryEdits(markdown, inQuery)
+      const edits =
+        kind === 'base'
+          ? lineEdits(text, inViewSpec(text))
+          : sourceEdits(kind, text, [...viewSpecFenceEdits(markdown, inViewSpec), ...inQueries])
+      return { edits, count: count + inQueries.length }
     }
-    for (const [id, known] of viewSpecs) {
+    for (const [id, known] of notes) {
       const edit: Edit = (document, at) => {
-        const { text, count } = rewrite(document.text)
-        return count > rewrite(known).count
-          ? withRewrites(document, lineEdits(document.text, text), at)
-          : ok(document)
+        const kind = dataKindOfDocument(document)
+        const { edits, count } = rewrite(kind, document.text)
+        return count > rewrite(kind, known).count ? withRewrites(document, edits, at) : ok(document)
       }
       this.#write(id, edit)
     }
@@ -170,7 +179,11 @@ function editsFor(text: string, rename: NameChange): readonly TextEdit[] {
 }
 
 /** After a rename of `a` to `a/b`, an `a/b` in a text may be its result, and so stays. */
-function renameOnce(tag: string, { from, to }: NameChange): string {
-  const isNested = isUnderTag(to, from) && !isSameName(to, from)
-  return isNested && isUnderTag(tag, to) ? tag : renameInlineTag(tag, from, to)
+function renameOnce(tag: string, change: NameChange): string {
+  const { from, to } = change
+  return isNested(change) && isUnderTag(tag, to) ? tag : renameInlineTag(tag, from, to)
+}
+
+function isNested({ from, to }: NameChange): boolean {
+  return isUnderTag(to, from) && !isSameName(to, from)
 }
