@@ -15,7 +15,7 @@ export const recheckedEntries = 200
 export class Memory {
   /** Oldest first. A round begins a new one, and so does the end of a batch. */
   readonly baselines: Baseline[] = []
-  /** Pins that are not in their notes: those of a note in Trash, which is never written, and those that a join or the mirror has given. */
+  /** Pins that are not in their notes: those of a note in Trash, which no round writes, and those that a join or the mirror has given. */
   readonly unwrittenPins = new Map<NoteId, readonly Pin[]>()
   /** The targets that Activity has said are missed, by the note with the link. */
   readonly reported = new Map<NoteId, readonly Target[]>()

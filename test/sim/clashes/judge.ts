@@ -47,8 +47,10 @@ export class Judge {
   readonly #isStrict: boolean
   readonly #verdicts = new Map<WrittenLink, Verdict>()
   readonly #reported = new Set<WrittenLink>()
-  /** The texts of the notes that every device had in Trash with nothing pending, by label. */
-  readonly #trashed = new Map<string, string>()
+  /** The notes that every device had in Trash with nothing pending, by label. */
+  readonly #trashed = new Map<string, ShownNote>()
+  /** A rename rewrites the links in Trash too, and may arrive at any later step. */
+  hasRenames = false
 
   constructor(ledger: Ledger, isStrict: boolean) {
     this.#ledger = ledger
@@ -82,12 +84,13 @@ export class Judge {
     for (const label of new Set(all.map((note) => note.label))) {
       const copies = all.filter((note) => note.label === label)
       const before = this.#trashed.get(label)
-      const changed = copies.find(({ text }) => text !== (before ?? copies[0].text))
+      const keptOf = (note: ShownNote) => (this.hasRenames ? withoutTargets(note) : note.text)
+      const changed = copies.find((copy) => keptOf(copy) !== keptOf(before ?? copies[0]))
       if (copies.some(({ trashed }) => !trashed)) this.#trashed.delete(label)
       else if (before !== undefined && changed !== undefined)
-        this.accuse('written in Trash', label, `${label}, ${when}:${change(before, changed.text)}`)
+        this.accuse('written in Trash', label, `${label}, ${when}:${change(before, changed)}`)
       else if (changed === undefined && copies.every(({ pending }) => pending === 0))
-        this.#trashed.set(label, copies[0].text)
+        this.#trashed.set(label, copies[0])
     }
   }
 
@@ -225,6 +228,10 @@ function linesOf({ notes, pictures }: Screen): string[] {
   ]
 }
 
-function change(before: string, after: string): string {
-  return `\n    was ${JSON.stringify(before)}\n    is  ${JSON.stringify(after)}`
+function withoutTargets({ text }: ShownNote): string {
+  return text.replace(/\[\[.*?\]\]|\[[^[\]]*\]\(.*\)|"file": ?".*?"/g, 'LINK')
+}
+
+function change(before: ShownNote, after: ShownNote): string {
+  return `\n    was ${JSON.stringify(before.text)}\n    is  ${JSON.stringify(after.text)}`
 }

@@ -23,6 +23,15 @@ const themes = [
   ['trash', 'restore'],
   ['rename', 'first-line', 'alias', 'move', 'rename-notebook', 'create-canvas'],
 ]
+const renaming = [
+  'rename',
+  'patch-title',
+  'first-line',
+  'move',
+  'rename-notebook',
+  'rename-picture',
+  'mirror-rename',
+]
 const themeFactor = 4
 const drawsMax = 10
 const killPercent = 12
@@ -167,6 +176,7 @@ export class Story {
         const isAtRest = kind === 'patch-title' && world.apart.size === 0 && !isDoomed
         if (isAtRest) screen = await this.#restingScreen(computer)
         if (isDoomed) computer.machine.changesLeft = changesLeft
+        this.judge.hasRenames ||= renaming.includes(kind)
         await kinds[kind].play({ ...step, screen })
         if (this.told.length > length) this.#count(kind)
         if (isAtRest) await this.#restingScreen(computer)
