@@ -1,6 +1,7 @@
 /** Replace in all notes: its request, its preview and its result. */
 
 import type { NoteId } from '../basics/ids.ts'
+import type { Renamed } from './links.ts'
 
 /** Of the text to find, and of its replacement, in UTF-16 units. */
 export const replaceLengthMax = 1_000
@@ -54,7 +55,7 @@ export interface ReplacePreview {
   readonly notes: readonly PreviewNote[]
 }
 
-export interface Replaced {
+export interface Replaced extends Pick<Renamed, 'unchangedQueries'> {
   readonly id: string
   /** Counts hits. */
   readonly replaced: number
@@ -62,6 +63,8 @@ export interface Replaced {
   readonly skipped: number
   /** The notes in which hits were replaced. */
   readonly notes: readonly NoteId[]
+  /** Some are saved only on this device so far. */
+  readonly state?: 'saved' | undefined
 }
 
 /** Counts notes. */

@@ -99,7 +99,10 @@ export function displayId({ out }: Context, id: string): string {
 }
 
 /** A sentence for a write that only this device has so far; null if the group has it. */
-export function syncNotice({ isOffline }: Connection, { state }: Written): string | null {
+export function syncNotice(
+  { isOffline }: Connection,
+  { state }: Pick<Written, 'state'>,
+): string | null {
   if (state !== 'saved') return null
   return isOffline
     ? 'Saved here. It will sync the next time Quire runs.'

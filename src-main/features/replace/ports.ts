@@ -1,10 +1,11 @@
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
 import type { AssistantConnection, UndoneChanges } from '../../../src-shared/ipc/assistants.ts'
+import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { NameRequest } from '../../core/link-index/name-changes.ts'
+import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { RenamePlan } from '../../core/notes/renaming/rename-job.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
@@ -17,12 +18,13 @@ interface Renames {
   change(
     requests: readonly NameRequest[],
     options: { readonly notebooks: NotebookLimit; planned(): Promise<void> },
-  ): Result<{ readonly updated: readonly NoteId[] }>
+  ): Result<Renamed>
 }
 
 /** What this module needs of the current membership. */
 export interface ReplacedNotes {
   readonly self: Pick<LocalMember, 'writeBlocker'>
+  readonly documents: Pick<Documents, 'pending'>
   readonly view: Pick<NotesView, 'searchIndex'>
   readonly derived: Pick<DerivedCache, 'texts'>
   readonly offload: Offload

@@ -40,6 +40,7 @@ export class Replacing {
   /** The notes that keep their old first line as a name, until the links to them are planned. */
   readonly #held: NoteId[] = []
   #done = 0
+  #unchangedQueries: Replaced['unchangedQueries']
 
   constructor(member: ReplacedNotes, options: ReplacingOptions) {
     this.#member = member
@@ -52,7 +53,7 @@ export class Replacing {
   }
 
   /** Stops at the first error. */
-  async run(wait: Wait): Result<Pick<Replaced, 'replaced' | 'notes'>> {
+  async run(wait: Wait): Result<Omit<Replaced, 'id' | 'skipped'>> {
     try {
       const error = (await this.#editTexts()) ?? (await this.#rename())
       if (error !== null) return this.#stoppedBy(error)
@@ -60,10 +61,12 @@ export class Replacing {
       this.#releaseNames()
     }
     const notes = [...this.#counts.keys()]
+    const pending = () => notes.filter((id) => this.#member.documents.pending(id) !== null)
     // An empty edit waits for the note's pending ones.
-    if (wait.ms > 0) await Promise.all(notes.map((id) => this.#writes().change(id, ok, wait)))
+    if (wait.ms > 0) await Promise.all(pending().map((id) => this.#writes().change(id, ok, wait)))
+    const state = pending().length > 0 ? 'saved' : undefined
     const replaced = [...this.#counts.values()].reduce((sum, count) => sum + count, 0)
-    return ok({ replaced, notes })
+    return ok({ replaced, notes, state, unchangedQueries: this.#unchangedQueries })
   }
 
   async #editTexts(): Promise<ApiError | null> {
@@ -135,6 +138,7 @@ export class Replacing {
       .actingFor(connection)
       .change(requests, { notebooks, planned })
     if (!renamed.ok) return renamed.error
+    this.#unchangedQueries = renamed.value.unchangedQueries
     const titledIds = new Set(titled.map(({ id }) => id))
     for (const { id, inTitle } of chosen)
       if (titledIds.has(id)) this.#counts.set(id, (this.#counts.get(id) ?? 0) + inTitle.length)

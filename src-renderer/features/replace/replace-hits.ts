@@ -3,6 +3,7 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Replaced } from '../../../src-shared/ipc/replace.ts'
 import { attempt, type WindowBridge } from '../../bridge/bridge.ts'
+import { withUnchangedQueries } from '../../notes/rename-notice.ts'
 import { type Notices, undoAction } from '../../ui/announce.ts'
 
 /** Resolves to the error if nothing was changed. Anything else has its notice. */
@@ -34,9 +35,10 @@ export async function replaceHits(
   return null
 }
 
-function summaryOf({ replaced, skipped, notes }: Replaced): string {
-  return t(
+function summaryOf({ replaced, skipped, notes, unchangedQueries }: Replaced): string {
+  const done = t(
     'Replaced {replaced, plural, one {# match} other {# matches}} in {notes, plural, one {# note} other {# notes}}.{skipped, plural, =0 {} one { # was no longer there.} other { # were no longer there.}}',
     { replaced, skipped, notes: notes.length },
   )
+  return withUnchangedQueries(done, unchangedQueries)
 }

@@ -197,7 +197,7 @@ test('it works without a majority, and merges with what the other device wrote',
   const ids = [await create(laptop, 'Acme\n\nOne'), await create(laptop, 'B\n\n[[Acme]] Acme')]
   await inSync(laptop, desktop)
   await house.stop(desktop)
-  value(await apply(laptop, await preview(laptop)))
+  expect(value(await apply(laptop, await preview(laptop))).state).toBe('saved')
   expect(await textsOf(laptop, ...ids)).toEqual(['Zenith\n\nOne', 'B\n\n[[Zenith]] Zenith'])
   desktop = await house.start('Desktop', dirs[1])
   value(await desktop.notes.appendText(ids[0], 'Two', now))
@@ -274,4 +274,13 @@ test('an alias starts unchecked if a link uses it', async () => {
   await create(device, '---\naliases: [Acme Ltd]\n---\nB')
   await create(device, 'C\n[[Acme Inc]]')
   expect(hitsOf(await preview(device)).map(({ place }) => place)).toEqual(['link', 'text', 'link'])
+})
+
+test('a query that a new title leaves behind is named', async () => {
+  const { device } = await start()
+  await create(device, 'Acme')
+  await create(device, 'Other', { title: 'Acmes' })
+  const noteId = await create(device, 'List\n```tasks\nfilename includes Acme\n```')
+  const found = await preview(device, { wholeWord: true })
+  expect(value(await apply(device, found)).unchangedQueries).toMatchObject([{ noteId }])
 })

@@ -3,7 +3,7 @@ import type { Scope } from '../../../../src-shared/notes/scope.ts'
 import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, usageError } from '../command.ts'
 import { withDevice } from '../connection.ts'
-import { displayId, pathOf } from '../notes.ts'
+import { displayId, pathOf, syncNotice } from '../notes.ts'
 import { formatCount, quoteTitle } from '../printable.ts'
 import { withProgress } from '../progress.ts'
 
@@ -53,10 +53,12 @@ export const replace: Command<ReplaceOptions> = {
       throw usageError('Enter the text to find, and its replacement. That may be empty: "".')
     const query = { find, replace: replacement, caseSensitive, wholeWord, regex, scope }
     const { out } = context
-    const { preview, done } = await withDevice(context, async ({ api, wait }) => {
+    const { preview, done, unsynced } = await withDevice(context, async (connection) => {
+      const { api, wait } = connection
       const found = await api.call('POST /v1/replacements', {}, query)
       const preview = all ? withAllChecked(found) : found
-      return { preview, done: yes ? await apply(context, api, preview, wait) : null }
+      const done = yes ? await apply(context, api, preview, wait) : null
+      return { preview, done, unsynced: done && syncNotice(connection, done) }
     })
     const hits = preview.notes.flatMap((note) => note.hits)
     const leftOut = hits.filter(({ checked }) => !checked).length
@@ -72,6 +74,9 @@ export const replace: Command<ReplaceOptions> = {
       const notes = formatCount(done.notes.length, 'note')
       out.result(done, [`Replaced ${formatCount(done.replaced, 'hit')} in ${notes}.`])
       if (done.skipped > 0) out.notice(`No longer there: ${formatCount(done.skipped, 'hit')}.`)
+      for (const { noteTitle } of done.unchangedQueries ?? [])
+        out.notice(`Check the query in ${quoteTitle(noteTitle)}: it may find something else now.`)
+      if (unsynced !== null) out.notice(unsynced)
       if (done.replaced > 0) out.notice('To take it back, run: quire replace --undo --yes')
     }
     if (leftOut > 0) out.notice(`Left out: ${formatCount(leftOut, 'hit')}.`)

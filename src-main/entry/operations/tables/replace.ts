@@ -17,6 +17,7 @@ import {
 } from '../../../../src-shared/ipc/replace.ts'
 import { call, fallible } from '../operation.ts'
 import { segment, wait } from '../parameters.ts'
+import { isPending, saved, unchangedQueries } from '../shared-schemas.ts'
 import { within } from '../within.ts'
 import { changedNote } from './assistants.ts'
 import { scopeSchema } from './search.ts'
@@ -65,7 +66,15 @@ export const replaceOperations = [
     (await device.replacer()).replace(replacement, hits, caller.wait, caller.within),
   ).route('POST /v1/replacements/{replacement}/apply', 'Replace the hits of a preview', {
     params: { replacement: segment, wait, within },
-    output: object(() => ({ id: string, replaced: int, skipped: int, notes: strings })),
+    output: object(() => ({
+      id: string,
+      replaced: int,
+      skipped: int,
+      notes: strings,
+      unchangedQueries,
+      state: saved,
+    })),
+    isPending,
   }),
   call('replace/progress', one, async ({ replacement }, device) => ({
     progress: (await device.replacer()).progress(replacement),
