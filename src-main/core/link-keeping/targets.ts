@@ -6,7 +6,7 @@ import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { withoutHashSuffix } from '../../../src-shared/files/choosing.ts'
 import { type FileRecord, fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
-import { isSamePath } from '../../../src-shared/links/note-names.ts'
+import { type FormerName, isSamePath } from '../../../src-shared/links/note-names.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
@@ -80,7 +80,7 @@ export function isDeleted({ notes, machine }: KeepingPorts, target: Target): boo
   return [...machine.state.files.values()].some((file) => hasContentOf(file, target))
 }
 
-/** Whether the user has merged the target into the note that the link opens now. That note then has its path, with its time, as a former one. */
+/** Whether the user has merged the target into the note that the link opens now. That note then has all its paths, with their times, as former ones. */
 export function isMergedInto(
   { index }: KeepingPorts,
   target: Target,
@@ -88,11 +88,11 @@ export function isMergedInto(
 ): boolean {
   const merged = index.trashedNames.get(target)
   const into = typeof now === 'string' ? index.names.get(now) : undefined
-  // Namesakes that one rename has moved have recorded one path and time too.
+  // Namesakes that one rename has moved share their last path and its time too, but not the times before.
   if (merged === undefined || into === undefined || isSamePath(into, merged)) return false
-  return into.formerNames.some(
-    (former) => former.since === merged.since && isSamePath(former, merged),
-  )
+  const isRecorded = (path: FormerName) =>
+    into.formerNames.some((former) => former.since === path.since && isSamePath(former, path))
+  return [merged, ...merged.formerNames].every((path) => isSamePath(path, into) || isRecorded(path))
 }
 
 /** The newest note that a mirror has made of a file at this path. */

@@ -256,6 +256,19 @@ test('a link whose target is merged into another note opens that one, without a 
     expect(await reportsOn(on)).toEqual([])
   }))
 
+test('a namesake that has moved with a note in Trash, and was renamed since, is not taken for its merge', () =>
+  withGroup(1, async (cast, on) => {
+    const plans = [await create(on, 'Home/Plan'), await create(on, 'Home/Plan')]
+    const agenda = await create(on, 'Agenda', 'See [[Plan]].')
+    await on.call('POST /v1/notebooks/rename', { from: 'Home', to: 'Work' })
+    await on.call('links/rename', { id: plans[1], name: 'Ideas' })
+    await rest(cast)
+    await on.call('notes/trash', { ids: [plans[0]] })
+    await rest(cast)
+    expect(await openedBy(on, agenda)).toEqual([plans[1]])
+    expect((await reportsOn(on)).map(([id]) => id)).toEqual([agenda])
+  }))
+
 test('a link whose target is in Trash opens nothing, and is neither written nor reported', () =>
   withGroup(1, async (cast, on) => {
     const { plan, agenda } = await planAndAgenda(on)
