@@ -8,6 +8,7 @@ import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import type { NoteObserver } from '../../core/notes/note-observer.ts'
 import { type MachineEvents, StateMachine } from '../../core/state/machine.ts'
 import { withFormerName } from '../../features/links/renaming/text-edits.ts'
+import { otherNames } from '../../features/views/queried-names.ts'
 import { commandVersion } from '../../logic/replicated/command-codec.ts'
 import { encodeMemberContext } from '../../logic/replicated/members/context.ts'
 import type { FeatureParts } from './feature-parts.ts'
@@ -62,6 +63,7 @@ export function noteListeners(
     revisionOf: (id, text) => features().historyView.revisionOf(id, text),
     history: (id) => features().historyView.commands(id),
     checkWithin: (planned, notebooks) => features().links.checkWithin(planned, notebooks),
+    otherNames: (change) => otherNames(features().links, change),
     keeper: () => features().links.keeper,
   }
 }

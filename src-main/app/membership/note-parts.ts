@@ -13,7 +13,7 @@ import type { DocumentsPorts } from '../../core/notes/documents/open-notes.ts'
 import { PresenceExchange } from '../../core/notes/documents/presence.ts'
 import { ProposalGate } from '../../core/notes/documents/proposal-gate.ts'
 import { Proposer } from '../../core/notes/documents/proposer.ts'
-import { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
+import { BulkRenames, type RenamesPorts } from '../../core/notes/renaming/bulk-renames.ts'
 import { serveUnlogged } from '../../core/notes/renaming/rename-feed.ts'
 import { Writes, type WritesPorts } from '../../core/notes/writes/writes.ts'
 import { StateSaver } from '../../core/state/state-saver.ts'
@@ -28,6 +28,7 @@ export type NoteParts = Readonly<ReturnType<typeof createNoteParts>>
 export interface NoteListeners
   extends Required<Pick<WritesPorts, 'amend' | 'revisionOf' | 'checkWithin'>> {
   keeper(): LinkKeeper
+  otherNames: RenamesPorts['otherNames']
   /** A note's pending edits have changed. */
   edited(id: NoteId): void
   halt(error: unknown): void
@@ -39,7 +40,7 @@ export const catchUpTicks = 30
 
 export function createNoteParts(
   parts: ReplicationParts,
-  { edited, halt, history, keeper, ...hooks }: NoteListeners,
+  { edited, halt, history, keeper, otherNames, ...hooks }: NoteListeners,
 ) {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events, recorder } = options
@@ -167,6 +168,7 @@ export function createNoteParts(
       load: (id) => texts.load(id),
     })
   const renames: BulkRenames = new BulkRenames({
+    otherNames,
     disk,
     log,
     clock,

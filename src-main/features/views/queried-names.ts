@@ -2,7 +2,7 @@
 import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
 import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
-import { isSameName, isUnderTag } from '../../../src-shared/notes/scope.ts'
+import { isInNotebook, isSameName, isUnderTag } from '../../../src-shared/notes/scope.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { afterChange, type Renaming } from '../../core/link-index/name-changes.ts'
 import { homeOfNote } from '../../core/notes/note-home.ts'
@@ -48,4 +48,15 @@ export function queriedNames(
     return [spellingsOf(names), spellingsOf(after)] as const
   })
   return { change, tags: [], notes: paths }
+}
+
+/** For a rename that has taken effect: without the names that it has given. */
+export async function otherNames(links: IndexedNotes, change: NameChange): Promise<QueriedNames> {
+  await links.index.read()
+  const { tags, notes } = queriedNames(links, { change })
+  return {
+    change,
+    tags: tags.filter(([[tag]]) => !isUnderTag(tag, `#${change.to}`)),
+    notes: notes.filter(([[path]]) => !isInNotebook(path, change.to)),
+  }
 }

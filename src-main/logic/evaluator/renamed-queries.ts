@@ -24,8 +24,6 @@ export interface QueriedNames {
   /** All of them, also those that stay. */
   readonly tags: readonly Renamed[]
   readonly notes: readonly Renamed[]
-  /** The lists lack names, so a filter on parts of names stays. */
-  readonly isIncomplete?: true
 }
 
 /** `isReported`: a name in it stays, though it may find something else now. */
@@ -81,7 +79,7 @@ function textAfter(name: QueryName, language: Query['language'], all: QueriedNam
   const findsSame = (text: string) => find(1, text).every((isFound, at) => isFound === before[at])
   if (name.test !== 'whole' && renamed.length > 0) {
     const findsOther = things.some(([was, is], at) => before[at] && was[0] === is[0])
-    return findsOther || all.isIncomplete ? null : (renamed.find(findsSame) ?? null)
+    return findsOther ? null : (renamed.find(findsSame) ?? null)
   }
   const findsAll = (text: string) => find(1, text).every((isFound, at) => isFound || !before[at])
   return [...renamed, name.text].find(findsSame) ?? renamed.find(findsAll) ?? null

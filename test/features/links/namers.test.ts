@@ -222,6 +222,7 @@ test('a query that is written apart from a rename follows it', async (context) =
   await house.stop(paired[1])
   const text = (tag: string, book: string) =>
     fence('dataview', `LIST FROM #${tag} AND "${book}"`) +
+    fence('tasks', `tag includes #${tag}\nfolder includes ${book}`) +
     fence('base', `filters: file.inFolder("${book}")`)
   const id = await create(paired[0], { title: 'Overview', body: text('home', 'Work') }, saved)
   await house.stop(paired[0])

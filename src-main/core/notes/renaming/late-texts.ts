@@ -1,5 +1,6 @@
 import { type DataKind, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import {
@@ -14,6 +15,7 @@ import { viewSpecFenceEdits } from '../../../../src-shared/views/editing/view-sp
 import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/edits/document.ts'
 import { hasTextEdits } from '../../../logic/edits/queue.ts'
 import { type Query, queryEdits } from '../../../logic/evaluator/query-names.ts'
+import type { QueriedNames } from '../../../logic/evaluator/renamed-queries.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Documents } from '../documents/documents.ts'
 import type { Edit } from '../writes/planned-edit.ts'
@@ -26,6 +28,8 @@ export interface LateTextsPorts {
   readonly documents: Pick<Documents, 'withPending' | 'log'>
   readonly writes: Pick<Writes, 'change'>
   state(): NotesState
+  /** The tags and paths that a query may find beside those which have got the new name. */
+  otherNames(change: NameChange): Promise<QueriedNames>
 }
 
 /**
@@ -39,6 +43,8 @@ export class LateTexts {
   readonly #madeAt = new Map<string, number>()
   /** The log index of the newest rename that was looked at. */
   #last = 0
+  /** Views follow the renames in their order. */
+  readonly #lock = new Lock()
 
   constructor(ports: LateTextsPorts) {
     this.#ports = ports
@@ -55,7 +61,7 @@ export class LateTexts {
       this.#last = rename.index
       const ids = this.#missedNotes(rename)
       const withViews = this.#missedViews(rename)
-      if (withViews.size > 0) void this.#followInViews(rename, withViews)
+      if (withViews.size > 0) void this.#lock.run(() => this.#followInViews(rename, withViews))
       this.#madeAt.delete(rename.id)
       // If the write is refused, the note keeps the old name beside the new one, which loses nothing.
       queueMicrotask(() => {
@@ -110,12 +116,7 @@ export class LateTexts {
   async #followInViews(rename: Rename, notes: ReadonlyMap<NoteId, string>): Promise<void> {
     const { renameInViewSpec } = await import('../../../logic/evaluator/renamed-names.ts')
     const { createQueryRenamer } = await import('../../../logic/evaluator/renamed-queries.ts')
-    const renameQuery = createQueryRenamer({
-      change: rename,
-      tags: [],
-      notes: [],
-      isIncomplete: true,
-    })
+    const renameQuery = createQueryRenamer(await this.#ports.otherNames(rename))
     const inQuery = (query: Query): string =>
       isNested(rename) ? query.source : renameQuery(query, String).source
     const rewrite = (kind: DataKind | null, text: string) => {

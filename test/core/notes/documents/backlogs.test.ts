@@ -183,7 +183,8 @@ test('a tag rename reaches the other device’s words that still wait to be merg
   const { machine, documents, writes } = desktop
   const renames: Rename[] = []
   const state = () => ({ ...machine.state, renames })
-  const lateTexts = new LateTexts({ selfId: '2', documents, writes, state })
+  const otherNames = async (change) => ({ change, tags: [], notes: [] })
+  const lateTexts = new LateTexts({ selfId: '2', documents, writes, state, otherNames })
   lateTexts.recordRename('a', machine.index)
   await commitWithMoreInSight()
   expect(committed().body).toContain('#home')
