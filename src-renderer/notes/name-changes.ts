@@ -60,6 +60,9 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
 
     const restoreTexts = async (): Promise<ErrorMessage> => {
       if (!inTexts.some((tag) => isUnderTag(tag, from))) return null
+      // If one name is nested in the other, renaming it back would also rename the restored tags.
+      const isNested = isUnderTag(from, to) !== isUnderTag(to, from)
+      if (isNested && !merges) return null
       // A tag that has left all texts may have been renamed in another window.
       const now = new Set(inlineTagsOf([...(await store.latest()).values()]))
       const areAllThere = inTexts.every((tag) => now.has(tag) || now.has(renamer(change)(tag)))

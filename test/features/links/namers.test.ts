@@ -51,6 +51,19 @@ test('a tag that is renamed offline and back dates no note, also one that was ta
   for (const device of [laptop, desktop]) await soon(() => datesOf(device, ids)).toEqual(dates)
 })
 
+test('a tag that a note has in its field and above its title dates it neither way', async (context) => {
+  const device = await household(context).start('Laptop')
+  const ids = []
+  for (const body of ['#work\n# Plan', 'Tags: #work\n# Trip', '---\ntags: [work]\n---\n# Ideas'])
+    ids.push(await create(device, { body, tags: ['work'] }))
+  const dates = await datesOf(device, ids)
+  await rename(device, 'tag', 'work', 'job')
+  expect(await datesOf(device, ids)).toEqual(dates)
+  value(await linksOn(device).undo(inlineTagsUndo))
+  await rename(device, 'tag', 'job', 'work')
+  expect(await datesOf(device, ids)).toEqual(dates)
+})
+
 test('every kind of rename and its undo rewrite the notes in Trash, and mark none', async (context) => {
   const house = household(context)
   const [laptop, desktop] = await house.group('Laptop', 'Desktop')

@@ -194,6 +194,23 @@ test('an older merge of tags is not undone with the texts of a later rename', as
   expect(said()).toBe('This can no longer be undone.')
 })
 
+test.for([
+  ['a', 'a/b', ['a', 'a/b']],
+  ['a/b', 'a', ['a/b', 'a/b/b']],
+] as const)(
+  'the undo of renaming %s to %s gives back each nested tag',
+  async ([from, to, tags]) => {
+    const { organize, note, set, undo, restoreInlineTags } = organizing({ inlineTags: tags })
+    restoreInlineTags.mockImplementation(async () => {
+      set('a', { inlineTags: tags })
+      return null
+    })
+    await organize.renameTag(from, to)
+    await undo()
+    expect(note('a').inlineTags).toEqual(tags)
+  },
+)
+
 test('removing a tag covers nested tags, and counts the texts that keep it', async () => {
   const { organize, note, said } = organizing(
     { tags: ['food/salty', 'foods'] },
