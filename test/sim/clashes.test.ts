@@ -68,6 +68,8 @@ const hardSeeds = Object.entries({
   'a kill comes between a save in the mirror and the pins of its links': 525,
   'a picture that was added here hides behind one of the mirror': 630,
   'an imported link’s target goes to Trash right after both have arrived': 768,
+  'a parcel brings an imported note before its picture': 13720087,
+  'one repair is made twice, while a device has half of a typed name': 13720556,
   'one of two namesakes that a notebook’s rename has moved goes to Trash': 13700390,
   'a phone sees a respelled link before the picture’s new name': 13700429,
 })

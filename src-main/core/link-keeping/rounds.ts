@@ -1,6 +1,6 @@
 /** One round: find the links that may have been redirected since the last one, pin those without a pin, and repair. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { writesText } from '../../logic/edits/queue.ts'
+import { unsealedOf, writesText } from '../../logic/edits/queue.ts'
 import type { Baseline } from './baseline.ts'
 import { inferPins, pinsOfAllLinks } from './inference.ts'
 import type { Memory } from './memory.ts'
@@ -64,7 +64,11 @@ async function inferSince(ports: KeepingPorts, memory: Memory, baseline: Baselin
 /** Only this device knows what the links of an unsent text open, and a kill at the reunion would lose its baseline. */
 async function pinUnsent(ports: KeepingPorts, memory: Memory, earlier: readonly Baseline[]) {
   const { index, documents } = ports
-  const isUnsent = (id: NoteId) => documents.pending(id)?.pending.commands.some(writesText)
+  // Parcels do not count: another device's import may have come without its files.
+  const isUnsent = (id: NoteId) => {
+    const queue = documents.pending(id)?.pending
+    return queue !== undefined && unsealedOf(queue).some(writesText)
+  }
   for (const id of [...memory.unsent].filter(isUnsent)) {
     const pins = (await pinsOfAllLinks(ports, memory, id)).filter(({ rank }) => rank === inferred)
     if (pins.length > 0) memory.addPins(id, pins)

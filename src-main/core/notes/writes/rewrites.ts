@@ -53,7 +53,8 @@ export function withRepairs(document: Document, edits: readonly TextEdit[], at: 
     const before = document.text.slice(from, to)
     return [[before, insert] as const, repairRecord(before, insert)]
   })
-  return withRecordedEdits(document, edits, records, at)
+  // A repair that is made again would leave the field as it is, and so pass for typing.
+  return withRecordedEdits(document, edits, [stepRecord(at), ...records], at)
 }
 
 function withRecordedEdits(
