@@ -16,8 +16,17 @@ export interface ReplaceQuery {
   readonly regex?: boolean | undefined
 }
 
-/** Where a hit stands. `link` is a link's target, and `property` a property's name, or a value whose YAML would break. */
-export const hitPlaces = ['text', 'title', 'link', 'address', 'tag', 'property', 'code'] as const
+/** Where a hit stands. `link` is a link's target, `linked` an alias or a heading that a link uses, and `property` a property's name, or a value whose YAML would break. */
+export const hitPlaces = [
+  'text',
+  'title',
+  'link',
+  'linked',
+  'address',
+  'tag',
+  'property',
+  'code',
+] as const
 export type HitPlace = (typeof hitPlaces)[number]
 
 export const titleProblems = ['taken', 'invalid'] as const

@@ -20,7 +20,8 @@ export interface Placed {
   readonly place: HitPlace
   /** If the hit lies within the path of a link. */
   readonly link?: LinkName
-  readonly isInAliases?: boolean
+  /** If the hit lies within words that a link can name. */
+  readonly names?: 'alias' | 'heading'
 }
 
 /** Block ids and the labels of footnotes and references are what links name. */
@@ -58,18 +59,20 @@ export function placesOf(text: string, edits: readonly Edit[]): readonly Placed[
       mark({ from, to }, { place })
     }
   }
+  const parse = parseOnce()
+  for (const node of eachNode(parse(text), ({ name }) => /^(?:ATX|Setext)Heading/.test(name)))
+    mark(node, { place: 'text', names: 'heading' })
   markAll(text, inlineFieldName, 'property')
   const matter = frontMatterOf(text)
   const bodyStart = matter?.end ?? 0
   if (matter !== null) {
     for (const { value } of fieldsUnder(matter, 'aliases', 'alias'))
-      mark(value, { place: 'text', isInAliases: true })
+      mark(value, { place: 'text', names: 'alias' })
     markAll(matter.source, addressInValue, 'address')
     markAll(matter.source, linkInValue, 'link')
     for (const { value } of matter.fields.filter(isTagsField)) mark(value, { place: 'tag' })
     for (const name of matter.fields.flatMap(nameSpansOf)) mark(name, { place: 'property' })
   }
-  const parse = parseOnce()
   for (const node of eachNode(parse(text), ({ name }) => name in placesByNode))
     mark(node, { place: placesByNode[node.name] as HitPlace })
   for (const tag of eachTag(text, parse)) mark(tag, { place: 'tag' })

@@ -1,7 +1,6 @@
 /** Finds the hits in all notes of a scope. Changes nothing. */
 
 import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import {
@@ -10,13 +9,13 @@ import {
   previewHitsMax,
   type ReplaceQuery,
 } from '../../../src-shared/ipc/replace.ts'
-import { linkKey } from '../../../src-shared/links/name-table.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
 import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import { offloadFor } from '../../logic/scheduling/offload.ts'
 import { findHits, findTitleHits, type Hit } from './hits.ts'
+import { linkedHitsOf } from './linked-words.ts'
 import type { ReplacedNotes } from './ports.ts'
 import { type NoteHits, renameOf, titleProblemsOf, titleSpanOf } from './titles.ts'
 
@@ -70,9 +69,11 @@ export async function findInNotes(
   )
   await links.index.read()
   const renames = []
+  const linked = new Set<Hit>()
   for (const note of found) {
     const inText = note.inText.filter(({ place }) => place === 'text')
     renames.push(renameOf(links, { ...note, inText }) ?? [])
+    for (const hit of await linkedHitsOf(links, { ...note, inText }, query)) linked.add(hit)
     await slice()
   }
   const problems = titleProblemsOf(links, renames.flat())
@@ -81,25 +82,13 @@ export async function findInNotes(
     found.map(({ notebook, isTitle, ...note }) => {
       const titleProblem = problems.get(note.id) ?? null
       const hits = [...note.inTitle, ...note.inText].map((hit) => {
-        const isTarget = hit.isInAliases && hasLinkedAlias(member, note.id, query)
-        const place: HitPlace = isTitle(hit) ? 'title' : isTarget ? 'link' : hit.place
+        const place: HitPlace = isTitle(hit) ? 'title' : linked.has(hit) ? 'linked' : hit.place
         const checked = place === 'title' ? titleProblem === null : place === 'text'
         return { id: nextId++, place, checked, offset: hit.from, ...hit.excerpt }
       })
       return { ...note, shown: { id: note.id, title: note.title, notebook, titleProblem, hits } }
     }),
   )
-}
-
-/** Links to a lost alias are respelled later, outside the records, so Undo would not take that back. */
-function hasLinkedAlias(
-  { links: { index } }: ReplacedNotes,
-  id: NoteId,
-  query: ReplaceQuery,
-): boolean {
-  const aliases = index.get(id)?.names.aliases ?? []
-  const lost = aliases.filter((alias) => findTitleHits(query, alias).length > 0)
-  return index.linkersWith(new Set(lost.map(linkKey))).size > 0
 }
 
 const byTitle = new Intl.Collator('en', { numeric: true }).compare

@@ -15,6 +15,7 @@ const placeLabels: Readonly<Record<HitPlace, string | null>> = {
   text: null,
   title: t('Renames the note'),
   link: t('In a link'),
+  linked: t('A link leads here'),
   address: t('In an address'),
   tag: t('In a tag'),
   property: t('In a property'),

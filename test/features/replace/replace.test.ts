@@ -273,7 +273,22 @@ test('an alias starts unchecked if a link uses it', async () => {
   await create(device, '---\naliases: [Acme Inc]\n---\nA')
   await create(device, '---\naliases: [Acme Ltd]\n---\nB')
   await create(device, 'C\n[[Acme Inc]]')
-  expect(hitsOf(await preview(device)).map(({ place }) => place)).toEqual(['link', 'text', 'link'])
+  expect(hitsOf(await preview(device)).map(({ place }) => place)).toEqual([
+    'linked',
+    'text',
+    'link',
+  ])
+})
+
+test('a heading starts unchecked if a link leads to it, so that no link breaks', async () => {
+  const { device } = await start()
+  const headings = (name: string) =>
+    `Plan\n## Acme goals\n## ${name} team\n\nAcme own\n---\n${name} [[#Acme own]]\n## Acme slug\n`
+  const id = await create(device, headings('Acme'))
+  await create(device, 'Week\n[[Plan#acme goals]] [there](Plan.md#acme-slug) [[Other#Acme team]]')
+  const found = await preview(device)
+  value(await apply(device, found))
+  expect(await textsOf(device, id)).toEqual([headings('Zenith')])
 })
 
 test('a query that a new title leaves behind is named', async () => {

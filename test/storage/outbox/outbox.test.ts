@@ -26,6 +26,19 @@ test('an empty directory has nothing pending, and opening it writes nothing', as
   expect(disk.calls).toEqual(['list outbox'])
 })
 
+test('a put reaches the disk only after the write that it was told to follow', async () => {
+  const disk = new WatchedDisk()
+  const { outbox } = await opened(disk)
+  const earlier = Promise.withResolvers()
+  outbox.putAfter(earlier.promise)
+  const putting = outbox.put(pendingNote(a))
+  await new Promise((resolve) => setImmediate(resolve))
+  expect(disk.calls).toEqual(['list outbox'])
+  earlier.resolve(true)
+  await putting
+  expect(outbox.sizes().notes).toBe(1)
+})
+
 test('pending notes survive a restart, in the order in which they became pending', async () => {
   const disk = new WatchedDisk()
   const { outbox } = await opened(disk)
