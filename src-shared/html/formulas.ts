@@ -11,6 +11,7 @@ import {
 import { textBeside } from './lines.ts'
 import { formulasInScripts, restoreMathml } from './mathjax.ts'
 import { texOf } from './mathml.ts'
+import { separateScripts } from './tex-scripts.ts'
 import { type Formula, formulasInText, texOfPicture } from './tex-sources.ts'
 
 const wrappers = /\b(?:katex|mwe-math|MathJax|MJX_Assistive)|^MJX-/
@@ -84,7 +85,7 @@ export function convertFormulas(root: HtmlElement): void {
     const own = selectAll(math, 'annotation').find(
       (each) => each.getAttribute('encoding') === 'application/x-tex',
     )
-    write(math, own?.textContent?.trim() || texOf(math))
+    write(math, own?.textContent?.trim() || separateScripts(texOf(math)))
   }
   for (const picture of selectAll(root, 'img')) {
     const tex = texOfPicture(picture)

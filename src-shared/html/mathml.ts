@@ -1,5 +1,6 @@
 /** MathML as TeX. A browser leaves a formula's own TeX off the clipboard, and many pages have none. */
 import type { HtmlElement } from './dom.ts'
+import { isScriptSign } from './tex-scripts.ts'
 
 const functions =
   /^(?:(?:arc)?(?:sin|cos|tan)|sinh|cosh|tanh|cot|sec|csc|log|ln|lg|exp|lim|min|max|sup|inf|det|gcd)$/
@@ -85,7 +86,8 @@ function row(parts: readonly string[]): string {
 }
 
 const group = (tex: string): string => (/^[a-z\d]$/i.test(tex) ? tex : `{${tex}}`)
-const base = (tex: string): string => (/^(?:.|[\d.]+|\\\w+ )$/u.test(tex) ? tex : `{${tex}}`)
+const base = (tex: string): string =>
+  /^(?:.|[\d.]+|\\\w+ )$/u.test(tex) && !isScriptSign(tex) ? tex : `{${tex}}`
 
 function scripts([sub = '', sup = '']: readonly string[]): string {
   return (sub && `_${group(sub)}`) + (sup && `^${group(sup)}`)

@@ -1,5 +1,6 @@
 /** Word's equations (Office Math, ECMA-376 Part 1, §22.1) as TeX. Files and the clipboard have the same elements. */
 import { isFunctionName, symbols, words } from './mathml.ts'
+import { isScriptSign, separateScripts } from './tex-scripts.ts'
 
 export interface OmmlElement {
   readonly name: string
@@ -140,15 +141,13 @@ function row(element: OmmlElement | undefined, isInRow = false): string {
       if (child.trim() !== '') throw new NotConvertible()
       continue
     }
-    const part = /^[mw]:r$/.test(child.name) ? run(child, isInRow) : structure(child)
-    // A prime or a raised digit would be a second exponent.
-    tex += tex.endsWith('}') && /^['²³¹\u2070-\u209c]/.test(part) ? `{}${part}` : part
+    tex += /^[mw]:r$/.test(child.name) ? run(child, isInRow) : structure(child)
   }
   return tex
 }
 
 const base = (tex: string): string =>
-  /^(?:[\p{L}\d]|[\d.]+|\\\w+ )$/u.test(tex) ? tex : `{${tex}}`
+  /^(?:[\p{L}\d]|[\d.]+|\\\w+ )$/u.test(tex) && !isScriptSign(tex) ? tex : `{${tex}}`
 
 function scripts(sub: string, sup: string): string {
   const raised = /^'+$/.test(sup) ? '\\prime '.repeat(sup.length) : sup
@@ -205,14 +204,14 @@ function structure(element: OmmlElement): string {
     case 'm:nary': {
       const sign = propertyOf(element, 'chr') || '∫'
       const operator = operators.get(sign) ?? `mathop{${signsOf(sign)}}`
-      return `\\${operator}${scripts(part('sub'), part('sup'))} ${part('e').replace(/^'/, "{}'")}`
+      return `\\${operator}${scripts(part('sub'), part('sup'))} ${part('e')}`
     }
     case 'm:d':
       return delimited(element)
     case 'm:func': {
       const name = part('fname')
       if (isFunctionName(name)) return `\\${name} ${part('e')}`
-      return `${name}${/^\\\w+ /.test(name) ? '' : '\\,'}${part('e').replace(/^'/, "{}'")}`
+      return `${name}${/^\\\w+ /.test(name) ? '' : '\\,'}${part('e')}`
     }
     case 'm:acc':
       return accented(propertyOf(element, 'chr') || '\u0302', part('e'), 'over')
@@ -253,7 +252,7 @@ function structure(element: OmmlElement): string {
 export function texOfOmml(equation: OmmlElement): string | null {
   try {
     return (
-      row(equation)
+      separateScripts(row(equation))
         .replace(/(?<=\d),(?=\d)/g, '{,}')
         // Markdown would see a link.
         .replace(/\](?=\()|\[(?=\[)/g, '$& ')

@@ -53,6 +53,8 @@ test.each([
   ['<pre>2<sup>8</sup></pre>', '```\n2^8\n```'],
   ['<table><caption>m<sup>2</sup></caption><tr><th>a</table>', 'm<sup>2</sup>\n\n| a |\n| --- |'],
   ['<math display=block><msup><mn>2</mn><mn>10</mn></msup></math>', '$$\n2^{10}\n$$'],
+  ["<math><msup><mi>x</mi><mn>2</mn></msup><mo>'</mo></math>", "$x^2{}'$"],
+  ['<math><mi>x</mi><msup><mn>²</mn><mn>3</mn></msup></math>', '$x{²}^3$'],
   [katex.renderToString('x^2+\\frac{1}{3}', { output: 'html' }), 'x<sup>2</sup>\\+(1)/(3)'],
 ])('converts %j', (html, markdown) => {
   expect(htmlToMarkdown(html)).toBe(markdown)

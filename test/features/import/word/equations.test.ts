@@ -48,6 +48,12 @@ test.each([
   ],
   [built('sSup', { e: '10', sup: '6' }) + signs('3'), '10^{6}3'],
   [built('sSubSup', { e: 'f', sub: 'i', sup: '′' }), 'f_{i}^{\\prime }'],
+  [signs('x²′'), "x²{}'"],
+  [signs('f′') + signs('²'), "f'{}²"],
+  [signs('x₁²′′₂'), "x₁²{}''₂"],
+  [built('sSup', { e: 'x', sup: '2' }) + signs('ⁿ'), 'x^{2}{}ⁿ'],
+  [signs('x') + built('sSup', { e: 'ⁿ', sup: '2' }), 'x{ⁿ}^{2}'],
+  [built('nary', { sup: '9', e: '²' }), '\\int^{9} {}²'],
   [built('sPre', { sub: '6', sup: '14', e: 'C' }), '{}_{6}^{14}C'],
   [
     built('rad', { deg: '3', e: '27' }) + built('rad', { deg: '3', e: '2' }, { degHide: '1' }),
@@ -126,7 +132,7 @@ test('a page that Word has saved gets the same lines in the report', async () =>
 })
 
 test('any equation becomes one formula that KaTeX draws, with every digit', async () => {
-  const sign = fc.constantFrom(...'0129xα′²+-,.[]()|{}$%#_^~\\* ', '&amp;', '&lt;', 'sin', '中')
+  const sign = fc.constantFrom(...'0129xα′²₁ⁿ+-,.[]()|{}$%#_^~\\* ', '&amp;', '&lt;', 'sin', '中')
   const style = fc.constantFrom({}, upright, { sty: 'bi' }, { nor: '1' }, { scr: 'script' })
   const text = fc
     .tuple(fc.array(sign, { minLength: 1, maxLength: 3 }), style)
