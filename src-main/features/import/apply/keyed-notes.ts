@@ -133,6 +133,11 @@ export class KeyedNotes {
       if (contemporaries !== undefined) pushTo(byTime, contemporaries, file)
     }
     const matches = (await this.#renamed?.find(byTime)) ?? []
+    // A note that was only renamed to this name is no twin of those that have had it.
+    for (const [{ claim }, note] of matches) {
+      const { notes, paths } = claim.family
+      if (!notes.has(note)) paths.splice(paths.indexOf(claim.path), 1)
+    }
     return new Map(matches.map(([file, note]) => [file, this.#take(file.claim, note)]))
   }
 

@@ -219,6 +219,21 @@ test('a notebook that is exported under another name keeps its notes', async () 
   expect(bench.notes().map(({ notebook }) => notebook)).toEqual(['Private', 'Private'])
 })
 
+test.each(['Evernote', 'Keep', 'Simplenote without ids'])(
+  '%s: an edited note stays one when another of its second is renamed to its title',
+  async (app) => {
+    const bench = await benchWith([soup, rome], app)
+    const ids = bench.notes().map(({ id }) => id)
+    const edited = { ...soup, lines: [soup.lines[0], 'Simmer for thirty minutes'] }
+    const newer = [edited, { ...rome, title: 'Soup' }]
+    expect(await importNotes(bench, newer, app)).toMatchObject({ imported: 2, warnings: [] })
+    expect(bench.titles).toEqual(['Soup', 'Soup'])
+    expect(bench.notes().map(({ id }) => id)).toEqual(ids)
+    expect(bench.notes().filter(({ body }) => body.includes('thirty'))).toHaveLength(1)
+    expect(await importNotes(bench, newer, app)).toMatchObject({ imported: 0 })
+  },
+)
+
 const topics = ['soup', 'rome', 'garden', 'taxes', 'books']
 const anyTitle = fc.constantFrom('Plan', 'Ideas', 'Log', 'Re: a/b')
 const anyTags = fc.subarray(['home', 'urgent', 'work'])
