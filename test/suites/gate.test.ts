@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectFiles } from '../support/project-files.ts'
+import { releasesNamedIn } from '../support/releases.ts'
 import { recordedCosts } from './costs.ts'
 import { filesOf, testFiles } from './files.ts'
 import { root } from './programs.ts'
@@ -21,12 +22,7 @@ test('the gate names single files, each with its cost: run it, and then “npm r
 
 /** Each release that a file builds, as “FILE: ARGUMENT”. */
 function buildsIn(files: readonly string[]): string[] {
-  const call = /release(?:OrSkip\(\s*\w+,|Program\()\s*([^,)]*)/g
-  return files.flatMap((file) =>
-    [...readFileSync(join(root, file), 'utf8').matchAll(call)].map(
-      ([, release]) => `${file}: ${release.trim()}`,
-    ),
-  )
+  return files.flatMap((file) => releasesNamedIn(file).map((release) => `${file}: ${release}`))
 }
 
 test('tests build only the previous and the refused release: store what an earlier one writes as a story', () => {

@@ -1,5 +1,6 @@
 /** `npm test`, `npm run test:gate` and the other suites, and what `npm run test:windows` runs under Wine. */
 import { reportSkips } from '../support/expected-skips.ts'
+import { buildReleasesFor } from '../support/releases.ts'
 import { obtainBrowser } from './browser.ts'
 import { fullSeconds, gateSeconds } from './costs.ts'
 import { filesOf, filterByNames, isBrowserTest, splitArguments, testFiles } from './files.ts'
@@ -97,7 +98,10 @@ function runPlan({ files, settings, needsCheck }: Plan): Promise<boolean> {
   const env = { ...testEnv, ...envWith(settings) }
   return runSuite(files, {
     check: needsCheck ? () => run(check) : null,
-    build: () => run(build),
+    build: async () => {
+      const [isBuilt] = await Promise.all([run(build), buildReleasesFor(files)])
+      return isBuilt
+    },
     vitest: (files, workers, isBackground) =>
       runFiles(
         [

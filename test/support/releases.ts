@@ -40,12 +40,30 @@ export function unavailableReason(commit: string): string | null {
 
 /** The release's `serve.js`. Skips the calling test, with the reason, where the commit is missing. */
 export async function releaseOrSkip(
-  context: { skip(reason: string): void },
+  context: { skip(reason: string): void; readonly signal: AbortSignal },
   commit: string,
 ): Promise<string> {
   const reason = unavailableReason(commit)
   if (reason !== null) context.skip(reason)
-  return releaseProgram(commit)
+  const program = await releaseProgram(commit)
+  // A test that has timed out meanwhile would start its devices in the next test's folder.
+  context.signal.throwIfAborted()
+  return program
+}
+
+/** The argument of each call by which the file builds a release, such as `previousRelease`. */
+export function releasesNamedIn(file: string): string[] {
+  const call = /release(?:OrSkip\(\s*\w+,|Program\()\s*([^,)]*)/g
+  return [...readFileSync(join(root, file), 'utf8').matchAll(call)].map(([, name]) => name.trim())
+}
+
+/** On a busy machine, a build takes longer than a test may. One that fails is left to its tests, which skip or report it. */
+export async function buildReleasesFor(files: readonly string[]): Promise<void> {
+  const names = new Set(files.flatMap(releasesNamedIn))
+  const needed = Object.entries({ previousRelease, refusedRelease }).filter(([name]) =>
+    names.has(name),
+  )
+  await Promise.allSettled(needed.map(([, commit]) => releaseProgram(commit)))
 }
 
 /** The release's `serve.js`, built on first use. Of several processes one builds and the others wait. */
