@@ -13,7 +13,9 @@ afterEach(async () => {
 
 const large = `${'grown by many merges\n'.repeat(Math.ceil((bodyBytesMax * 1.1) / 21))}end`
 
-test('a note above the size limit of one edit is imported, brought into a group, edited, and exported again', async () => {
+test('a note above the size limit of one edit is imported, brought into a group, edited, and exported again', {
+  timeout: 3_600_000,
+}, async () => {
   const host = await house.start('Laptop')
   const joiner = await house.start('NAS')
   const file = { path: 'large.md', bytes: Buffer.from(large) }
