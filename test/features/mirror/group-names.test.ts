@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { test } from 'vitest'
 import { cases } from '../../support/volume.ts'
 import { runApart, runSynced, syncedSteps, timesApart } from './support/group-names-model.ts'
-import { board, diary, newFiles } from './support/new-files.ts'
+import { base, board, diary, newFiles } from './support/new-files.ts'
 
 const kinds = fc.constantFrom(
   ...newFiles,
@@ -28,6 +28,16 @@ test('a new file from a template is not folded into a namesake whose file has a 
     { steps: [[unused], [create]], firstPicks: [0, 0], kill: null },
     { steps: [[], []], firstPicks: [0, 0], kill: { device: 0, after: 0 } },
   ])
+})
+
+test('a save reaches the group if its note’s creation was sent alone, and again in a bundle', () => {
+  const steps = ['crash', 'write', 'create'].map((op) => ({
+    op,
+    name: 'Untitled',
+    pick: 0,
+    isSeen: false,
+  }))
+  return runApart('base', base, [{ steps: [steps, []], firstPicks: [0, 0], kill: null }])
 })
 
 test('each file of two mirrors that another tool syncs is one note', { timeout: 3_600_000 }, () =>

@@ -77,6 +77,7 @@ export class MirroredDesk {
     for (let left = ms; left > 0; left -= stepMs) {
       if (this.#crashed !== null) await this.#boot(this.#crashed, this.desk.clock.now())
       this.desk.clock.advance(Math.min(left, stepMs))
+      this.desk.proposer.tick()
       await this.#drain()
     }
     if (this.#crashed !== null) await this.pass(1)
