@@ -516,6 +516,7 @@ const sweep = [
   'features/links/link-repairs.test.ts',
   'features/mirror/group-names.test.ts',
   'features/mirror/duplicates.test.ts',
+  'features/mirror/power-cuts.test.ts',
   'features/pairing/data-notes.test.ts',
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',

@@ -114,6 +114,19 @@ export class Applier {
     this.snapshotIfDue()
   }
 
+  /** Saves a commit index that covers what the state machine has now [R7]. Gives up if the disk refuses, or at a stop. */
+  async saveApplied(): Promise<void> {
+    // During an apply, the state may be ahead of the applied index.
+    await this.#applying
+    const index = this.#applied
+    const { writer } = this.#host
+    while (writer.saved.commit < index && !this.#host.isStopped()) {
+      writer.flushCommit(index)
+      if (writer.writing === null) return
+      await writer.writing
+    }
+  }
+
   snapshotIfDue(): void {
     this.#host.snapshots.maybeTake(this.#applied, this.#confState, this.#ports.machine)
   }

@@ -302,6 +302,11 @@ export class Replica {
     return this.#writer.saved.commit
   }
 
+  /** See Applier.saveApplied. */
+  saveApplied(): Promise<void> {
+    return this.#applier.saveApplied()
+  }
+
   /** A snapshot will soon be taken even if the log is still needed. */
   get isSnapshotUrgent(): boolean {
     return this.#snapshots.isUrgent

@@ -90,6 +90,7 @@ export interface SaveBase {
 /** What the mirror needs of the current membership. */
 export interface MirrorParts {
   readonly noteAccess: NoteAccess
+  readonly replica: { saveApplied(): Promise<void> }
   readonly attachments: Attachments
   readonly view: Pick<NotesView, 'metadata'>
   readonly documents: Pick<Documents, 'isIdTaken'>
@@ -178,6 +179,8 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
       return capture(member.noteAccess, id)()
     },
     exists,
+    /** [I24] Resolves when no power cut can make this device forget the group's changes so far. */
+    saveApplied: (): Promise<void> => member.replica.saveApplied(),
     /** Also of a note in Trash. */
     originOf: (id: NoteId): Origin | null => view.metadata(id)?.origin ?? null,
     isPurged: (id: NoteId): boolean => !exists(id) && wasHere(id),

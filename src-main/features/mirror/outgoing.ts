@@ -109,7 +109,8 @@ async function replace(
   bytes: Uint8Array | AsyncIterable<Uint8Array>,
   modifiedAt: string,
 ): Promise<boolean> {
-  const { folder, records, kept } = session
+  const { folder, records, kept, notes } = session
+  await notes.saveApplied()
   if (!(await isAsRecorded(session, path))) return false
   const before = records.contents.get(path)
   const staged = await folder.stage(path, entry.hash, bytes, new Date(Date.parse(modifiedAt) || 0))

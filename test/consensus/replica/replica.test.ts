@@ -122,6 +122,38 @@ test('a full disk is reported and cleared even when only a commit index is pendi
   expect(member.journal.hardState.commit).toBe(member.replica.applied)
 })
 
+test('[R7] what is applied can be saved without waiting for a tick, also behind another write', async () => {
+  const world = new ReplicaWorld(1)
+  const member = await world.elect(1)
+  const { journal, replica } = member
+  world.propose(member, 'applied')
+  await world.settle()
+  const { applied } = replica
+  expect(journal.hardState.commit).toBeLessThan(applied)
+  await replica.saveApplied()
+  expect(journal.hardState.commit).toBe(applied)
+
+  world.propose(member, 'applied too')
+  await world.settle()
+  journal.hold()
+  world.propose(member, 'under way')
+  await world.settle()
+  const saving = replica.saveApplied().then(() => journal.hardState.commit)
+  await world.settle()
+  journal.release()
+  expect(await saving).toBeGreaterThan(applied)
+})
+
+test('[R7] saving what is applied gives up on a full disk', async () => {
+  const world = new ReplicaWorld(1)
+  const member = await world.elect(1)
+  world.propose(member, 'applied')
+  await world.settle()
+  member.journal.failWith = diskFull
+  await member.replica.saveApplied()
+  expect([member.blocked, member.halted]).toEqual(['full', null])
+})
+
 test('a vote that waits for the disk is persisted, even if a repeated vote follows it', async () => {
   const world = new ReplicaWorld(3)
   const { journal, replica } = world.member(2)

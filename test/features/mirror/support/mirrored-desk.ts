@@ -243,6 +243,8 @@ export class MirroredDesk {
       return rev < 0 ? null : rev
     }
     return {
+      // A start here applies all that was applied before.
+      replica: { saveApplied: async () => undefined },
       documents,
       writes: () => writes,
       noteAccess: {
