@@ -5,7 +5,7 @@ import { type Device, Devices } from './support/real-members.ts'
 
 /** Everyday tasks in a group of real devices, each a separate process with a page in Chromium. */
 
-test.describe.configure({ mode: 'serial', timeout: 90_000 })
+test.describe.configure({ mode: 'serial' })
 
 const devices = new Devices()
 let laptop: Device
@@ -62,9 +62,7 @@ async function pair(joiner: Device, member: Device): Promise<void> {
   await here.getByRole('button', { name: 'Continue' }).click()
   await here.getByLabel('Pairing code').fill(code)
   await here.keyboard.press('Enter')
-  await expect(here.getByRole('heading', { name: `${joiner.name} was added` })).toBeVisible({
-    timeout: 30_000,
-  })
+  await expect(here.getByRole('heading', { name: `${joiner.name} was added` })).toBeVisible()
   await here.getByRole('button', { name: 'Done' }).click()
 }
 
