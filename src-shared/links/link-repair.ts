@@ -54,7 +54,7 @@ export interface RepairContext extends RepairRules {
   isFile(link: MarkdownLink): boolean
 }
 
-export interface RepairRules {
+interface RepairRules {
   /** Rewrites that go before the rules: those that undo an earlier repair. One that would lose its link's target is left out. */
   readonly preferred?: readonly LinkRewrite[]
 }

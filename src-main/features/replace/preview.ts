@@ -20,7 +20,7 @@ import type { ReplacedNotes } from './ports.ts'
 import { type NoteHits, renameOf, titleProblemsOf, titleSpanOf } from './titles.ts'
 
 /** A preview holds the texts of its notes and all replacements, up to this many UTF-16 units. */
-export const previewLengthMax = 64 * 1024 * 1024
+const previewLengthMax = 64 * 1024 * 1024
 
 export interface FoundNote extends NoteHits {
   readonly shown: PreviewNote
