@@ -24,7 +24,9 @@ export class DateWatch {
   readonly #former = new Set<string>()
   /** The time of each author's last command. */
   readonly #lastAt = new Map<DeviceId, string>()
-  /** A command that this device holds has hidden a later date. Others are left to their holders. */
+  /** A rewrite dates the note until its next command sets the date back. Another device may have taken that date for an edit's meanwhile. */
+  readonly #setBack = new Map<string, string>()
+  /** A command that this device holds has hidden a later date, or has brought one that was set back. Others are left to their holders. */
   #isResponsible = false
 
   constructor({ updatedAt }: Note) {
@@ -35,12 +37,18 @@ export class DateWatch {
 
   /** The date that the note should get from this device; null: none. */
   get correction(): string | null {
-    return this.#isResponsible ? this.#laterDate() : null
+    return this.#isResponsible ? this.#rightDate() : null
   }
 
-  #laterDate(): string | null {
-    const latest = [...this.#dates.values()].sort().at(-1)
-    return latest !== undefined && latest > this.#date ? latest : null
+  #rightDate(): string | null {
+    const dates = [this.#date, ...this.#dates.values()].map((date) => this.#lasting(date))
+    const latest = dates.sort().at(-1) ?? this.#date
+    return latest === this.#date ? null : latest
+  }
+
+  #lasting(date: string): string {
+    const earlier = this.#setBack.get(date)
+    return earlier === undefined ? date : this.#lasting(earlier)
   }
 
   /** The note after a snapshot, or after a command whose date stands. */
@@ -57,6 +65,7 @@ export class DateWatch {
     // Organizing sets the date back in the same moment as it edits.
     const keepsDate = this.#lastAt.get(client) === at && this.#former.has(updatedAt)
     this.#lastAt.set(client, at)
+    if (kind === 'note.dates' && updatedAt < at) this.#setBack.set(at, updatedAt)
     if (updatedAt === this.#date) return
     // A date in the future came from an import or a wrong clock, and the next edit replaces it.
     const initial = this.#initial
@@ -66,7 +75,7 @@ export class DateWatch {
       for (const [author, date] of this.#dates) if (date <= at) this.#dates.delete(author)
     }
     this.#record(client, updatedAt)
-    this.#isResponsible ||= isHeld && this.#laterDate() !== null
+    this.#isResponsible ||= isHeld && this.#rightDate() !== null
   }
 
   #record(author: DeviceId, date: string): void {
@@ -76,8 +85,10 @@ export class DateWatch {
   }
 }
 
-/** Queues the correction. It has the time of the edit that it stands for, so it yields to any later edit that gets in before it. */
+/** Queues the correction. It has the time of the edit that it stands for or sets back, so it yields to any later edit that gets in before it. */
 export function withLaterDate(document: Document, updatedAt: string): Document {
-  const command = { kind: 'note.dates', ...nextHeader(document), at: updatedAt, updatedAt } as const
+  const present = document.note?.updatedAt ?? updatedAt
+  const at = present > updatedAt ? present : updatedAt
+  const command = { kind: 'note.dates', ...nextHeader(document), at, updatedAt } as const
   return { ...document, pending: addCommand(document.pending, command) }
 }
