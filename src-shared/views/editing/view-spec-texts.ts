@@ -37,7 +37,22 @@ export function viewSpecFenceEdits(
     const edits = fenceEdits({ text, markAt: text.search(/[`~]/) }, before, after)
     const [fence] = viewSpecFencesIn(applyEdits(text, edits))
     if (fence === undefined || !isSameData(readData(fence.yaml), readData(`${after}\n`))) return []
-    return edits.map((edit) => ({ ...edit, from: from + edit.from, to: from + edit.to }))
+    return edits.flatMap((edit) =>
+      betweenQuotes(from + edit.from, text.slice(edit.from, edit.to), edit.insert),
+    )
+  })
+}
+
+/** One edit for each string that differs, so that a merge can tell which name became which. */
+function betweenQuotes(start: number, before: string, after: string): readonly Edit[] {
+  const olds = before.split(/(["'])/)
+  const news = after.split(/(["'])/)
+  if (olds.length !== news.length)
+    return [{ from: start, to: start + before.length, insert: after }]
+  let to = start
+  return olds.flatMap((old, at) => {
+    to += old.length
+    return old === news[at] ? [] : { from: to - old.length, to, insert: news[at] ?? '' }
   })
 }
 

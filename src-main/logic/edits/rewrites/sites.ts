@@ -6,13 +6,14 @@ import { eachLink } from '../../../../src-shared/markdown/links.ts'
 import { parseOnce } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { eachTag } from '../../../../src-shared/markdown/tags.ts'
+import { viewSpecFencesIn } from '../../../../src-shared/markdown/view-fences.ts'
 import { diff } from '../../../../src-shared/merging/diff.ts'
 import { insertedLength } from '../../../../src-shared/notes/replicated/splice.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
 import { eachQuery, namesInQuery } from '../../evaluator/query-names.ts'
 import type { RewriteGraph } from './records.ts'
 
-/** A link's path or label; or, with its `#`, a link's heading or a tag; or a name in a query. */
+/** A link's path or label; or, with its `#`, a link's heading or a tag; or a name in a query or in the fence of a view spec. */
 export interface Site extends Span {
   /** The site's text. */
   readonly source: string
@@ -63,6 +64,9 @@ export function versionOf(text: string, graph: RewriteGraph): Version {
   return { text, sites, masked: masked + text.slice(end) }
 }
 
+/** A string in a view spec, after the function or property that says what it names. */
+const quotedName = /\b(\w+)[(=!, ]*["']+([^"'\n()]+)(?=["'])/g
+
 function* eachOccurrence(text: string, graph: RewriteGraph): Generator<Occurrence> {
   const parse = parseOnce()
   for (const tag of eachTag(text, parse)) yield { ...tag, key: tagKey(tag.name) }
@@ -70,6 +74,13 @@ function* eachOccurrence(text: string, graph: RewriteGraph): Generator<Occurrenc
     for (const name of namesInQuery(query)) {
       const key = JSON.stringify([query.language, name.field, name.test, name.text])
       if (name.from < name.to) yield { ...query.spanOf(name), key }
+    }
+  }
+  for (const fence of viewSpecFencesIn(text)) {
+    for (const match of text.slice(fence.from, fence.to).matchAll(quotedName)) {
+      const [whole, use, name = ''] = match
+      const to = fence.from + match.index + whole.length
+      yield { from: to - name.length, to, key: JSON.stringify(['base', use, name]) }
     }
   }
   const sourceOf = ({ from, to }: Span): string => text.slice(from, to)
