@@ -21,6 +21,7 @@ import { LateTexts, type LateTextsPorts } from './late-texts.ts'
 import type { KnownRename } from './rename-feed.ts'
 import { jobOf, notStored, type RenameEntry, renameJobsMax, tooManyRenames } from './rename-job.ts'
 import { RenameLog, type RenameLogPorts } from './rename-log.ts'
+import { sequelOf } from './sequels.ts'
 
 export interface RenamesPorts extends RenameLogPorts, LateTextsPorts {
   readonly clock: Clock
@@ -37,6 +38,12 @@ export interface RenamesPorts extends RenameLogPorts, LateTextsPorts {
   released(): void
 }
 
+interface TextRenames {
+  /** Carries out a rename with all that names it. Resolves when that is saved. */
+  rename(change: NameChange, wait: Wait): Promise<unknown>
+  namesInUse(what: NameChange['what']): Promise<readonly string[]>
+}
+
 /**
  * Renames a notebook or a tag in all notes, also offline. The rename is stored, and shows at once through a move on each note: a
  * pending command that sets the new name. The moves are held back until there is a leader. The group then gets one rename
@@ -51,6 +58,8 @@ export class BulkRenames {
   #isSending = false
   #hasAdopted = false
   #retryAt = 0
+  /** Set by the feature that renames the texts. */
+  texts: TextRenames | null = null
 
   constructor(ports: RenamesPorts) {
     this.#ports = ports
@@ -134,8 +143,12 @@ export class BulkRenames {
   }
 
   /** Starts the rename as part of job `id`, unless that was done before. Resolves to the moved notes, once their moves are saved. */
-  async rename(change: NameChange, id = newEpoch(this.#ports.random)): Result<readonly NoteId[]> {
-    const moved = await this.#lock.run(() => this.#begin(change, id))
+  async rename(
+    change: NameChange,
+    id = newEpoch(this.#ports.random),
+    isMerge?: boolean,
+  ): Result<readonly NoteId[]> {
+    const moved = await this.#lock.run(() => this.#begin(change, id, isMerge))
     void this.#send()
     return moved
   }
@@ -161,10 +174,13 @@ export class BulkRenames {
   }
 
   tick(): void {
+    const { texts } = this
+    if (texts !== null && !this.isRenaming)
+      void this.lateTexts.settle((what) => texts.namesInUse(what))
     void this.#send()
   }
 
-  async #begin(change: NameChange, id: string): Result<readonly NoteId[]> {
+  async #begin(change: NameChange, id: string, isMerge?: boolean): Result<readonly NoteId[]> {
     const { writeBlocker, clock, state, applied } = this.#ports
     if (this.log.entries.some((entry) => entry.id === id)) return ok([])
     const error = writeBlocker() ?? this.#renameBlocker(change)
@@ -182,6 +198,7 @@ export class BulkRenames {
       checked: applied(),
       visibleAt: null,
       knownSince: {},
+      isMerge,
     }
     this.lateTexts.recordRename(id, entry.checked)
     const isStored = await this.log.update(id, (job = jobOf(entry, 'done')) => ({ ...job, entry }))
@@ -257,6 +274,9 @@ export class BulkRenames {
       propose(encodeRename({ ...job, kind: 'names.rename', client: selfId }, job.seen))
       if (!(await conditions.until(isInLog, resendMs))) return false
     }
+    // Before the stage, so that a crash does not lose it.
+    const sequel = sequelOf(job, state().renames, this.unsent.slice(1))
+    if (sequel !== null) await this.texts?.rename(sequel, { ms: 0 })
     return this.#setStage(job, 'committed')
   }
 

@@ -1,3 +1,4 @@
+import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import { type DataKind, dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
@@ -22,15 +23,20 @@ import type { Edit } from '../writes/planned-edit.ts'
 import { lineEdits } from '../writes/replacements.ts'
 import { isStepMade, withRewrites } from '../writes/rewrites.ts'
 import type { Writes } from '../writes/writes.ts'
+import { shortcutsOf } from './sequels.ts'
 
 export interface LateTextsPorts {
   readonly selfId: DeviceId
-  readonly documents: Pick<Documents, 'withPending' | 'log'>
+  readonly clock: Clock
+  readonly documents: Pick<Documents, 'withPending' | 'pending' | 'log'>
   readonly writes: Pick<Writes, 'change'>
   state(): NotesState
   /** The tags and paths that a query may find beside those which have got the new name. */
   otherNames(change: NameChange): Promise<QueriedNames>
 }
+
+/** After a meeting, the views are checked again once no rename has been applied for this long. */
+const settleMs = 1_500
 
 /**
  * Rewrites the texts that a rename has missed. The device that renames a tag rewrites the `#tags` in the texts that it has. When the
@@ -45,6 +51,8 @@ export class LateTexts {
   #last = 0
   /** Views follow the renames in their order. */
   readonly #lock = new Lock()
+  /** The renames since the last time that all was settled, and the notes that they may have missed. */
+  #unsettled = { renames: [] as Rename[], notes: new Set<NoteId>(), until: 0 }
 
   constructor(ports: LateTextsPorts) {
     this.#ports = ports
@@ -62,11 +70,34 @@ export class LateTexts {
       const ids = this.#missedNotes(rename)
       const withViews = this.#missedViews(rename)
       if (withViews.size > 0) void this.#lock.run(() => this.#followInViews(rename, withViews))
+      this.#unsettled.renames.push(rename)
+      for (const id of withViews.keys()) this.#unsettled.notes.add(id)
+      this.#unsettled.until = this.#ports.clock.now() + settleMs
       this.#madeAt.delete(rename.id)
       // If the write is refused, the note keeps the old name beside the new one, which loses nothing.
       queueMicrotask(() => {
         for (const id of ids) this.#write(id, retagEdit(rename))
       })
+    }
+  }
+
+  /**
+   * Call while no rename waits. A merge keeps one of two rewrites of a name, which may lack the other rename.
+   * So when the notes are merged, each name that a rename has left unused follows once more.
+   */
+  async settle(
+    namesInUse: (what: NameChange['what']) => Promise<readonly string[]>,
+  ): Promise<void> {
+    const { clock, documents } = this.#ports
+    const { renames, notes, until } = this.#unsettled
+    if (renames.length === 0 || clock.now() < until) return
+    for (const id of notes) if (documents.pending(id) !== null) return
+    this.#unsettled = { renames: [], notes: new Set(), until: 0 }
+    const unknown = new Map(Array.from(notes, (id) => [id, '']))
+    for (const change of notes.size === 0 ? [] : shortcutsOf(renames)) {
+      const names = await namesInUse(change.what)
+      const isUsed = (name: string) => names.some((each) => isUnderTag(each, name))
+      if (!isUsed(change.from)) await this.#lock.run(() => this.#followInViews(change, unknown))
     }
   }
 
@@ -113,7 +144,7 @@ export class LateTexts {
     return new Map(held.map(({ noteId, pending }) => [noteId, pending.baseText]))
   }
 
-  async #followInViews(rename: Rename, notes: ReadonlyMap<NoteId, string>): Promise<void> {
+  async #followInViews(rename: NameChange, notes: ReadonlyMap<NoteId, string>): Promise<void> {
     const { renameInViewSpec } = await import('../../../logic/evaluator/renamed-names.ts')
     const { createQueryRenamer } = await import('../../../logic/evaluator/renamed-queries.ts')
     const renameQuery = createQueryRenamer(await this.#ports.otherNames(rename))

@@ -109,6 +109,8 @@ export const renameEntrySchema = z.object({
   /** Version 3 requires this and `knownSince`. Nothing reads them. */
   visibleAt: z.number().nullable(),
   knownSince: z.record(z.string(), z.string()),
+  /** The new name was in use here already. Absent: a release up to 0.8.0 has stored the entry. */
+  isMerge: z.boolean().optional(),
 })
 
 export const renameJobSchema = plan.extend({

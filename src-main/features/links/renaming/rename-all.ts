@@ -52,12 +52,17 @@ export class AllRenames {
   readonly #renames: NoteRenames
   /** Takes the latest rename of a tag back. */
   #tagUndo: readonly Repair[] = []
-  #latestOfTag: { readonly change: NameChange; isRestored: boolean } | null = null
+  #latestOfTag: {
+    readonly change: NameChange
+    readonly isUndo: boolean
+    isRestored: boolean
+  } | null = null
 
   constructor(ports: AllRenamesPorts, runner: RenameRunner, renames: NoteRenames) {
     this.#ports = ports
     this.#runner = runner
     this.#renames = renames
+    ports.bulk.texts = this
   }
 
   async rename(change: NameChange, wait: Wait): Result<RenamedNames> {
@@ -87,7 +92,7 @@ export class AllRenames {
         return plan
       },
       apply: async (jobId) => {
-        const moved = await this.#ports.bulk.rename(change, jobId)
+        const moved = await this.#ports.bulk.rename(change, jobId, await this.#isMerge(change))
         made.jobId = jobId
         if (moved.ok) made.notes = [...moved.value, ...made.notes]
         else if (change.what === 'tag') this.#tagUndo = []
@@ -133,6 +138,23 @@ export class AllRenames {
     )
   }
 
+  /** Also in Trash. */
+  async namesInUse(what: NameChange['what']): Promise<readonly string[]> {
+    const { index } = this.#ports
+    await index.read()
+    const namesOf = ({ names, tags, text }: IndexedNote): readonly string[] =>
+      what === 'tag' ? tags.concat(text?.tags ?? [], text?.propertyTags ?? []) : [names.folder]
+    return [...new Set([...index.all()].flatMap(namesOf))]
+  }
+
+  /** An undo has restored the old tag in the texts already, which makes it no merge. */
+  async #isMerge({ what, from, to }: NameChange): Promise<boolean> {
+    if (what === 'tag' && this.#latestOfTag?.isUndo) return false
+    return (await this.namesInUse(what)).some(
+      (name) => isUnderTag(name, to) && !isUnderTag(name, from),
+    )
+  }
+
   /** Refused if the new name cannot stand in the texts outside Trash. */
   async #planTag(change: NameChange, onProgress: OnProgress): Result<WholePlan> {
     const { index, notes, slices, withNamers } = this.#ports
@@ -141,7 +163,7 @@ export class AllRenames {
     if (!isInlineTag(to) && [...index.all()].some(isInline)) return fail(notInline(change))
     const last = this.#latestOfTag
     const isUndo = last?.isRestored === true && last.change.from === to && last.change.to === from
-    this.#latestOfTag = { change, isRestored: false }
+    this.#latestOfTag = { change, isUndo, isRestored: false }
     const plan = await withNamers(emptyPlan, { change, isUndo })
     const tagged = plan.repairs.filter(({ kind }) => kind === 'tag')
     const slice = slices()
