@@ -28,6 +28,7 @@ jobs:
           - npm run sim -- carrying --runs 500
           - npm run sim -- full-disks --runs 500
           - npm run sim -- alone --runs 500
+          - npm run sim -- renames --runs 500
     steps:
       - uses: actions/checkout@v4
         with:

@@ -5,6 +5,7 @@ import { readScreen, type ShownNote } from '../clashes/screen.ts'
 // The device loads these on demand. That takes real time, in which any simulated deadline could pass.
 import '../../../src-main/features/views/views.ts'
 import '../../../src-main/logic/evaluator/tasks/run-tasks.ts'
+import '../../../src-main/logic/evaluator/renamed-queries.ts'
 
 export interface Note extends ShownNote {
   readonly updatedAt: string
@@ -26,6 +27,8 @@ const fencePattern = /^```(\w+)\n([^`]*)^```/m
 const rowsMax = 500
 
 export async function look(computer: Computer): Promise<Screen> {
+  // The list has the tags in texts only once the link index has read them.
+  await computer.call('links/tags', {})
   const { notes, pictures } = await readScreen(computer)
   const labels = new Map(notes.map(({ id, label }) => [id, label]))
   const withQueries: Note[] = []

@@ -1,5 +1,6 @@
 /** What people do in a story. Each step says what it does, unless there is nothing to do it with. */
 import { posix } from 'node:path'
+import { withUnchangedQueries } from '../../../src-renderer/notes/rename-notice.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { hashOf, Refusal } from '../alone/desk.ts'
@@ -18,6 +19,8 @@ export interface Step {
   say(words: string): void
   /** Tells the judge of a name that this device has taken into use. */
   claim(change: NameChange): void
+  /** Whether this would rename one name on both devices, and take it into use again, before they meet. The log cannot tell the two apart. */
+  isContested(change: NameChange): boolean
 }
 
 /** So few that a name which was given up is soon used again. */
@@ -47,11 +50,12 @@ function pickNote({ draw, screen }: Step, trashed = false): Note | undefined {
 }
 
 /** Nearly always one that is in use. */
-function pickName({ draw, screen, claim }: Step, what: NameChange['what']): string {
+function pickName({ draw, screen, claim, isContested }: Step, what: NameChange['what']): string {
   const used = namesOn(screen, what)
   if (used.length > 1 && draw.chance(88)) return draw.pick(used)
   const top = draw.pick(pools[what])
   const name = draw.chance(20) ? `${top}/${nested[what]}` : top
+  if (!used.includes(name) && isContested({ what, from: name, to: name })) return draw.pick(used)
   if (!used.includes(top)) claim({ what, from: top, to: top })
   else if (!used.includes(name)) claim({ what, from: name, to: name })
   return name
@@ -84,7 +88,8 @@ async function writeNote(step: Step): Promise<void> {
 
 async function writeQuery(step: Step): Promise<void> {
   const { number, draw, computer, screen } = step
-  const [tags, notebooks] = [namesOn(screen, 'tag'), namesOn(screen, 'notebook')]
+  const tags = namesOn(screen, 'tag')
+  const notebooks = namesOn(screen, 'notebook')
   const target = pickNote(step)
   const isForLinks = draw.chance(12) && target !== undefined && target.dataKind === undefined
   const [language, source] = isForLinks
@@ -121,19 +126,20 @@ async function renameName(step: Step, what: NameChange['what']): Promise<string>
   const parent = from.slice(0, from.lastIndexOf('/') + 1)
   const names = pools[what].map((name) => parent + name)
   const to = draw.pick(names.filter((name) => used.includes(name) === isMerge))
-  if (to === undefined || isInNotebook(to, from)) return ''
+  if (to === undefined || isInNotebook(to, from) || step.isContested({ what, from, to })) return ''
   step.say(`renames the ${what} ${from} to ${to}`)
   return window.rename({ what, from, to })
 }
 
-async function renameNote(step: Step): Promise<void> {
+async function renameNote(step: Step): Promise<string | undefined> {
   const { number, draw, computer, window } = step
   const note = pickNote(step)
   if (note === undefined) return
   const name = `${note.query ? 'Query' : draw.pick(titles)} ${number}`
   step.say(`renames ${note.label} to ${name}`)
-  const { undo } = await computer.call('links/rename', { id: note.id, name })
+  const { undo, unchangedQueries } = await computer.call('links/rename', { id: note.id, name })
   window.offerUndo(`Renamed ${note.label}.`, 'links/undo', { undo })
+  return withUnchangedQueries('', unchangedQueries)
 }
 
 async function renamePicture({ number, draw, computer, screen, window, say }: Step): Promise<void> {

@@ -1,5 +1,6 @@
 /** Draws and plays one story of two devices, and lets the judge see what each step has done. */
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
+import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { Refusal } from '../alone/desk.ts'
 import { Cast } from '../clashes/cast.ts'
 import type { Computer } from '../clashes/computer.ts'
@@ -106,6 +107,7 @@ class Story {
     const before = this.#screens.get(computer)
     const window = this.#windows.getOrInsertComputed(computer, () => new Window(computer))
     const claim = (change: NameChange) => this.#claim(computer, change, before)
+    const isContested = (change: NameChange) => this.#isContested(computer, change)
     window.onRename = claim
     const { length } = this.told
     let message: unknown
@@ -113,7 +115,7 @@ class Story {
       const kind = opening[number - 1] ?? draw.pick(lots)
       const say = (words: string) => this.#tell(`${number}. ${computer.name} ${words}`, kind)
       try {
-        const step = { number, draw, computer, window, screen: before, say, claim }
+        const step = { number, draw, computer, window, screen: before, say, claim, isContested }
         message = await steps[kind].play(step)
       } catch (error) {
         if (!(error instanceof Refusal)) throw error
@@ -143,10 +145,33 @@ class Story {
     this.#claims.push({ ...change, by })
   }
 
+  #isContested(by: Computer, change: NameChange): boolean {
+    const all = [...this.#claims.filter(({ what }) => what === change.what), { ...change, by }]
+    const isRelated = (one: string, other: string) =>
+      isInNotebook(one, other) || isInNotebook(other, one)
+    const givesUp = (each: NameChange, name: string) =>
+      each.from !== each.to && isRelated(each.from, name)
+    const isTakenAgain = (taker: (typeof all)[number], at: number) =>
+      all
+        .slice(0, at)
+        .some(
+          (each) =>
+            each.by === taker.by && each.from !== each.to && isInNotebook(taker.to, each.from),
+        )
+    return all.some(
+      (taker, at) =>
+        isTakenAgain(taker, at) &&
+        all.some((each) => each.by !== taker.by && givesUp(each, taker.to)),
+    )
+  }
+
   async #look(computer: Computer): Promise<Screen> {
     const screen = await look(computer)
     this.#screens.set(computer, screen)
     this.judge.noteTexts(screen)
+    // A merged name may have been renamed further before the devices meet.
+    for (const { from, to } of this.#claims)
+      if (this.#merged.includes(from) && !this.#merged.includes(to)) this.#merged.push(to)
     this.judge.exemptMerge(...this.#merged)
     return screen
   }

@@ -1,4 +1,6 @@
 /** The window's own code for renaming notebooks and tags and for Undo, on a simulated device. */
+import { operations } from '../../../src-main/entry/operations/operations.ts'
+import { runCall } from '../../../src-main/entry/operations/run-call.ts'
 import { createRename } from '../../../src-renderer/notes/name-changes.ts'
 import { createNotesStore } from '../../../src-renderer/notes/notes-store.ts'
 import { createNotices, undoAction } from '../../../src-renderer/ui/announce.ts'
@@ -6,6 +8,8 @@ import { createStore } from '../../../src-renderer/ui/store.ts'
 import type { NameChange } from '../../../src-shared/notes/replicated/renaming.ts'
 import { run } from '../../app/support/operations.ts'
 import type { Computer } from '../clashes/computer.ts'
+
+const calls = new Map(operations.map(({ call }) => [call?.name, call]))
 
 export class Window {
   readonly #computer: Computer
@@ -18,7 +22,8 @@ export class Window {
   constructor(computer: Computer) {
     this.#computer = computer
     const bridge = {
-      call: (name: string, input: unknown) => run(computer.device, name, input),
+      call: (name: string, input: unknown) =>
+        runCall(calls.get(name), computer.device, input, 'test'),
       subscribe: () => undefined,
       connection: createStore({ kind: 'connecting' }),
     }
@@ -29,9 +34,9 @@ export class Window {
       notices: this.#notices,
       empty: createStore([]),
       follow: () => () => undefined,
-      renameAll: (change) => {
+      renameAll: (change, ...rest) => {
         this.onRename(change)
-        return store.renameAll(change)
+        return store.renameAll(change, ...rest)
       },
     })
   }
