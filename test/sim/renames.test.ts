@@ -27,6 +27,7 @@ const hardSeeds = Object.entries({
   'a rewrite keeps the date that another device’s rewrite has given for a moment': 1104,
   'a picture is renamed while both devices rewrite its note': 1006,
   'both devices make the same rename, and one undoes it': 1210,
+  'a notebook gets the former name of another, and a kill comes': 3016,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

@@ -19,6 +19,7 @@ export async function startNotes(parts: FeatureParts): Promise<void> {
   await parts.conditions.until(() => machine.index >= committed || self.failure !== null, replayMs)
   await Promise.all(files.pending.map(({ noteId }) => parts.texts.load(noteId)))
   parts.documents.resume(files.pending)
+  parts.renames.lateTexts.resume(files.committed.index)
   files.store.onFailureChange(() => options.events.status())
   files.store.reconcile(machine.state.notes.values(), machine.index)
   self.isStoreBased = true

@@ -62,6 +62,13 @@ export class LateTexts {
     this.#madeAt.set(renameId, applied)
   }
 
+  /** Call when the pending edits are resumed. `seen`: the log index at the outbox's last write. Its texts may reuse the names of older renames. */
+  resume(seen: number): void {
+    this.#last = seen
+    this.#unsettled.renames = []
+    this.check()
+  }
+
   /** Call when a rename is applied or a snapshot has replaced the state, before the documents catch up. */
   check(): void {
     for (const rename of this.#ports.state().renames) {
