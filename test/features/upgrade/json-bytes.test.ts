@@ -103,7 +103,7 @@ test.each(
     [earlierEntriesFile, '{"version":1,"items":[]}'],
     [
       renameFiles,
-      '{"version":3,"changes":[],"repairs":[],"files":[],"id":"a","subject":{"from":"a","to":"b","kind":"tag"},"stage":"requested"}',
+      '{"version":4,"changes":[],"repairs":[],"files":[],"id":"a","subject":{"from":"a","to":"b","kind":"tag"},"stage":"requested"}',
     ],
     [batchFiles, readFileSync(carried, 'utf8').trim()],
     [

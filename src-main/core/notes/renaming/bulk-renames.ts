@@ -196,8 +196,6 @@ export class BulkRenames {
       seen: state().renames.at(-1)?.index ?? 0,
       stage: 'moving',
       checked: applied(),
-      visibleAt: null,
-      knownSince: {},
       isMerge,
     }
     this.lateTexts.recordRename(id, entry.checked)

@@ -106,9 +106,6 @@ export const renameEntrySchema = z.object({
   stage: z.enum(['moving', 'waiting', 'watching', 'moved', 'committed']),
   /** The log index up to which this device had the notes. */
   checked: z.number(),
-  /** Version 3 requires this and `knownSince`. Nothing reads them. */
-  visibleAt: z.number().nullable(),
-  knownSince: z.record(z.string(), z.string()),
   /** The new name was in use here already. Absent: a release up to 0.8.0 has stored the entry. */
   isMerge: z.boolean().optional(),
 })

@@ -43,9 +43,9 @@ const earlierJob = earlierPlanSchema.transform(
 
 export const renameFiles: JsonFile<RenameJob> = {
   path: `${renamesDir}/*.json`,
-  version: 3,
+  version: 4,
   schema: renameJobSchema,
-  migrations: { 1: earlierJob, 2: earlierJob },
+  migrations: { 1: earlierJob, 2: earlierJob, 3: renameJobSchema },
 }
 
 /** Releases up to 0.5.0 wrote these two. */

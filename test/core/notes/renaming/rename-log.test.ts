@@ -12,6 +12,10 @@ const entry = (id: string, stage: string) => ({
   at: '',
   seen: 0,
   checked: 0,
+})
+/** Up to version 3, with two fields that nothing reads. */
+const earlierEntry = (id: string, stage: string) => ({
+  ...entry(id, stage),
   visibleAt: null,
   knownSince: {},
 })
@@ -27,7 +31,20 @@ async function earlierDisk(): Promise<LyingDisk> {
   const files = {
     'renames/9.saved.json': { version: 1, changes: [], repairs: [] },
     'renames/10.json': { version: 2, changes: [], repairs: [] },
-    'names/renames.json': { version: 1, items: [entry('a', 'watching'), entry('b', 'moving')] },
+    'renames/11.json': {
+      version: 3,
+      changes: [],
+      repairs: [],
+      files: [],
+      id: 'd',
+      subject: { from: 'a', to: 'a/b', kind: 'tag' },
+      stage: 'saved',
+      entry: earlierEntry('d', 'waiting'),
+    },
+    'names/renames.json': {
+      version: 1,
+      items: [earlierEntry('a', 'watching'), earlierEntry('b', 'moving')],
+    },
     'names/rename-requests.json': { version: 1, items: [request('b'), request('c')] },
   }
   for (const dir of ['renames', 'names']) await disk.makeDir(dir)
@@ -39,6 +56,7 @@ async function earlierDisk(): Promise<LyingDisk> {
 const migrated = [
   { stage: 'saved' },
   { stage: 'planned' },
+  { id: 'd', stage: 'saved', entry: entry('d', 'waiting') },
   { id: 'a', entry: entry('a', 'watching') },
   { id: 'b', stage: 'done', entry: entry('b', 'moving') },
   { id: 'c', stage: 'requested' },
