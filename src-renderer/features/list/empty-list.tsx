@@ -119,7 +119,7 @@ function emptyMessage(filter: Filter): readonly [string, string] {
     case 'tag':
       return [
         t('No notes tagged “{tag}”', { tag: escapeBidi(filter.tag) }),
-        t('Add tags below a note’s title.'),
+        t('Add tags above a note’s title.'),
       ]
   }
 }
