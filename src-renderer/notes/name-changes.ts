@@ -42,9 +42,10 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
     const oldNames = namesIn(notes, empty.get(), what)
     const reverse = { what, from: to, to: from }
     const merges = isMerge(notes, empty.get(), change)
-    let done = describe(change, isVisibleMerge(notes, empty.get(), change))
+    const done = describe(change, isVisibleMerge(notes, empty.get(), change))
+    let text = done
     const failure = await renameAll(change, (queries) => {
-      done = withUnchangedQueries(done, queries)
+      text = withUnchangedQueries(done, queries)
     })
     if (!notices.report(failure)) return
     if (what === 'tag') latestOfTag = change
@@ -98,7 +99,7 @@ export function createRename(ports: RenamePorts): (change: NameChange) => Promis
       followBack()
       return null
     }
-    notices.notify(done, undoAction(undo))
+    notices.notify(text, undoAction(undo, done))
   }
 }
 

@@ -38,7 +38,8 @@ export function announceRename(
   about: readonly NoteId[] = [],
   around: AroundUndo = (run) => run(),
 ): void {
-  const text = withUnchangedQueries(withUpdatedLinks(done, updated), unchangedQueries)
+  const summary = withUpdatedLinks(done, updated)
+  const text = withUnchangedQueries(summary, unchangedQueries)
   if (undo === null) return notices.notify(text, null, about)
   const titleNow = (): Promise<string | undefined> =>
     bridge.call('notes/summaries', { ids: id === null ? [] : [id] }).then(
@@ -53,7 +54,7 @@ export function announceRename(
   }
   notices.notify(
     text,
-    undoAction(() => around(run)),
+    undoAction(() => around(run), summary),
     about,
   )
 }

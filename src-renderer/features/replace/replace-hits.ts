@@ -26,7 +26,9 @@ export async function replaceHits(
   }
   const done = await attempt(bridge.call('replace/apply', { replacement, hits }))
   if (done.ok) {
-    notices.notify(summaryOf(done.value), done.value.replaced > 0 ? undoAction(undo) : null)
+    const summary = summaryOf(done.value)
+    const text = withUnchangedQueries(summary, done.value.unchangedQueries)
+    notices.notify(text, done.value.replaced > 0 ? undoAction(undo, summary) : null)
     return null
   }
   const records = await bridge.call('assistants/list', null).catch(() => null)
@@ -35,10 +37,9 @@ export async function replaceHits(
   return null
 }
 
-function summaryOf({ replaced, skipped, notes, unchangedQueries }: Replaced): string {
-  const done = t(
+function summaryOf({ replaced, skipped, notes }: Replaced): string {
+  return t(
     'Replaced {replaced, plural, one {# match} other {# matches}} in {notes, plural, one {# note} other {# notes}}.{skipped, plural, =0 {} one { # was no longer there.} other { # were no longer there.}}',
     { replaced, skipped, notes: notes.length },
   )
-  return withUnchangedQueries(done, unchangedQueries)
 }

@@ -4,10 +4,11 @@ import {
   renameInSearch,
 } from '../../../src-renderer/features/list/renamed-search.ts'
 import { createSavedSearches } from '../../../src-renderer/features/list/saved-searches.ts'
+import { replaceHits } from '../../../src-renderer/features/replace/replace-hits.ts'
 import type { BrowseStore } from '../../../src-renderer/notes/browse-store.ts'
 import type { NotesStore } from '../../../src-renderer/notes/notes-store.ts'
 import { createOrganize } from '../../../src-renderer/notes/organize.ts'
-import { withUnchangedQueries } from '../../../src-renderer/notes/rename-notice.ts'
+import { announceRename, withUnchangedQueries } from '../../../src-renderer/notes/rename-notice.ts'
 import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import type { NoteEdit, NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
@@ -34,6 +35,13 @@ function organizing(...parts: Partial<NoteSummary>[]) {
     set(id, { ...fields, tags: [...new Set([...kept, ...tags.add])] })
   }
   const restoreInlineTags = vi.fn(async () => null)
+  const renameAll = vi.fn<NotesStore['renameAll']>((change: NameChange) =>
+    each(byId.values(), ({ id, notebook, tags, inlineTags }) => {
+      const renamed = (name: string) => nameAfterRename(name, change)
+      if (change.what === 'notebook') set(id, { notebook: notebook && renamed(notebook) })
+      else set(id, { tags: tags.map(renamed), inlineTags: inlineTags?.map(renamed) })
+    }),
+  )
   const store = {
     get: () => ({ byId }),
     latest: async () => new Map(byId),
@@ -42,12 +50,7 @@ function organizing(...parts: Partial<NoteSummary>[]) {
     restore: (ids: string[]) => each(ids, (id) => set(id, { trashed: false })),
     restoreInlineTags,
     restoreViews: async () => null,
-    renameAll: (change: NameChange) =>
-      each(byId.values(), ({ id, notebook, tags, inlineTags }) => {
-        const renamed = (name: string) => nameAfterRename(name, change)
-        if (change.what === 'notebook') set(id, { notebook: notebook && renamed(notebook) })
-        else set(id, { tags: tags.map(renamed), inlineTags: inlineTags?.map(renamed) })
-      }),
+    renameAll,
   } as unknown as NotesStore
   const shown = { filter: { kind: 'all' }, query: '' }
   const browse = {
@@ -76,6 +79,7 @@ function organizing(...parts: Partial<NoteSummary>[]) {
     saveIn,
     searched,
     restoreInlineTags,
+    renameAll,
   }
 }
 
@@ -268,6 +272,40 @@ test('the message of a rename names the notes whose queries have stayed', () => 
     'Done. Check the query in “A”,',
   )
   expect(withUnchangedQueries('Done.', queries)).toContain('queries in “A”, “B”, “C” and 1 more,')
+})
+
+const unchangedQueries = [{ noteId: 'b', noteTitle: 'Board', source: 'path includes Work' }]
+
+test('the undo of a notebook’s rename does not ask to check its queries', async () => {
+  const { organize, renameAll, set, said, undo } = organizing({ notebook: 'Work' })
+  renameAll.mockImplementationOnce(async (_change, onRenamed) => {
+    set('a', { notebook: 'Jobs' })
+    onRenamed?.(unchangedQueries)
+    return null
+  })
+  await organize.renameNotebook('Work', 'Jobs')
+  expect(said()).toContain('Check the query in “Board”')
+  await undo()
+  expect(said()).toBe('Undone: Renamed “Work” to “Jobs”.')
+})
+
+test('nor does the undo of a note’s rename', async () => {
+  const notices = createNotices()
+  const call = async (name: string) => (name === 'notes/summaries' ? [] : { ok: true, value: null })
+  const renamed = { updated: [], undo: 'u', unchangedQueries }
+  announceRename({ call } as never, notices, 'a', 'Renamed.', renamed as never)
+  expect(notices.get()?.text).toContain('Check the query in “Board”')
+  await notices.undo()
+  expect(notices.get()?.text).toBe('Undone: Renamed.')
+})
+
+test('nor does the undo of a replacement', async () => {
+  const notices = createNotices()
+  const value = { replaced: 1, skipped: 0, notes: ['a'], unchangedQueries }
+  await replaceHits({ call: async () => ({ ok: true, value }) } as never, notices, 'r', [0])
+  expect(notices.get()?.text).toContain('Check the query in “Board”')
+  await notices.undo()
+  expect(notices.get()?.text).toBe('Undone: Replaced 1 match in 1 note.')
 })
 
 test('renaming there and back gives the same query', () => {
