@@ -430,6 +430,8 @@ const gate = [
   'sim/recovered-addition.test.ts',
   'sim/regressions.test.ts',
   'sim/relinking.test.ts',
+  'sim/renames.test.ts',
+  'sim/renames/rivals.test.ts',
   'sim/returning.test.ts',
   'sim/scenarios/catching-up.test.ts',
   'sim/scenarios/clients.test.ts',

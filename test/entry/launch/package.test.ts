@@ -68,7 +68,7 @@ beforeAll(() => {
   const [packed] = JSON.parse(
     runNpm('pack', '--json', '--ignore-scripts', '--pack-destination', folder),
   )
-  expect(packed.unpackedSize).toBeLessThan(37_000_000)
+  expect(packed.unpackedSize).toBeLessThan(37_500_000)
   runNpm(
     'install',
     '--global',

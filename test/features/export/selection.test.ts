@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { resolveLinks } from '../../../src-main/core/link-index/link-queries.ts'
-import { applied, value, wait } from '../../app/support/devices.ts'
+import { applied, textOf, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn, run } from '../../app/support/operations.ts'
 import { canvasText, fileCard } from '../../support/canvases.ts'
 import { addDataNote } from '../../support/data-notes.ts'
@@ -27,11 +27,11 @@ async function exportOf(device, ids = null) {
   return Object.fromEntries(texts)
 }
 
-/** A rename leaves the links in Trash as they are. */
-async function whileInTrash(device, id, change) {
-  applied(await notesOn(device).trash(id, wait))
+/** Writes the note's old text again after the change, so that its link uses a former name. */
+async function keepingText(device, id, change) {
+  const body = await textOf(device, id)
   await change()
-  applied(await notesOn(device).restore(id, wait))
+  applied(await device.notes.putText(id, { body, baseRev: null }, wait))
 }
 
 async function targetOf(device, from, name) {
@@ -46,7 +46,7 @@ test.for(['selection', 'whole'])(
     const there = await house.start('Desktop')
     const plan = await create(there, 'Draft', 'Two phases\n', 'Slow payers')
     const letter = await create(there, 'Letter', 'See [[Draft]]\n')
-    await whileInTrash(there, letter, async () => {
+    await keepingText(there, letter, async () => {
       value(await linksOn(there).rename(plan, 'Rate 950'))
       value(await linksOn(there).rename(plan, 'Plan'))
       await move(there, plan, 'Clients')
@@ -69,7 +69,7 @@ test('a former name stays out if its link is not exported, or means the note tha
   const device = await household(context).start('Desktop')
   const plan = await create(device, 'Draft', 'Two phases\n')
   const diary = await create(device, 'Diary', '[[Draft]]\n')
-  await whileInTrash(device, diary, async () => value(await linksOn(device).rename(plan, 'Offer')))
+  await keepingText(device, diary, async () => value(await linksOn(device).rename(plan, 'Offer')))
   value(await linksOn(device).rename(plan, 'Plan'))
   await create(device, 'Offer', 'Another one\n')
   const letter = await create(device, 'Letter', 'See [[Offer]]\n')
@@ -111,7 +111,7 @@ test('an attachment has only the former path that a link uses', async (context) 
   value(await device.files.put('image.png', [Buffer.from('meter')], wait))
   const gas = await create(device, 'Gas', '![](image.png)\n')
   const { renames } = (await device.member()).attachments
-  await whileInTrash(device, gas, async () => {
+  await keepingText(device, gas, async () => {
     value(await renames.rename('image.png', 'overdue.png'))
     value(await renames.rename('overdue.png', 'meter.png'))
   })
@@ -185,7 +185,7 @@ test('[I71] after any renames, a selection has no unlinked former name, and its 
     for (const title of titles) ids.push(await create(there, named(title), 'Text\n'))
     const body = linked.map((name) => `[[${named(name)}]]`).join(' ')
     const letter = await create(there, named('Letter'), body)
-    await whileInTrash(there, letter, async () => {
+    await keepingText(there, letter, async () => {
       for (const [at, name] of renames) {
         if (titles.includes(name)) continue
         titles[at] = name
