@@ -24,7 +24,7 @@ import { type MergedVersion, mergeVersions, sharesLines } from './merge-versions
 import { boundedDiff, mapOver, textAfter } from './queue.ts'
 import { concurrentWith, restorationOf, restorationsIn } from './restorations/records.ts'
 import type { Texts } from './rewrites/follow.ts'
-import type { Rewrite } from './rewrites/records.ts'
+import { type Rewrite, withoutRewrites } from './rewrites/records.ts'
 import { composeAll } from './text.ts'
 
 /** A remote change that pending commands must be rebased on. */
@@ -130,7 +130,10 @@ function mergesLiveEdits(
   const local = composeAll([first, ...rest])
   const kind = dataKindOf(note.fields)
   if (needsMerge({ text, kind, ours: local, theirs: foreign, first: 'ours', method })) return true
-  if (rewrites.length === 0 || !collide(local, foreign)) return false
+  if (rewrites.length === 0) return false
+  if (!collide(local, foreign) && !collide(first, foreign)) return false
+  // Rewrites that end at the old name, or at the other side's, leave no trace for `mergeInputs`. Mapping would keep both names.
+  if (withoutRewrites(commands, note.fields).length < commands.length) return true
   const texts: Texts = [text, splice(text, foreign), splice(text, local)]
   return mergeInputs(texts, { kind, rewrites }).texts !== texts
 }
