@@ -9,6 +9,7 @@ import type { NoteCommand } from '../../../src-shared/notes/replicated/command.t
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Document, nextHeader } from './document.ts'
 import { addCommand } from './queue.ts'
+import { rewritesIn } from './rewrites/records.ts'
 
 /** Stands for the authors of commands that were not seen one by one. */
 const others = ''
@@ -47,8 +48,9 @@ export class DateWatch {
   }
 
   #lasting(date: string): string {
-    const earlier = this.#setBack.get(date)
-    return earlier === undefined ? date : this.#lasting(earlier)
+    const chain = new Set([date])
+    for (const each of chain) chain.add(this.#setBack.get(each) ?? each)
+    return [...chain].at(-1) ?? date
   }
 
   /** The note after a snapshot, or after a command whose date stands. */
@@ -63,9 +65,13 @@ export class DateWatch {
   follow(command: NoteCommand, { updatedAt }: Note, isHeld: boolean, now: string): void {
     const { kind, client, at } = command
     // Organizing sets the date back in the same moment as it edits.
-    const keepsDate = this.#lastAt.get(client) === at && this.#former.has(updatedAt)
+    const isSameMoment = this.#lastAt.get(client) === at
+    const keepsDate = isSameMoment && this.#former.has(updatedAt)
     this.#lastAt.set(client, at)
-    if (kind === 'note.dates' && updatedAt < at) this.#setBack.set(at, updatedAt)
+    // The record comes before its rewrite, and the command that sets the date back may be far behind.
+    if (rewritesIn({}, [command]).length > 0 && at !== this.#date) this.#setBack.set(at, this.#date)
+    if (kind === 'note.dates' && (updatedAt < at || (isSameMoment && updatedAt > at)))
+      this.#setBack.set(at, updatedAt)
     if (updatedAt === this.#date) return
     // A date in the future came from an import or a wrong clock, and the next edit replaces it.
     const initial = this.#initial
