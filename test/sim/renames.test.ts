@@ -28,6 +28,12 @@ const hardSeeds = Object.entries({
   'a picture is renamed while both devices rewrite its note': 1006,
   'both devices make the same rename, and one undoes it': 1210,
   'a notebook gets the former name of another, and a kill comes': 3016,
+  'a device renames a tag apart, and gives its name to another': 13800027,
+  'a tag and its parent are renamed apart, and a note in Trash has both': 13800065,
+  'a query links to a note in Trash, whose notebook both devices rename': 13800077,
+  'a rename and its undo meet another rename of that link as live edits': 13800132,
+  'a rewrite keeps the date that a later one has given for a moment': 13800011,
+  'the loser of two renames also renames the parent tag': 13800218,
 })
 
 test.each(hardSeeds.slice(0, scaled(hardSeeds.length, 1)))('%s', async (_what, seed) => {

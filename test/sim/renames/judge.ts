@@ -51,8 +51,11 @@ export class Judge {
   noteTexts({ notes }: Screen): void {
     for (const { label, text } of notes)
       this.#facts.getOrInsert(`lines of ${label}`, text.split('\n').length)
-    for (const { label, query } of notes.filter((note) => note.query)) {
-      const words = wordsOf(query.source)
+    // A query in Trash is not run, but its names follow too.
+    for (const { label, query, text } of notes.filter(
+      (it) => it.query || this.#words.has(it.label),
+    )) {
+      const words = wordsOf(query?.source ?? text)
       this.#words.set(label, new Set([...(this.#words.get(label) ?? []), ...words]))
     }
     this.counts.queries = this.#words.size

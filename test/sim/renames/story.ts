@@ -123,6 +123,10 @@ class Story {
       }
     }
     if (message) this.#tell(`    ${message}`)
+    // Its undo parts the two names again, also for what was written since the merge.
+    this.#merged.push(
+      ...(/^Undone: Merged “(.*?)” into “(.*?)”/.exec(String(message))?.slice(1) ?? []),
+    )
     this.judge.exemptNamedIn(String(message), before)
     await this.#world.run(300)
     const after = await this.#look(computer)

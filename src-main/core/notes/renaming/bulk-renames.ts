@@ -71,7 +71,7 @@ export class BulkRenames {
   open(): Promise<void> {
     return this.#lock.run(async () => {
       await this.log.open()
-      for (const job of this.unsent) this.lateTexts.recordRename(job.id, job.checked)
+      for (const job of this.unsent) this.lateTexts.recordRename(job)
       for (const job of this.unsent) if (job.stage === 'moving') await this.#move(job)
       if (!this.isRenaming) this.#ports.released()
     })
@@ -198,7 +198,7 @@ export class BulkRenames {
       checked: applied(),
       isMerge,
     }
-    this.lateTexts.recordRename(id, entry.checked)
+    this.lateTexts.recordRename(entry)
     const isStored = await this.log.update(id, (job = jobOf(entry, 'done')) => ({ ...job, entry }))
     return isStored ? ok(await this.#move(entry)) : fail(notStored)
   }

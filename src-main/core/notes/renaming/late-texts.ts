@@ -3,6 +3,7 @@ import { type DataKind, dataKindOf } from '../../../../src-shared/basics/data-ki
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import {
   isInlineTag,
@@ -23,7 +24,8 @@ import type { Edit } from '../writes/planned-edit.ts'
 import { lineEdits } from '../writes/replacements.ts'
 import { isStepMade, withRewrites } from '../writes/rewrites.ts'
 import type { Writes } from '../writes/writes.ts'
-import { shortcutsOf } from './sequels.ts'
+import type { RenameEntry } from './rename-job.ts'
+import { crossingsOf, shortcutsOf } from './sequels.ts'
 
 export interface LateTextsPorts {
   readonly selfId: DeviceId
@@ -35,6 +37,9 @@ export interface LateTextsPorts {
   otherNames(change: NameChange): Promise<QueriedNames>
 }
 
+/** `checked`: the log index up to which the device had the notes. */
+type OwnRename = Pick<RenameEntry, 'id' | 'checked' | keyof NameChange>
+
 /** After a meeting, the views are checked again once no rename has been applied for this long. */
 const settleMs = 1_500
 
@@ -45,8 +50,8 @@ const settleMs = 1_500
  */
 export class LateTexts {
   readonly #ports: LateTextsPorts
-  /** For each rename of this device that is not applied yet: the log index up to which the device had the notes. */
-  readonly #madeAt = new Map<string, number>()
+  /** The renames of this device that are not applied yet. */
+  readonly #own = new Map<string, OwnRename>()
   /** The log index of the newest rename that was looked at. */
   #last = 0
   /** Views follow the renames in their order. */
@@ -58,8 +63,8 @@ export class LateTexts {
     this.#ports = ports
   }
 
-  recordRename(renameId: string, applied: number): void {
-    this.#madeAt.set(renameId, applied)
+  recordRename(rename: OwnRename): void {
+    this.#own.set(rename.id, rename)
   }
 
   /** Call when the pending edits are resumed. `seen`: the log index at the outbox's last write. Its texts may reuse the names of older renames. */
@@ -76,14 +81,16 @@ export class LateTexts {
       this.#last = rename.index
       const ids = this.#missedNotes(rename)
       const withViews = this.#missedViews(rename)
-      if (withViews.size > 0) void this.#lock.run(() => this.#followInViews(rename, withViews))
+      this.#own.delete(rename.id)
+      const isReused = this.#reusesNameOf(rename)
+      if (withViews.size > 0)
+        void this.#lock.run(() => this.#followInViews(rename, withViews, isReused))
       this.#unsettled.renames.push(rename)
       for (const id of withViews.keys()) this.#unsettled.notes.add(id)
       this.#unsettled.until = this.#ports.clock.now() + settleMs
-      this.#madeAt.delete(rename.id)
       // If the write is refused, the note keeps the old name beside the new one, which loses nothing.
       queueMicrotask(() => {
-        for (const id of ids) this.#write(id, retagEdit(rename))
+        for (const id of ids) this.#write(id, retagEdit(rename), isReused)
       })
     }
   }
@@ -106,6 +113,20 @@ export class LateTexts {
       const isUsed = (name: string) => names.some((each) => isUnderTag(each, name))
       if (!isUsed(change.from)) await this.#lock.run(() => this.#followInViews(change, unknown))
     }
+    for (const rename of crossingsOf(renames)) {
+      await this.#lock.run(() => this.#followInViews(rename, unknown))
+      if (rename.what === 'tag') for (const id of notes) this.#write(id, retagEdit(rename))
+    }
+  }
+
+  /** Tells the notes in which a later rename of this device has written the old name again. There it means something else now. */
+  #reusesNameOf({ what, from }: NameChange): (document: Document) => boolean {
+    const steps = [...this.#own.values()]
+      .filter(
+        (each) => each.what === what && (isUnderTag(each.to, from) || isUnderTag(from, each.to)),
+      )
+      .flatMap(({ id }) => [`${id} tag`, `${id} bases`])
+    return (document) => steps.some((step) => isStepMade(document, step))
   }
 
   #missedNotes(rename: Rename): readonly NoteId[] {
@@ -116,7 +137,7 @@ export class LateTexts {
   }
 
   #notesChangedByOthers({ id, client }: Rename): readonly NoteId[] {
-    const madeAt = this.#madeAt.get(id)
+    const madeAt = this.#own.get(id)?.checked
     if (madeAt === undefined) return []
     return [...this.#ports.state().notes.values()]
       .filter(({ seqs }) =>
@@ -151,12 +172,20 @@ export class LateTexts {
     return new Map(held.map(({ noteId, pending }) => [noteId, pending.baseText]))
   }
 
-  async #followInViews(rename: NameChange, notes: ReadonlyMap<NoteId, string>): Promise<void> {
+  async #followInViews(
+    rename: NameChange,
+    notes: ReadonlyMap<NoteId, string>,
+    isLeft?: (document: Document) => boolean,
+  ): Promise<void> {
     const { renameInViewSpec } = await import('../../../logic/evaluator/renamed-names.ts')
     const { createQueryRenamer } = await import('../../../logic/evaluator/renamed-queries.ts')
     const renameQuery = createQueryRenamer(await this.#ports.otherNames(rename))
+    const inLink = (path: string): string =>
+      rename.what === 'notebook' && isUnderTag(folderOf(path), rename.from)
+        ? renameOnce(path, rename)
+        : path
     const inQuery = (query: Query): string =>
-      isNested(rename) ? query.source : renameQuery(query, String).source
+      isNested(rename) ? query.source : renameQuery(query, inLink).source
     const rewrite = (kind: DataKind | null, text: string) => {
       let count = 0
       const inViewSpec = (yaml: string): string =>
@@ -179,15 +208,17 @@ export class LateTexts {
         const { edits, count } = rewrite(kind, document.text)
         return count > rewrite(kind, known).count ? withRewrites(document, edits, at) : ok(document)
       }
-      this.#write(id, edit)
+      this.#write(id, edit, isLeft)
     }
   }
 
   /** The edit must see what the other devices wrote before the rename. */
-  #write(id: NoteId, edit: Edit): void {
+  #write(id: NoteId, edit: Edit, isLeft?: (document: Document) => boolean): void {
     const { documents, writes } = this.#ports
+    const unlessLeft: Edit = (document, at) =>
+      isLeft?.(document) ? ok(document) : edit(document, at)
     documents.log.whenCaughtUp(id, (isCaughtUp) => {
-      if (isCaughtUp) void writes.change(id, edit, { ms: 0 })
+      if (isCaughtUp) void writes.change(id, unlessLeft, { ms: 0 })
     })
   }
 }

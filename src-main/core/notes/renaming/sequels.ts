@@ -8,7 +8,7 @@ import {
   type Rename,
   unseenRenames,
 } from '../../../../src-shared/notes/replicated/renaming.ts'
-import { isSameName } from '../../../../src-shared/notes/scope.ts'
+import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import type { RenameEntry } from './rename-job.ts'
 
 /** `entry` is in `log` now, and `waiting` are this device's later renames. Null: it needs no sequel. */
@@ -30,7 +30,7 @@ export function sequelOf(
     !isSameName(entry.from, entry.to) && isSameName(follow(what, entry.to, earlier), logged.from)
   if (!isLost && !isUndone) return null
   const from = follow(what, logged.to, waiting)
-  const to = follow(what, entry[side], unseen)
+  const to = follow(what, entry[side], [...unseen, ...waiting])
   return from === to ? null : { what, from, to }
 }
 
@@ -46,6 +46,26 @@ export function shortcutsOf(renames: readonly NameChange[]): readonly NameChange
       if (from !== to) shortcuts.set(`${what} ${from}`, { what, from, to })
   }
   return [...shortcuts.values()]
+}
+
+/**
+ * One device has renamed `a/b` to `a/c`, and another, later in the log, `a` to `x`. That one's texts have `x/b`, which means `x/c`. This
+ * gives the renames that are still due.
+ */
+export function crossingsOf(renames: readonly Rename[]): readonly Rename[] {
+  return renames.flatMap((first, at) => {
+    const { what, client } = first
+    const later = renames.slice(at + 1)
+    const isParent = (each: Rename) =>
+      each.client !== client &&
+      isUnderTag(first.from, each.from) &&
+      !isSameName(first.from, each.from)
+    const parent = later.findIndex((each) => each.what === what && isParent(each))
+    if (parent < 0) return []
+    const from = follow(what, first.from, later.slice(parent))
+    const to = follow(what, first.to, later)
+    return from === to ? [] : { ...first, from, to }
+  })
 }
 
 function follow(what: NameChange['what'], name: string, renames: readonly NameChange[]): string {

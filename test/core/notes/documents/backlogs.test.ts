@@ -184,8 +184,9 @@ test('a tag rename reaches the other device’s words that still wait to be merg
   const renames: Rename[] = []
   const state = () => ({ ...machine.state, renames })
   const otherNames = async (change) => ({ change, tags: [], notes: [] })
-  const lateTexts = new LateTexts({ selfId: '2', documents, writes, state, otherNames })
-  lateTexts.recordRename('a', machine.index)
+  const clock = { now: () => 0 }
+  const lateTexts = new LateTexts({ selfId: '2', clock, documents, writes, state, otherNames })
+  lateTexts.recordRename({ id: 'a', checked: machine.index })
   await commitWithMoreInSight()
   expect(committed().body).toContain('#home')
   expect(textOf(desktop)).not.toContain('#home')
