@@ -293,7 +293,7 @@ test('a canvas is renamed and deleted, whether it is a note already or becomes o
   await world.reunite()
   await expectEverywhere(
     world,
-    { ...files, 'Work/Plan.canvas': board('c.png') },
+    { ...files, 'Old.canvas': `${board('c.png')} (deleted)`, 'Work/Plan.canvas': board('c.png') },
     '![](c.png) and ![[b.png]]',
   )
   expect(await world.problems()).toEqual([])
