@@ -116,6 +116,8 @@ test('links and cards that were in Trash during a rename find their files in ano
   value(await renames.rename('unlinked.png', 'other.png'))
   value(await linksOn(there).rename(untitled, 'Holiday'))
   for (const id of linking) applied(await notesOn(there).restore(id, wait))
+  // The rename of the canvas has reached Trash, so its former name is written again.
+  applied(await there.notes.putText(linking[0], { body, baseRev: null }, wait))
   const files = await exportOf(there)
   expect(strFromU8(files['quire.json'] as Uint8Array)).not.toContain('unlinked')
 

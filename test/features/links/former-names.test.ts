@@ -58,6 +58,8 @@ test.each([
       const find = async () => (await device.notes.all()).find(({ title }) => title === 'Garden')
       await until('the file to be read', async () => (await find()) !== undefined)
       await until('the note to commit', async () => (await device.status()).outbox.pending === 0)
+      // Links are repaired when the scan has ended, which can be after the note's commit.
+      await until('the scan to end', () => device.mirror.status?.isUpToDate === true)
       return (await find()).id
     },
   ],
