@@ -164,8 +164,7 @@ export class AllRenames {
     const last = this.#latestOfTag
     const isUndo = last?.isRestored === true && last.change.from === to && last.change.to === from
     this.#latestOfTag = { change, isUndo, isRestored: false }
-    const plan = await withNamers(emptyPlan, { change, isUndo })
-    const tagged = plan.repairs.filter(({ kind }) => kind === 'tag')
+    const { repairs: tagged = [] } = planTagsInTexts(this.#ports, { change })
     const slice = slices()
     const undo: Repair[] = []
     for (const { id } of tagged) {
@@ -175,7 +174,7 @@ export class AllRenames {
       await slice()
     }
     this.#tagUndo = undo
-    return ok(plan)
+    return ok(await withNamers(emptyPlan, { change, isUndo }))
   }
 
   async #planNotebook(change: NameChange, onProgress: OnProgress): Result<WholePlan> {
