@@ -32,7 +32,7 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   await filter.getByLabel('Value').fill('read')
   await expect(count(view)).toHaveText('2 results')
   await expect(filter.getByLabel('Value')).toBeFocused()
-  await expect(filter).toContainText('All views (0)')
+  await expect(filter).toContainText('All views (1)')
   await button(filter, 'Next').click()
   await view.getByRole('checkbox', { name: 'author' }).check()
   await button(view, 'Add formula').click()
@@ -46,7 +46,17 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   await expect(view).toContainText('1966')
   await expect(editor.content).not.toContainText('views:')
   await expect.poll(editor.saved).toContain('      - formula.next year\n')
-  expect(await editor.saved()).toContain('    filters:\n      and:\n        - status == "read"\n')
+  expect(await editor.saved()).toContain('    - file.ext == "md"\n    - status == "read"\nformulas:')
+
+  // The filter holds for a view that is added, and its button shows it.
+  await button(view, 'Table').click()
+  await button(view, 'Add view').click()
+  await page.keyboard.press('Escape')
+  await expect(button(view, 'Table 2')).toBeVisible()
+  await expect(count(view)).toHaveText('2 results')
+  await button(view, 'Filter 1').click()
+  await expect(filter.getByLabel('Value')).toHaveValue('read')
+  await page.keyboard.press('Escape')
 
   // A new note that is left untouched is not kept.
   await button(view, 'New').click()

@@ -44,11 +44,21 @@ function newRow(): FilterNode {
   return { kind: 'condition', id: newNodeId(), condition: emptyCondition(wholeFile, 'file') }
 }
 
-export function FilterPanel(props: PanelProps) {
+/** Those of the view, and those that all views share. */
+export function countAllFilters({ spec, view }: Pick<PanelProps, 'spec' | 'view'>): number {
+  return countFilters(view.filters) + countFilters(splitFilters(spec.filters).others)
+}
+
+/** `isSetUp`: the view spec is new, and its filter is to hold for the views that are added later. */
+export function FilterPanel({ isSetUp, ...props }: PanelProps & { readonly isSetUp: boolean }) {
   const { spec, view, actions } = props
   const choices = useChoices(props)
-  const [scope, setScope] = useState<'view' | 'spec'>('view')
   const shared = splitFilters(spec.filters)
+  const [scope, setScope] = useState<'view' | 'spec'>(
+    isSetUp || (countFilters(view.filters) === 0 && countFilters(shared.others) > 0)
+      ? 'spec'
+      : 'view',
+  )
   const options = {
     view: t('This view ({count, number})', { count: countFilters(view.filters) }),
     spec: t('All views ({count, number})', { count: countFilters(shared.others) }),

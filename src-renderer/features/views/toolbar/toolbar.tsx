@@ -12,14 +12,13 @@ import {
 import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { t, tIn } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRequest, ViewResult } from '../../../../src-shared/ipc/views.ts'
-import { countFilters } from '../../../../src-shared/views/editing/filter-tree.ts'
 import { groupIn, sortIn, viewsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { fieldsIn, readData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { layoutOf } from '../../../../src-shared/views/view-spec.ts'
 import { escapeBidi } from '../../../ui/bidi.ts'
 import { Button, classes, IconButton } from '../../../ui/button.tsx'
 import type { FrameActions } from '../hosts/use-view-actions.ts'
-import { FilterPanel } from './filter-panel.tsx'
+import { countAllFilters, FilterPanel } from './filter-panel.tsx'
 import { PanelButton } from './panel.tsx'
 import { PropertiesPanel } from './properties-panel.tsx'
 import { GroupPanel, SortPanel } from './sort-panel.tsx'
@@ -215,8 +214,8 @@ export function Toolbar(props: ToolbarProps) {
             <PanelButton
               label={t('Filter')}
               icon={ListFilter}
-              count={countFilters(editing.view.filters)}
-              {...panel('filter', <FilterPanel {...editing} />)}
+              count={countAllFilters(editing)}
+              {...panel('filter', <FilterPanel {...editing} isSetUp={isGuided} />)}
             />
             <PanelButton
               label={t('Properties')}
