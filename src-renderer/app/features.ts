@@ -70,7 +70,9 @@ function editorsOf(...features: readonly Feature[]): Extension {
 
 /** Their order is that of their editor extensions, and of their parts in a slot. */
 export function createFeatures(services: Services): readonly Feature[] {
-  const links = linksFeature(services)
+  const links = linksFeature(services, (date, where, period) =>
+    openDay(services, date, where, period),
+  )
   const views = viewsFeature(services)
   const drawings = drawingsFeature(services)
   const tasks = tasksFeature(services, (date, where, period) =>

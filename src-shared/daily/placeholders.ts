@@ -3,11 +3,12 @@ import { formatToken, inLocalZone } from '../time/format-moment.ts'
 import { dayMs } from '../time/local-time.ts'
 import { type FormatPart, partsOfFormat, weekdayNames } from '../time/moment-tokens.ts'
 import { onWeekday, sundayWeeks, type WeekRule } from '../time/weeks.ts'
+import type { Questions } from './questions.ts'
 import type { Value } from './substitute-values.ts'
 import { addOffset, msOf, type TemplateValues } from './templater.ts'
 
 const weekdays = weekdayNames.map((name) => name.toLowerCase())
-const names = ['title', 'date', 'time', 'yesterday', 'tomorrow', ...weekdays].join('|')
+const names = ['title', 'date', 'time', 'yesterday', 'tomorrow', 'ask', ...weekdays].join('|')
 const gap = '[ \\t]{0,8}'
 const placeholders = new RegExp(
   String.raw`\{\{${gap}(${names})(?:(?<=date|time)${gap}([-+]\d{1,3}[ymwdhs]))?(?::([^{}\r\n]{1,100}?))?${gap}\}\}`,
@@ -18,12 +19,14 @@ const placeholders = new RegExp(
 export function replacePlaceholders(
   text: string,
   values: TemplateValues,
+  questions: Questions,
   write: (value: Value) => string,
 ): string {
   const { weeks = sundayWeeks } = values
   return text.replace(placeholders, (whole, written: string, offset?: string, format?: string) => {
     const name = written.toLowerCase()
     if (name === 'title') return write({ text: values.title, isWords: true })
+    if (name === 'ask') return format?.trim() ? write(questions.named(format.trim())) : whole
     const ms = addOffset(timeNamed(name, values), offset === undefined ? 0 : durationOf(offset))
     if (ms === null) return whole
     const tokens = format?.trim() || (name === 'time' ? 'HH:mm' : 'YYYY-MM-DD')

@@ -21,7 +21,7 @@ import {
 
 export interface Value {
   readonly text: string
-  /** False for a date or time: its format is the template's own, and may be meant as a number or as markup. */
+  /** False for a number, and for a date, a time or a choice, which are in the template's own form and may be meant as markup. */
   readonly isWords: boolean
 }
 
@@ -108,6 +108,8 @@ function inField(field: string, values: readonly Value[]): string {
       const isInFlow = path.some((node) => 'flow' in node && node.flow === true)
       // An unquoted `[[link]]` is a list in a list to YAML, but a link to its writer.
       const isLink = source.endsWith('[[', from) && source.startsWith(']]', to)
+      // A question without an answer leaves its property empty.
+      if (type === 'PLAIN' && text === '' && !isWords && !isInFlow) return
       if (type === 'PLAIN' && isPlain(text, isWords && !isLink, isInFlow)) return
       if (type === 'PLAIN' && isLink) {
         from = from - 2

@@ -3,6 +3,7 @@ import { formatMoment, inLocalZone } from '../time/format-moment.ts'
 import { dayMs, type LocalTime } from '../time/local-time.ts'
 import { parseMoment, parseUsualDate } from '../time/parse-moment.ts'
 import { startOfWeek, sundayWeeks, type WeekRule } from '../time/weeks.ts'
+import type { Answers, Prompt } from './questions.ts'
 import type { Value } from './substitute-values.ts'
 
 export interface TemplateValues extends LocalTime {
@@ -14,6 +15,7 @@ export interface TemplateValues extends LocalTime {
   readonly weeks?: WeekRule
   /** Of the daily note for a wall-clock time. */
   readonly titleOfDay?: (ms: number) => string
+  readonly answers?: Answers | undefined
 }
 
 type CommandResult =
@@ -22,6 +24,7 @@ type CommandResult =
   | { readonly kind: 'source'; readonly text: string }
   /** Of several, the lowest `order` counts. */
   | { readonly kind: 'cursor'; readonly order: number }
+  | { readonly kind: 'prompt'; readonly prompt: Prompt }
 
 export interface Command {
   /** With the white space that its `-` or `_` trims. */
@@ -33,7 +36,7 @@ export interface Command {
 }
 
 /** A longer command, in UTF-16 units, is a script. */
-export const commandLengthMax = 500
+export const commandLengthMax = 2_000
 
 export function commandsIn(template: string, values: TemplateValues): readonly Command[] {
   const commands: Command[] = []
@@ -64,7 +67,7 @@ function trimmedEnd(text: string, at: number, sign: string | undefined): number 
   return at + (sign === '-' ? (/^\r?\n/.exec(text.slice(at, at + 2))?.[0].length ?? 0) : 0)
 }
 
-type Argument = string | number | boolean
+type Argument = string | number | boolean | readonly Argument[]
 type Call = (given: readonly Argument[], values: TemplateValues) => CommandResult | null
 
 const words = (text: string): CommandResult => ({ kind: 'value', value: { text, isWords: true } })
@@ -115,13 +118,34 @@ const calls = new Map<string, Call>([
     ([isPath], { notebook }) => words((isPath ? notebook : notebook?.split('/').at(-1)) ?? ''),
   ],
   ['tp.file.cursor', ([order = -1]) => ({ kind: 'cursor', order: Number(order) })],
+  [
+    'tp.system.prompt',
+    ([label = '', initial = '']) => ({
+      kind: 'prompt',
+      prompt: { label: String(label), initial: String(initial), choices: null },
+    }),
+  ],
+  [
+    'tp.system.suggester',
+    ([labels, items, _throwsOnCancel, label = '']) => {
+      if (!Array.isArray(labels) || !Array.isArray(items) || items.length === 0) return null
+      const choices = items.map((item, at) => ({
+        label: String(labels[at] ?? item),
+        value: String(item),
+      }))
+      return { kind: 'prompt', prompt: { label: String(label), initial: '', choices } }
+    },
+  ],
 ])
 
 function resultOf(code: string, values: TemplateValues): CommandResult | null {
   if (code === 'tp.file.title') return words(values.title)
-  const [, name, list = ''] = /^(tp\.\w+\.\w+)\s*\((.*)\)$/s.exec(code) ?? []
-  const given = argumentsIn(name === undefined ? code : list, values)
+  const [, name, list = ''] = /^(?:await\s+)?(tp\.\w+\.\w+)\s*\((.*)\);?$/s.exec(code) ?? []
+  const given = argumentsIn(name === undefined ? code : list.replace(ownLabels, '[],'), values)
   if (given === null) return null
+  // Only a question has a use for a list, or for `null`.
+  const isQuestion = name?.startsWith('tp.system.') === true
+  if (!isQuestion && given.some(Array.isArray)) return null
   if (name !== undefined) return calls.get(name)?.(given, values) ?? null
   const [text] = given
   return given.length === 1 && typeof text === 'string' && /^["'`]/.test(code)
@@ -129,21 +153,33 @@ function resultOf(code: string, values: TemplateValues): CommandResult | null {
     : null
 }
 
+/** Stands for `null` and `undefined`. As a text, it is empty. */
+const nothingGiven: Argument = []
+
+/** `item => item`, with which a suggester shows its items as they are. */
+const ownLabels = /^\s*\(?(\w+)\)?\s*=>\s*\1\s*,/
+
 /** A text with other escapes, or with `${`, is JavaScript's business. */
 const argument =
-  /\s*(?:(["'`])((?:\\["'`\\nt]|(?!\1|\$\{)[^\\])*)\1|([-+]?\d+)|(true|false)|tp\.file\.title)\s*(?:,|$)/y
+  /\s*(?:(["'`])((?:\\["'`\\nt]|(?!\1|\$\{)[^\\])*)\1|([-+]?\d+)|(true|false)|(null|undefined)|\[((?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^"'[\]])*)\]|tp\.file\.title)\s*(?:,|$)/y
 
-function argumentsIn(list: string, { title }: TemplateValues): readonly Argument[] | null {
+function argumentsIn(list: string, values: TemplateValues): readonly Argument[] | null {
   const given: Argument[] = []
-  for (let at = 0; list.slice(at).trim() !== ''; at = argument.lastIndex) {
+  for (let at = 0; list.slice(at).trim() !== '';) {
     argument.lastIndex = at
     const found = argument.exec(list)
     if (found === null) return null
-    const [, , text, number, truth] = found
-    if (text !== undefined)
+    at = argument.lastIndex
+    const [, , text, number, truth, nothing, items] = found
+    if (items !== undefined) {
+      const inner = argumentsIn(items, values)
+      if (inner === null) return null
+      given.push(inner)
+    } else if (nothing !== undefined) given.push(nothingGiven)
+    else if (text !== undefined)
       given.push(text.replace(/\\(.)/g, (_, sign: string) => unescapeSign(sign)))
     else if (number !== undefined) given.push(Number(number))
-    else given.push(truth === undefined ? title : truth === 'true')
+    else given.push(truth === undefined ? values.title : truth === 'true')
   }
   return given
 }

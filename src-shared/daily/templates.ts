@@ -4,7 +4,9 @@ import type { Period } from '../ipc/periodic.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { foreignFrontMatterOf, frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { foldName } from '../notes/scope.ts'
+import { onOneLine } from '../notes/title.ts'
 import { replacePlaceholders } from './placeholders.ts'
+import { type Question, Questions } from './questions.ts'
 import { slot, substituteValues, type Value } from './substitute-values.ts'
 import { commandsIn, type TemplateValues } from './templater.ts'
 
@@ -52,6 +54,28 @@ export interface Filled {
   readonly cursor: number | null
   /** How many of Templater's commands stay as written. */
   readonly skipped: number
+  /** One without an answer has its default in the text, or else nothing. */
+  readonly questions: readonly Question[]
+}
+
+/** The first line with text, a heading's underline, and the empty lines around them. */
+const firstLine =
+  /^(?:[ \t]*\r?\n)* {0,3}(?:#{1,6}[ \t]+(.*)|(\S.*)(?:\r?\n {0,3}(?:=+|-{2,})[ \t]*$)?)(?:\r?\n[ \t]*$)*(?:\r?\n)?/my
+/** A line with any of these does something in the new note, even if the template is named after it. */
+const moreThanName = /\{\{|<%|\[\[|\]\(|:\/\/|::|(?:^|\s)#[^\s\d#]/
+
+/** The template without a first line that is only its name, as text or as a heading. */
+export function withoutName(template: string, name: string): string {
+  const start = frontMatterOf(template)?.end ?? 0
+  firstLine.lastIndex = start
+  const [whole = '', heading, plain] = firstLine.exec(template) ?? []
+  const line = (heading?.replace(/[ \t]#+[ \t]*$/, '') ?? plain ?? '').trim()
+  const words = line.replace(/^(\*{1,3}|_{1,3})(.+)\1$/, '$2').replace(/\\(?=\p{P})/gu, '')
+  const isName = name !== '' && foldName(onOneLine(words)) === foldName(name)
+  if (!isName || moreThanName.test(line)) return template
+  const rest = template.slice(start + whole.length)
+  // Text between two rules must not become properties by moving to the top.
+  return start === 0 && frontMatterOf(rest) !== null ? `\n${rest}` : template.slice(0, start) + rest
 }
 
 /** Stands for the cursor while a text is changed. It is no character that people type. */
@@ -62,7 +86,8 @@ export function fillTemplate(template: string, values: TemplateValues): Filled {
   const used: Value[] = []
   const slotOf = ({ text, isWords }: Value): string =>
     slot(used.push({ text: text.replace(/[\r\n]+/g, ' '), isWords }) - 1)
-  const withSlots = (text: string): string => replacePlaceholders(text, values, slotOf)
+  const questions = new Questions(values.answers)
+  const withSlots = (text: string): string => replacePlaceholders(text, values, questions, slotOf)
   const commands = commandsIn(template, values)
   const orders = commands.map(({ result }) => (result?.kind === 'cursor' ? result.order : Infinity))
   const firstCursor = orders.indexOf(orders.reduce((a, b) => Math.min(a, b), Infinity))
@@ -72,6 +97,7 @@ export function fillTemplate(template: string, values: TemplateValues): Filled {
     slotted += withSlots(template.slice(done, from))
     if (result === null) slotted += template.slice(from, to)
     else if (result.kind === 'value') slotted += slotOf(result.value)
+    else if (result.kind === 'prompt') slotted += slotOf(questions.prompted(result.prompt))
     else if (result.kind === 'source') slotted += result.text
     else if (index === firstCursor) slotted += cursorMark
     done = to
@@ -86,6 +112,7 @@ export function fillTemplate(template: string, values: TemplateValues): Filled {
     text,
     cursor: cursor < 0 ? null : Math.min(cursor, text.length),
     skipped: commands.filter(({ result }) => result === null).length,
+    questions: questions.asked,
   }
 }
 

@@ -159,7 +159,11 @@ export function plainLine(text: string): string {
 function namedTitle(matter: FrontMatter | null, path: string | null): string | null {
   const written = matter === null ? null : textUnder(matter, 'title')
   const file = splitNoteEnding(fileNameOf(path ?? '')).stem
-  const names = [written ?? '', file].map((name) => cut(onOneLine(name), titleLengthMax))
+  // A template's `title` is meant for the notes that are made from it.
+  const isPlaceholder = /<%|\{\{.*\}\}/.test(written ?? '') && file !== ''
+  const names = [isPlaceholder ? '' : (written ?? ''), file].map((name) =>
+    cut(onOneLine(name), titleLengthMax),
+  )
   return names.find((name) => name !== '') ?? null
 }
 

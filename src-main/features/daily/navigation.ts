@@ -3,7 +3,15 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { foldName } from '../../../src-shared/notes/scope.ts'
-import { type DailyPorts, keyOfNote, namedNotes, ownId, periodicNotesOf } from './note-finder.ts'
+import type { WeekRule } from '../../../src-shared/time/weeks.ts'
+import {
+  type DailyPorts,
+  keyOfNote,
+  namedNotes,
+  ownId,
+  periodicNotesOf,
+  weeklyNotes,
+} from './note-finder.ts'
 
 /** Those of the days that have a note. */
 export async function notedDays(
@@ -40,14 +48,15 @@ export async function neighborNote(
   return { period, id: liveOwnId(ports, period, key) ?? named.get(key)?.id ?? null }
 }
 
-/** The day or week that a link names, if there is a setting for it. A link into another notebook names none. */
+/** The day or week that a link names. A link into another notebook names none. `region`: as for opening the note. */
 export function linkedPeriod(
   ports: DailyPorts,
   name: string,
+  region?: WeekRule,
 ): { readonly period: Period; readonly date: string } | null {
   for (const period of ['day', 'week'] as const) {
-    const periodic = periodicNotesOf(ports, period)
-    const date = periodic.isSet ? periodic.keyIn(name) : null
+    const periodic = period === 'day' ? periodicNotesOf(ports, period) : weeklyNotes(ports, region)
+    const date = periodic.keyIn(name)
     if (date === null) continue
     if (!name.includes('/') || foldName(`/${periodic.pathOf(date)}`).endsWith(foldName(`/${name}`)))
       return { period, date }

@@ -3,18 +3,20 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isLiveMarkdown, isTemplate, isUsualTemplate } from '../../../src-shared/daily/templates.ts'
+import { userRegion } from '../../../src-shared/i18n/region.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
 import { namesOf, pathOf } from '../../../src-shared/links/note-names.ts'
 import { movedAwayField } from '../../../src-shared/notes/edited-in-trash.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
+import { type WeekRule, weeksOfRegion } from '../../../src-shared/time/weeks.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { PeriodicNotes, periodicNoteId } from '../../logic/periodic/periodic-notes.ts'
-import { recordsIn, type SettingRecord } from '../../logic/periodic/setting-records.ts'
+import { recordOf, recordsIn, type SettingRecord } from '../../logic/periodic/setting-records.ts'
 
 /** What daily notes need of the current membership. */
 export interface DailyPorts {
@@ -32,6 +34,15 @@ export function allRecords({ view, links }: DailyPorts): readonly SettingRecord[
 
 export function periodicNotesOf(ports: DailyPorts, period: Period): PeriodicNotes {
   return new PeriodicNotes(period, allRecords(ports))
+}
+
+/** Without a setting, the first weekly note fixes its region's weeks for all devices. Any setting that a user saves goes before. */
+export function weeklyNotes(ports: DailyPorts, region: WeekRule | undefined): PeriodicNotes {
+  const records = allRecords(ports)
+  const periodic = new PeriodicNotes('week', records)
+  if (periodic.isSet) return periodic
+  const weeks = records[0]?.setting.weeks ?? region ?? weeksOfRegion(userRegion())
+  return new PeriodicNotes('week', [recordOf({ ...periodic.setting, weeks }, 0), ...records])
 }
 
 /** The id that the note with this key has, or would get. It skips notes that were purged, or moved to another collection. */

@@ -1,25 +1,33 @@
 /** Opens daily notes, and applies templates. */
 
+import { createElement } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { dateAt, PeriodicNames } from '../../../src-shared/daily/periodic-names.ts'
+import type { Answers, Question } from '../../../src-shared/daily/questions.ts'
 import type { TemplateValues } from '../../../src-shared/daily/templater.ts'
-import { type Filled, fillTemplate } from '../../../src-shared/daily/templates.ts'
+import { type Filled, fillTemplate, withoutName } from '../../../src-shared/daily/templates.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { userRegion } from '../../../src-shared/i18n/region.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { type LocalTime, localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { weeksOfRegion } from '../../../src-shared/time/weeks.ts'
-import { type ErrorMessage, errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
+import { type ErrorMessage, errorMessage } from '../../bridge/bridge.ts'
 import { startLineBelowTitle } from '../../editor/fresh-line.ts'
 import type { Notices } from '../../ui/announce.ts'
+import { defer } from '../../ui/deferred.tsx'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
 import { isTouch } from '../../ui/touch.ts'
 import type { Where } from '../../workspace/open-options.ts'
 import type { Services } from '../../workspace/services.ts'
 import { templateInsertion } from './template-insertion.ts'
 
-export type DailyPorts = Pick<Services, 'bridge' | 'notices' | 'store' | 'router' | 'workspace'>
+export type DailyPorts = Pick<
+  Services,
+  'bridge' | 'notices' | 'store' | 'router' | 'workspace' | 'dialogs'
+>
+
+const QuestionsDialog = defer(async () => (await import('./questions-dialog.tsx')).QuestionsDialog)
 
 /** The offset is cut down to the length of the text. */
 const atEnd = { offset: Number.MAX_SAFE_INTEGER, startsLine: true }
@@ -30,16 +38,17 @@ export function openToday(ports: DailyPorts, period: Period = 'day'): void {
 
 /** Creates the note of the day, or of its week, if there is none. */
 export function openDay(
-  { bridge, notices, router, workspace }: DailyPorts,
+  ports: DailyPorts,
   date: string,
   where: Where,
   period: Period = 'day',
 ): void {
-  opening(notices, async () => {
-    const now = localTimeOf(new Date())
+  const { bridge, notices, router, workspace } = ports
+  const now = localTimeOf(new Date())
+  const day = { date, time: now.time, period, region: weeksOfRegion(userRegion()) }
+  const open = async (answers?: Answers): Promise<ErrorMessage> => {
     const current = workspace.editors.session.get()?.id
-    const region = weeksOfRegion(userRegion())
-    const opened = await bridge.call('daily/open', { date, time: now.time, period, region })
+    const opened = await bridge.call('daily/open', { ...day, ...(answers && { answers }) })
     if (!opened.ok) return errorText(opened.error)
     const { id, state, template } = opened.value
     const focus = state === 'created' || !isTouch()
@@ -54,7 +63,8 @@ export function openDay(
           : t('Restored the daily note from Trash.'),
       )
     return null
-  })
+  }
+  opening(notices, async () => withAnswers(ports, await bridge.call('daily/questions', day), open))
 }
 
 /** Counts from the open daily or weekly note, or else from today. It creates no note. */
@@ -84,20 +94,18 @@ const noNeighbor = {
 }
 
 /** Inserts the template at the cursor of the open note. */
-export function applyTemplate(
-  { bridge, notices, store, router, workspace }: DailyPorts,
-  template: NoteId,
-): void {
+export function applyTemplate(ports: DailyPorts, template: NoteId): void {
+  const { notices, store, router, workspace } = ports
   const session = workspace.editors.session.get()
-  opening(notices, async () => {
-    const { byId } = store.get()
-    const note = byId.get(session?.id ?? '')
-    const { text, cursor, skipped } = await loadAndFillTemplate(bridge, template, {
-      title: note?.title ?? '',
-      notebook: note?.notebook ?? null,
-      created: localTimeOf(new Date(note?.createdAt ?? Date.now())),
-      modified: localTimeOf(new Date(note?.updatedAt ?? Date.now())),
-    })
+  const { byId } = store.get()
+  const note = byId.get(session?.id ?? '')
+  const values = {
+    title: note?.title ?? '',
+    notebook: note?.notebook ?? null,
+    created: localTimeOf(new Date(note?.createdAt ?? Date.now())),
+    modified: localTimeOf(new Date(note?.updatedAt ?? Date.now())),
+  }
+  withTemplate(ports, template, values, async ({ text, cursor, skipped }) => {
     if (session === null) return null
     const view = workspace.editors.editor.get()
     if (view?.state === session.state) startLineBelowTitle(view)
@@ -117,12 +125,12 @@ export function applyTemplate(
 }
 
 export function createFromTemplate(
-  { bridge, notices, store, router }: DailyPorts,
+  ports: DailyPorts,
   template: NoteId,
   location: { readonly title: string; readonly notebook: string | null },
 ): void {
-  opening(notices, async () => {
-    const made = await loadAndFillTemplate(bridge, template, location)
+  const { bridge, notices, store, router } = ports
+  withTemplate(ports, template, location, async (made) => {
     const tags = store.get().byId.get(template)?.tags ?? []
     const created = await bridge.call('notes/create', { ...location, body: made.text, tags })
     if (!created.ok) return errorText(created.error)
@@ -147,21 +155,45 @@ function notifySkipped(notices: Notices, count: number): void {
   )
 }
 
-async function loadAndFillTemplate(
-  bridge: WindowBridge,
+/** Loads the template, asks its questions, and passes on the result. */
+function withTemplate(
+  ports: DailyPorts,
   id: NoteId,
   note: Omit<TemplateValues, keyof LocalTime>,
-): Promise<Filled> {
-  const [text, { day }] = await Promise.all([
-    bridge.call('links/text', { id }),
-    bridge.call('daily/settings', null),
-  ])
-  if (text === null) throw new Error(t('This template was deleted.'))
-  const titleOfDay = (ms: number): string => new PeriodicNames(day).titleOf(dateAt(ms))
-  return fillTemplate(text, { ...localTimeOf(new Date()), ...note, weeks: day.weeks, titleOfDay })
+  use: (filled: Filled) => Promise<ErrorMessage>,
+): void {
+  const { bridge, notices, store } = ports
+  opening(notices, async () => {
+    const [text, { day }] = await Promise.all([
+      bridge.call('links/text', { id }),
+      bridge.call('daily/settings', null),
+    ])
+    if (text === null) return t('This template was deleted.')
+    const rest = withoutName(text, store.get().byId.get(id)?.title ?? '')
+    // A snippet of one line is named after that line, and would insert nothing without it.
+    const source = rest === '' && note.created !== undefined ? text : rest
+    const titleOfDay = (ms: number): string => new PeriodicNames(day).titleOf(dateAt(ms))
+    const values = { ...localTimeOf(new Date()), ...note, weeks: day.weeks, titleOfDay }
+    const fill = (answers?: Answers): Filled => fillTemplate(source, { ...values, answers })
+    return withAnswers(ports, fill().questions, (answers) => use(fill(answers)))
+  })
+}
+
+/** Goes on at once if there are no questions, and never if the user cancels. */
+async function withAnswers(
+  { dialogs, notices }: DailyPorts,
+  questions: readonly Question[],
+  goOn: (answers?: Answers) => Promise<ErrorMessage>,
+): Promise<ErrorMessage> {
+  if (questions.length === 0) return goOn()
+  const done = (answers: Answers) => opening(notices, () => goOn(answers))
+  dialogs.open((props) => createElement(QuestionsDialog, { ...props, questions, done }))
+  return null
 }
 
 /** Keys wait for the note that `open` opens. If it fails, the user is told why. */
-function opening(notices: Notices, open: () => Promise<ErrorMessage>): void {
-  keysWaitFor(open().catch(errorMessage).then(notices.report))
+function opening(notices: Notices, open: () => Promise<ErrorMessage>): Promise<ErrorMessage> {
+  const opened = open().catch(errorMessage)
+  keysWaitFor(opened.then(notices.report))
+  return opened
 }

@@ -11,6 +11,7 @@ import type { Feature } from '../../workspace/feature.tsx'
 import { provideLinkActions } from '../../workspace/link-actions.ts'
 import type { Services } from '../../workspace/services.ts'
 import { BacklinksButtons, BacklinksPanel } from './backlinks.tsx'
+import type { FollowingPorts } from './following.ts'
 import { headingRename } from './heading-rename.ts'
 import { confirmAddress } from './link-dialog.tsx'
 import { type Inner, innerPorts } from './linked-content.ts'
@@ -25,7 +26,7 @@ interface LinksFeature extends Feature {
   renderPorts(view: EditorView, from: LinkOrigin, task?: EmbeddedTaskPort): Inner
 }
 
-export function linksFeature(services: Services): LinksFeature {
+export function linksFeature(services: Services, openDay: FollowingPorts['openDay']): LinksFeature {
   const { bridge, notices, sessions, store, browse, router, dialogs, layout, workspace } = services
   const toggleBacklinks = (): void => {
     layout.showNotes('main')
@@ -39,6 +40,7 @@ export function linksFeature(services: Services): LinksFeature {
     sessions,
     summary: (id) => store.get().byId.get(id),
     openAt: router.openAt,
+    openDay,
     openOutside: (address) => confirmAddress(dialogs, address),
     showTag: (tag) => {
       browse.search('')

@@ -50,7 +50,7 @@ test('a vault’s settings are offered, and everything that knows daily notes fo
   const dated = { source: 'LIST WHERE file.day = date(2026-12-30)', language: 'dataview' }
   const linked = (name: string) => run(device, 'daily/linked', { name })
   const snow = await noteOn(device, 'Snow')
-  expect([await query(dated), await linked('2027-01-03')]).toEqual([[], null])
+  expect([await query(dated), await linked('03.01.2027')]).toEqual([[], null])
   expect(await acceptOffers(device, report, 'Old')).toMatchObject([
     { found: 1, isCurrent: false },
     { found: 1 },

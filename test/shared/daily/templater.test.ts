@@ -41,7 +41,7 @@ test.each([
   ['a\r\n<%- "b" -%>\r\nc', 'abc'],
   ['a \n<%_ "b" _%>\n\n<%_ "c" %>', 'abc'],
 ])('%j becomes %j', (template, text) => {
-  expect(fill(template)).toEqual({ text, cursor: null, skipped: 0 })
+  expect(fill(template)).toEqual({ text, cursor: null, skipped: 0, questions: [] })
 })
 
 test.each([
@@ -86,7 +86,7 @@ test('`Z` is the offset of the local zone on that day', () => {
 const unknown = [
   '<%* tR += "{{date}}" -%>',
   '<%+ tp.file.title %>',
-  '<%- await tp.system.prompt("Name") -%>',
+  '<%- await tp.system.prompt(question) -%>',
   '<% tp.file.title.replace("a", "b") %>',
   '<% tp.date.now("YYYY") + tp.date.now("MM") %>',
   '<% tp.date.now("YYYY", "soon") %>',
@@ -106,7 +106,7 @@ const unknown = [
 
 test.each(unknown)('%s stays as written, and is counted', (command) => {
   const text = `a\n${command}\nb`
-  expect(fill(text)).toEqual({ text, cursor: null, skipped: 1 })
+  expect(fill(text)).toEqual({ text, cursor: null, skipped: 1, questions: [] })
 })
 
 test('a command beyond the limit stays', () => {
@@ -117,7 +117,7 @@ test('a command beyond the limit stays', () => {
 
 test('the cursor goes to the lowest number, and the other marks vanish', () => {
   const template = '# <% tp.file.title %>\n<% tp.file.cursor(2) %>\n- <% tp.file.cursor(1) %>\n'
-  expect(fill(template)).toEqual({ text: '# 2024-02-28\n\n- \n', cursor: 16, skipped: 0 })
+  expect(fill(template)).toEqual({ text: '# 2024-02-28\n\n- \n', cursor: 16, skipped: 0, questions: [] })
 })
 
 test.each([

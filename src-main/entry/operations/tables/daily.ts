@@ -2,11 +2,12 @@
 
 import { z } from 'zod'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
+import { answerLengthMax } from '../../../../src-shared/daily/questions.ts'
 import { calendarDay, dailyNote } from '../../../../src-shared/ipc/daily.ts'
 import { period, weekRule } from '../../../../src-shared/ipc/periodic.ts'
 import { string } from '../../../../src-shared/ipc/public-schema.ts'
 import { isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
-import { openDailyNote } from '../../../features/daily/daily-note.ts'
+import { dailyQuestions, openDailyNote } from '../../../features/daily/daily-note.ts'
 import { guest, route } from '../operation.ts'
 import { wait } from '../parameters.ts'
 import { within } from '../within.ts'
@@ -17,9 +18,15 @@ const day = z.strictObject({
   period: period.optional(),
 })
 const dayInRegion = day.extend({ region: weekRule.optional() })
+const answeredDay = dayInRegion.extend({
+  answers: z.record(string, string.max(answerLengthMax)).optional(),
+})
 
 export const dailyOperations = [
-  guest.fallible('daily/open', dayInRegion, async (request, device, { wait }) => {
+  guest.call('daily/questions', dayInRegion, async (request, device) =>
+    dailyQuestions(await device.member(), request),
+  ),
+  guest.fallible('daily/open', answeredDay, async (request, device, { wait }) => {
     const opened = await openDailyNote(await device.member(), request, wait)
     if (!opened.ok) return opened
     const { written: _written, ...note } = opened.value

@@ -2,7 +2,12 @@
 
 import { z } from 'zod'
 import { calendarDay } from '../../../../src-shared/ipc/daily.ts'
-import { period, periodicSetting, vaultSetting } from '../../../../src-shared/ipc/periodic.ts'
+import {
+  period,
+  periodicSetting,
+  vaultSetting,
+  weekRule,
+} from '../../../../src-shared/ipc/periodic.ts'
 import { string } from '../../../../src-shared/ipc/public-schema.ts'
 import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { linkedPeriod, neighborNote, notedDays } from '../../../features/daily/navigation.ts'
@@ -20,6 +25,7 @@ const neighbor = z.strictObject({
   today: calendarDay,
   side: z.enum(['before', 'after']),
 })
+const link = z.strictObject({ name: string, region: weekRule.optional() })
 const offer = z.strictObject({ vault: vaultSetting, into: string })
 
 export const periodicOperations = [
@@ -39,8 +45,8 @@ export const periodicOperations = [
   guest.call('daily/neighbor', neighbor, async (request, device) =>
     neighborNote(await device.member(), request),
   ),
-  guest.call('daily/linked', z.strictObject({ name: string }), async ({ name }, device) =>
-    linkedPeriod(await device.member(), name),
+  guest.call('daily/linked', link, async ({ name, region }, device) =>
+    linkedPeriod(await device.member(), name, region),
   ),
   fallible('daily/offer', offer, async ({ vault, into }, device) =>
     offerOf(await device.member(), vault, into),
