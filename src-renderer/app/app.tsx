@@ -1,6 +1,7 @@
 import {
   ChevronLeft,
   DatabaseBackup,
+  FolderOpen,
   List,
   Menu,
   MonitorSmartphone,
@@ -208,11 +209,16 @@ function FirstRun() {
   const isEmpty = useSelected(store, ({ phase, byId }) => phase !== 'loading' && byId.size === 0)
   const isAlone = useSelected(useStatusStore(), (status) => listedMembers(status).length <= 1)
   if (!isEmpty || !has('files.import')) return null
+  // A browser cannot name a folder, so there its path is typed.
+  const openFolder = has('files.open-folder') ? 'files.open-folder' : 'mirror.open'
   return (
     <div className="first-run">
       <p>{t('Already have notes somewhere else?')}</p>
       <Button variant="quiet" onClick={() => run('files.import')}>
         <Upload size={15} aria-hidden /> {t('Import notes')}
+      </Button>
+      <Button variant="quiet" onClick={() => run(openFolder)}>
+        <FolderOpen size={15} aria-hidden /> {t('Open a folder of Markdown…')}
       </Button>
       <Button variant="quiet" onClick={() => run(isAlone ? 'devices.open' : 'devices.add')}>
         <MonitorSmartphone size={15} aria-hidden />{' '}

@@ -86,7 +86,7 @@ export interface WindowBridge extends Bridge {
   readonly chooseFolder: (() => Promise<string | null>) | null
   /** Shows the system's dialog, and resolves to null if it is canceled. Null in a browser; see `FilePicker`. */
   readonly pickFiles: ((request: PickRequest) => Promise<readonly PickedEntry[] | null>) | null
-  /** The full path of a backup's manifest that was picked or dropped. Only the desktop app knows it. */
+  /** The full path of a note or a backup's manifest that was picked or dropped. Only the desktop app knows it. */
   locate?(file: Bytes): string | undefined
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
   opensFile(file: FileInfo): boolean

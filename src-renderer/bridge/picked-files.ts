@@ -20,7 +20,7 @@ export async function pickOnDesktop(
   return picked?.map((each) => ({ path: each.path, file: asFile(desktop, each) })) ?? null
 }
 
-/** The full path of a backup's manifest that was picked or dropped. */
+/** The full path of a note or a backup's manifest that was picked or dropped. */
 export function locateOnDesktop(desktop: DesktopBridge, file: Bytes): string | undefined {
   return file instanceof File ? desktop.locateDropped(file) : locations.get(file)
 }

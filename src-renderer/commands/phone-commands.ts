@@ -12,6 +12,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'files.import',
   'files.import-files',
   'files.import-folder',
+  'files.open-folder',
   'files.undo-import',
   'note.clip',
   'files.export',

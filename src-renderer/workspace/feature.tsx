@@ -95,6 +95,8 @@ interface Slots {
   readonly belowFooter: object
   /** In the report of an import. `into`: the notebook that it went into, or "". */
   readonly vaultOffer: { readonly vault: VaultSetting; readonly into: string }
+  /** There too, for a folder of Markdown. `isWanted`: the user has asked to keep using it. */
+  readonly folderOffer: { readonly folder: string; readonly isWanted: boolean }
   /** The dialog that Activity opens for an assistant's changes. */
   readonly assistantChanges: {
     readonly connection: AssistantConnection

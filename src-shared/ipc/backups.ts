@@ -80,6 +80,14 @@ export const backupStatus = namedObject('BackupStatus', () => ({
   cleanupErrorI18n: translation,
 }))
 
+/** `note` is an id, and `attachment` a path in Quire. It has one of the two. */
+export type DeletedFile = Public<typeof deletedFile>
+const deletedFile = object(() => ({
+  path: string,
+  note: string.optional(),
+  attachment: string.optional(),
+}))
+
 export type MirrorStatus = Public<typeof mirrorStatus>
 export const mirrorStatus = namedObject('MirrorStatus', () => ({
   folder: string,
@@ -96,6 +104,8 @@ export const mirrorStatus = namedObject('MirrorStatus', () => ({
   unconfirmed: int.optional(),
   /** Present while a file needs an encoding, and once one is chosen. */
   encoding: encodingOffer.optional(),
+  /** The first files that were deleted in the folder and written again, until the user has decided about them. Absent: none. */
+  deleted: z.array(deletedFile).optional(),
 }))
 
 export type BackedUpNote = Public<typeof backedUpNote>

@@ -81,6 +81,7 @@ export const commands = [
   entry('file', 'files.import', msg('Import notes…')),
   entry('file', 'files.import-files', msg('Import files…')),
   entry('file', 'files.import-folder', msg('Import a folder…')),
+  entry('file', 'files.open-folder', msg('Open a folder of Markdown…')),
   entry('file', 'files.undo-import', msg('Undo last import…')),
   entry('file', 'note.clip', msg('Clip a web page…')),
   ofNote('file', 'note.share', msg('Share…')),

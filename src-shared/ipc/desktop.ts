@@ -149,7 +149,7 @@ export interface PickedFile {
   readonly size: number
   /** In ms since 1970. */
   readonly lastModified: number
-  /** Its full path, only for what may be a backup's manifest: the device reads a backup by itself. */
+  /** Its full path, only for a note or what may be a backup's manifest: the device reads a mirror and a backup by itself. */
   readonly location?: string
 }
 

@@ -534,6 +534,7 @@ const caches: Record<string, Planter> = {
     return plant(dir, file, version, () => `quire-pdf-text ${version} later\n`)
   },
   'encodings/chosen.json': plant,
+  'mirror/deleted.json': plant,
   'api.json': plant,
   'channel.json': plant,
 }
@@ -577,6 +578,13 @@ describe('a device whose caches are all newer', () => {
     await until('the erasure', async () => (await eraser.eraseNow()).ok)
   }
 
+  async function deleteMirroredFile(): Promise<void> {
+    const folder = await shared.newDir()
+    value(await device.mirror.choose(folder))
+    await until('the mirror', () => device.mirror.status.isUpToDate)
+    rmSync(join(folder, 'House/Flat.md'))
+  }
+
   test.each(inOrder)('rebuilds $name', async ({ name, next }) => {
     const versionOf = (file: string) =>
       /(?:"version":|quire-[a-z-]+ )(\d+)/.exec(bytesOf(join(dir, file)).toString('latin1'))?.[1]
@@ -587,6 +595,7 @@ describe('a device whose caches are all newer', () => {
     if (name === memberScrubbedFile.path) await eraseNote()
     if (name === 'encodings/chosen.json')
       value(await upload(device, 'Old.txt', Buffer.from('Café', 'latin1'), { encoding: 'latin1' }))
+    if (name === 'mirror/deleted.json') await deleteMirroredFile()
     if (writtenAtStop.includes(name)) await shared.stop(device)
     await until(
       name,

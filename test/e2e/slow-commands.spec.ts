@@ -149,7 +149,7 @@ const notMoving: readonly RegExp[] = [
   /^view\.(?:reading|source|sidebar|list|outline|compact)$/,
   /^(?:search|notebook|tag)\.(?:remove|pin|regex)$/,
   /^note\.(?:link|pin|restore|export|pdf|html|print|attach|window)$/,
-  /^files\.(?:import-files|import-folder|export)$/,
+  /^files\.(?:import-files|import-folder|open-folder|export)$/,
   /^list\.export$/,
   /^sidebar\.collapse$/,
   // A browser has none of these.

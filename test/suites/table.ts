@@ -479,6 +479,7 @@ const gate = [
 
 /** `npm run test:sweep`, which also repeats the generated tests of the other two. */
 const sweep = [
+  'features/import/kept-folder.test.ts',
   'e2e/',
   'entry/shell/',
   'lan/',

@@ -1,11 +1,11 @@
-/** Lets a page read the files that the user picked in the system's dialog, and no others. The page learns only where a backup lies. */
+/** Lets a page read the files that the user picked in the system's dialog, and no others. The page learns only where backups and notes lie. */
 import { randomUUID } from 'node:crypto'
 import type { Stats } from 'node:fs'
 import { open, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { OpenDialogOptions, WebContents } from 'electron'
 import { z } from 'zod'
-import { backupManifestName } from '../../../src-shared/basics/paths.ts'
+import { isLocated } from '../../../src-shared/basics/paths.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import {
   type PickedFile,
@@ -58,7 +58,7 @@ export async function pickFiles(
     path,
     size: stats?.size ?? 0,
     lastModified: Math.floor(stats?.mtimeMs ?? 0),
-    ...(basename(location) === backupManifestName && { location }),
+    ...(isLocated(basename(location)) && { location }),
   }))
 }
 

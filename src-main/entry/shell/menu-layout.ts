@@ -88,7 +88,7 @@ function fileMenu(isMac: boolean): Submenu {
       menu(
         'import',
         tIn('menu', 'Import'),
-        ['files.import', 'files.import-files', 'files.import-folder'],
+        ['files.import', 'files.import-files', 'files.import-folder', 'files.open-folder'],
         ['note.clip'],
         ['files.undo-import'],
       ),

@@ -1,5 +1,5 @@
 import { contextBridge, ipcRenderer, webUtils } from 'electron'
-import { backupManifestName } from '../../../src-shared/basics/paths.ts'
+import { isLocated } from '../../../src-shared/basics/paths.ts'
 import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
 import type { CollectionsState } from '../../../src-shared/ipc/collections.ts'
 import { type CommandId, isCommandId } from '../../../src-shared/ipc/commands.ts'
@@ -87,7 +87,7 @@ const desktop: DesktopBridge = {
   chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),
   pickFiles: (request) => ipcRenderer.invoke(channels.pickFiles, request),
   locateDropped: (file) =>
-    (file.name === backupManifestName && webUtils.getPathForFile(file as File)) || undefined,
+    (isLocated(file.name) && webUtils.getPathForFile(file as File)) || undefined,
   readPicked: (part) => ipcRenderer.invoke(channels.readPicked, part),
   copyText: (text) => ipcRenderer.invoke(channels.copyText, text),
   menus: {

@@ -71,7 +71,7 @@ export class Incoming {
 
   /** Returns how long looking took, in ms. `isConfirmed`: no number of notes is too many. */
   async scan(isConfirmed: boolean): Promise<number> {
-    const { records, skipped } = this.#session
+    const { records, skipped, deleted } = this.#session
     const began = this.#clock.now()
     const differences = await this.#afterConversions(await this.scanner.scan())
     const lookedMs = this.#clock.now() - began
@@ -120,14 +120,16 @@ export class Incoming {
     const mayBeRelocating = differences.some(
       ({ path, file }) => file !== null && this.scanner.doubts.has(path) && !skipped.has(path),
     )
-    for (const { path, file, isSettled } of differences) {
-      if (file !== null) continue
-      const isDeleted =
-        isSettled && !(mayBeRelocating && this.#isRecent(path)) && !this.#moved.has(path)
-      // The note stays, and its file is written again.
-      if (isDeleted) await this.#session.forget(path)
-      if (!records.contents.has(path)) this.scanner.doubts.delete(path)
-    }
+    const gone = differences.flatMap(({ path, file, isSettled }) => {
+      const mayReturn = (mayBeRelocating && this.#isRecent(path)) || this.#moved.has(path)
+      return file === null && isSettled && !mayReturn ? [path] : []
+    })
+    // The note stays, and its file is written again. A file that has only moved has lost its record by now.
+    const saved = new Set([...attachments.keys(), ...accepted.map(({ file }) => file.path)])
+    await deleted.drop((path) => saved.has(path))
+    await deleted.add(gone.filter((path) => records.contents.has(path)))
+    for (const path of gone) await this.#session.forget(path)
+    for (const path of missing) if (!records.contents.has(path)) this.scanner.doubts.delete(path)
     await this.#late.scan()
     return lookedMs
   }

@@ -11,7 +11,7 @@ import { mirrorDir } from '../../core/data-dir/layout.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { readSmallFile } from '../../storage/disk/durable.ts'
-import { NewerFile, removeJsonFile } from '../../storage/disk/json-file.ts'
+import { NewerFile, readJsonFileOrNull, removeJsonFile } from '../../storage/disk/json-file.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import { MirrorError, messageOf } from './errors.ts'
 import { type FileSystem, nodeFileSystem } from './file-system.ts'
@@ -19,6 +19,7 @@ import { MirrorFolder } from './folder.ts'
 import { GroupMarks, type OwnGroup } from './group-marks.ts'
 import type { Mirror } from './mirror.ts'
 import type { MirroredNotes, MirrorParts } from './mirrored-notes.ts'
+import type { Newcomers } from './newcomers.ts'
 import { loadSettings, type MirrorSettings, saveSettings, settingsFile } from './settings.ts'
 import type { StoppedMirror } from './stopped-mirror.ts'
 
@@ -122,6 +123,21 @@ export class MirrorApi {
   async warningFor(folder: string): Promise<Text | null> {
     if (!isAbsolute(folder) || resolve(folder) === this.#mirror?.status.folder) return null
     return this.#marks(folder).warning(await this.#ports.group())
+  }
+
+  /** What the mirror would add to the notes that the folder has, and how many notes it would hold. Changes nothing. */
+  async newcomersFor(folder: string): Promise<Newcomers> {
+    const { disk, parts, clock, install } = this.#ports
+    const { newcomersIn } = await import('./newcomers.ts')
+    const { mirroredNotes } = await import('./mirrored-notes.ts')
+    const token = (await readJsonFileOrNull(disk, settingsFile))?.token
+    return newcomersIn(this.#open(folder), mirroredNotes(await parts(), clock, install), token)
+  }
+
+  /** The user keeps the notes of these deleted files, so they are no longer listed. */
+  async keep(paths: readonly string[]): Promise<void> {
+    await this.#mirror?.keep(new Set(paths))
+    this.#ports.changed()
   }
 
   /** [I9] Resolves when `mirror/` holds no deleted text. Records of a newer version stay. Rejects as the disk does. */

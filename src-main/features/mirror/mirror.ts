@@ -9,6 +9,7 @@ import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { readChosenEncoding, saveChosenEncoding } from '../../core/data-dir/chosen-encodings.ts'
 import { offerEncodings, systemLanguage } from '../../core/note-files/reading/encoding-choices.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import { DeletedFiles } from './deleted-files.ts'
 import {
   blankDeletedTexts,
   deletedAmong,
@@ -119,6 +120,7 @@ export class Mirror {
     const held = this.#isConfirmed ? null : (this.#open?.incoming.held ?? null)
     const excerpts = this.#open?.session.skipped.excerpts() ?? []
     const offer = offerEncodings('texts', excerpts, systemLanguage(), this.#encoding)
+    const deleted = this.#open?.session.deleted.listedIn(this.#open.session.layout) ?? []
     return {
       folder: this.#ports.folder.root,
       isUpToDate: isComplete && !this.#isBehind && !this.#hasNews && this.#error === null,
@@ -126,6 +128,7 @@ export class Mirror {
       ...(this.#warning === null ? {} : textField('warning', this.#warning)),
       ...(held === null ? {} : { unconfirmed: held.notes }),
       ...(offer.choices.length === 0 ? {} : { encoding: offer }),
+      ...(deleted.length === 0 ? {} : { deleted }),
       skipped: [...new Map([...failed, ...overdue, ...leftOut])]
         .slice(0, skippedListedMax)
         .map(([path, { reason }]) => ({ path, ...textField('reason', reason) })),
@@ -161,6 +164,16 @@ export class Mirror {
       this.#scanAt = 0
       this.onChanged([])
     })
+  }
+
+  /** The user keeps the notes of these deleted files. */
+  async keep(paths: ReadonlySet<string>): Promise<void> {
+    await this.#lock.run(async () => this.#open?.session.deleted.drop((path) => paths.has(path)))
+  }
+
+  /** The note that the file at this path has been written from or taken into. */
+  noteAt(path: string): NoteId | null {
+    return this.#open?.session.records.contents.get(path)?.noteId ?? null
   }
 
   /** Says in the folder which group mirrors it, and looks for other groups. */
@@ -291,6 +304,7 @@ export class Mirror {
     await this.#removeDeleted(session)
     if (!isWaiting && !hasMore) await open.overdue.update(scanner)
     const { layout, records, notes } = session
+    await session.deleted.drop((path) => !layout.has(path))
     const attachments = [...layout.files]
     this.#pending = attachments.flatMap(([path, file]) => {
       const reason = notes.pendingReason(file)
@@ -345,6 +359,7 @@ export class Mirror {
     this.#encoding = await readChosenEncoding(disk, ['mirror', this.#ports.settings.token])
     const notes = await this.#ports.notes()
     const records = await loadRecords(new Records(disk, clock), folder, signal)
+    const deleted = await new DeletedFiles(disk, this.#ports.settings.token).load(records)
     if (resets !== this.#resets) return this.#begin() // These are the notes of the former group.
     for (const id of records.noteIds()) this.#unchecked.add(id)
     const kept = new KeptFiles(folder, clock)
@@ -354,6 +369,7 @@ export class Mirror {
       records,
       notes,
       kept,
+      deleted,
       found: this.found,
       clock,
       signal,

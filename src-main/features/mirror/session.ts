@@ -6,6 +6,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { convertRecords, readData } from './data-files.ts'
+import type { DeletedFiles } from './deleted-files.ts'
 import { FileDates } from './file-dates.ts'
 import type { MirrorFolder } from './folder.ts'
 import type { KeptFiles } from './kept-files.ts'
@@ -25,6 +26,7 @@ interface SessionPorts {
   readonly records: Records
   readonly notes: MirroredNotes
   readonly kept: KeptFiles
+  readonly deleted: DeletedFiles
   readonly found: Set<NoteId>
   readonly clock: Clock
   readonly signal: AbortSignal
@@ -38,6 +40,7 @@ export class Session {
   readonly layout: Layout
   readonly found: Set<NoteId>
   readonly kept: KeptFiles
+  readonly deleted: DeletedFiles
   readonly skipped: SkippedFiles
   readonly dates: FileDates
   /** The user's choice for files that are not UTF-8. */
@@ -49,7 +52,8 @@ export class Session {
   #isAdopting = false
   #periodicIds: ((path: string) => NoteId | null) | null = null
 
-  constructor({ folder, records, notes, kept, found, clock, signal, encoding }: SessionPorts) {
+  constructor(ports: SessionPorts) {
+    const { folder, records, notes, kept, deleted, found, clock, signal, encoding } = ports
     this.encoding = encoding
     this.folder = folder
     this.records = records
@@ -60,6 +64,7 @@ export class Session {
       convert: (files, placeAsAttachments) => convertRecords(this, files, placeAsAttachments),
     })
     this.kept = kept
+    this.deleted = deleted
     this.skipped = new SkippedFiles(clock)
     this.dates = new FileDates(clock)
     this.found = found

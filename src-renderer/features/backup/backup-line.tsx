@@ -39,10 +39,17 @@ export function MirrorLine() {
   )
 }
 
-function problemOf({ error, warning, skipped, encoding }: MirrorStatus): string | null {
+function problemOf({ error, warning, skipped, encoding, deleted }: MirrorStatus): string | null {
   if (error !== null) return t('The mirror is paused')
   if (warning !== undefined) return t('The mirror folder is shared')
   if (encoding?.choices.some(({ sample }) => sample !== ''))
     return t('The mirror can’t read some files. Choose their encoding')
+  if (deleted !== undefined)
+    return t(
+      '{count, plural, one {# deleted file is} other {# deleted files are}} back in the mirror',
+      {
+        count: deleted.length,
+      },
+    )
   return skipped.length > 0 ? t('The mirror skipped some files') : null
 }

@@ -6,11 +6,12 @@ import type { EncodingOffer } from '../../../src-shared/ipc/imports.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { Button, classes } from '../../ui/button.tsx'
-import { Confirm } from '../../ui/confirm.tsx'
 import { EncodingChoice } from '../../workspace/encoding-choice.tsx'
 import { Explained } from '../../workspace/manual-link.tsx'
 import '../../ui/record-list.css'
+import { DeletedFiles } from './deleted-files.tsx'
 import { FolderField } from './folder-field.tsx'
+import { useMirrorStart } from './mirror-start.tsx'
 import './backup.css'
 
 export function MirrorPage() {
@@ -22,7 +23,7 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
   const bridge = useBridge()
   const [folder, setFolder] = useState(status?.folder ?? '')
   const [rejection, setRejection] = useState<string | null>(null)
-  const [question, setQuestion] = useState<{ folder: string; warning: string } | null>(null)
+  const { start: startAt, question } = useMirrorStart(setRejection)
   const path = folder.trim()
   const isOn = status !== null && (path === status.folder || path === '')
   const choose = (request: {
@@ -34,13 +35,7 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
       .call('mirror/choose', request)
       .then((chosen) => setRejection(chosen.ok ? null : errorText(chosen.error)), unlessLost)
   }
-  const start = (): void => {
-    bridge.call('mirror/check', { folder: path }).then((checked) => {
-      const warning = fieldText(checked, 'warning')
-      if (warning === null) choose({ folder: path })
-      else setQuestion({ folder: path, warning })
-    }, unlessLost)
-  }
+  const start = (): void => startAt(path)
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
     if (!isOn && path !== '') start()
@@ -83,20 +78,8 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
       <p className="backup-message attention" role="status">
         {rejection}
       </p>
-      {question === null ? null : (
-        <Confirm
-          title={t('Share this folder with another device?')}
-          confirmLabel={t('Mirror anyway')}
-          destroys
-          onConfirm={() => choose({ folder: question.folder })}
-          onClose={() => setQuestion(null)}
-        >
-          <p>{question.warning}</p>
-          <p>
-            {t('If the device is yours, add it under Devices first, or choose another folder.')}
-          </p>
-        </Confirm>
-      )}
+      {question}
+      {status?.deleted && <DeletedFiles files={status.deleted} onError={setRejection} />}
       {status?.encoding === undefined ? null : (
         <FolderEncoding
           offer={status.encoding}

@@ -6,6 +6,7 @@ import { type ErrorMessage, errorMessageOf, useBridge } from '../../bridge/bridg
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
+import { DialogOffer } from '../../ui/dialog-offer.tsx'
 import { exampleOf } from './setting-form.tsx'
 
 interface VaultOfferProps {
@@ -24,17 +25,14 @@ export function VaultOffer({ vault, into }: VaultOfferProps) {
     vault.period === 'day' ? t('This vault’s daily notes') : t('This vault’s weekly notes')
   if (!data.ok)
     return (
-      <section className="vault-offer" aria-label={title}>
-        <div>
-          <h3>{title}</h3>
-          <p>
-            {t('Quire can’t use the format {format}. {reason}', {
-              format: escapeBidi(vault.format),
-              reason: errorText(data.error),
-            })}
-          </p>
-        </div>
-      </section>
+      <DialogOffer title={title}>
+        <p>
+          {t('Quire can’t use the format {format}. {reason}', {
+            format: escapeBidi(vault.format),
+            reason: errorText(data.error),
+          })}
+        </p>
+      </DialogOffer>
     )
   const { setting, found, isCurrent } = data.value
   const accept = async (): Promise<void> => {
@@ -46,22 +44,20 @@ export function VaultOffer({ vault, into }: VaultOfferProps) {
     setting.template === null
       ? t('The template {path} wasn’t found.', { path })
       : t('Template: {path}', { path })
+  const action = (
+    <Button blocked={isCurrent ? t('Settings in use') : null} onClick={() => void accept()}>
+      {isCurrent ? t('Settings in use') : t('Use these settings')}
+    </Button>
+  )
   return (
-    <section className="vault-offer" aria-label={title}>
-      <div>
-        <h3>{title}</h3>
-        <p>{exampleOf(setting)}</p>
-        {path === '' ? null : <p>{template}</p>}
-        <p>
-          {t('{count, plural, one {# existing note} other {# existing notes}} found', {
-            count: found,
-          })}
-        </p>
-        {error === null ? null : <p role="alert">{error}</p>}
-      </div>
-      <Button blocked={isCurrent ? t('Settings in use') : null} onClick={() => void accept()}>
-        {isCurrent ? t('Settings in use') : t('Use these settings')}
-      </Button>
-    </section>
+    <DialogOffer title={title} error={error} action={action}>
+      <p>{exampleOf(setting)}</p>
+      {path === '' ? null : <p>{template}</p>}
+      <p>
+        {t('{count, plural, one {# existing note} other {# existing notes}} found', {
+          count: found,
+        })}
+      </p>
+    </DialogOffer>
   )
 }

@@ -1,3 +1,4 @@
+import { isMarkdownFile } from '../../../src-shared/basics/paths.ts'
 import { findBackupFiles } from '../../../src-shared/notes/backup-files.ts'
 import { isReadByImport } from '../../../src-shared/notes/file-names.ts'
 import type { PickedEntry } from '../../bridge/picked-files.ts'
@@ -29,6 +30,17 @@ export function backupFolderOf(
   for (let level = 0; level < 2 && folders.size > 1; level++)
     folders = new Set([...folders].map(parentOf))
   return [...folders][0] ?? ''
+}
+
+/** The full path of the one folder that the files are from. Null: there are several, it has no notes, or `locate` does not know. */
+export function chosenFolderOf(
+  files: readonly ChosenFile[],
+  locate: (file: Bytes) => string | undefined,
+): string | null {
+  const note = files.find(({ path }) => isMarkdownFile(path))
+  if (!note?.source || files.some(({ source }) => source !== note.source)) return null
+  const location = locate(note.file)
+  return location === undefined ? null : note.path.split('/').reduce(parentOf, location)
 }
 
 /** The root of a disk keeps its separator. */

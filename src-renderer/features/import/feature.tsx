@@ -17,13 +17,14 @@ export function phoneDropFeature(attach: ImportDropProps['attach']): Feature {
 
 /** `restore` gets a folder of backups that was chosen for an import. */
 export function importFeature(
-  { bridge }: Services,
+  { bridge, status }: Services,
   attach: ImportDropProps['attach'],
   restore: (folder: string) => void,
 ): Feature {
   const imports = createImports(bridge, restore)
   const files = createRef<FilePickerHandle>()
   const folder = createRef<FilePickerHandle>()
+  const keptFolder = createRef<FilePickerHandle>()
   const pick = (picked: readonly PickedEntry[]): Promise<void> =>
     imports.import(fromPicker(picked), 'chosen')
   return {
@@ -31,6 +32,11 @@ export function importFeature(
     commands: {
       'files.import-files': () => files.current?.open(),
       'files.import-folder': () => folder.current?.open(),
+      'files.open-folder': {
+        run: () => keptFolder.current?.open(),
+        isOffered: () => bridge.shell === 'desktop',
+        disabledReason: () => (status.get()?.mirror ? t('Stop the current mirror first.') : null),
+      },
       'files.undo-import': {
         run: imports.confirmUndo,
         disabledReason: () =>
@@ -53,6 +59,14 @@ export function importFeature(
             label={t('Folder to import')}
             onPick={pick}
           />
+          {bridge.shell === 'desktop' ? (
+            <FilePicker
+              ref={keptFolder}
+              purpose="import-folder"
+              label={t('Folder to import')}
+              onPick={(picked) => imports.import(fromPicker(picked), 'opened')}
+            />
+          ) : null}
           <ImportDrop attach={attach} />
           <ImportDialog />
         </>

@@ -167,6 +167,7 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
   const lists = { ...files, dataFiles, attached, refused, warnings }
   const formats: readonly ImportFormat[] = report.isCancelled ? [] : (report.formats ?? [])
   const settings = formats.find((format) => format.settings)?.settings ?? []
+  const folder = report.isCancelled ? null : imports.folder()
   const undo = isUndoable(report) ? (
     <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
   ) : null
@@ -185,6 +186,9 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
           isOpen={kind === 'refused'}
         />
       ))}
+      {folder === null ? null : (
+        <Slot name="folderOffer" folder={folder} isWanted={imports.keepsFolder.get()} />
+      )}
       {settings.map((vault) => (
         <Slot key={vault.period} name="vaultOffer" vault={vault} into={imports.destination.get()} />
       ))}

@@ -1,5 +1,6 @@
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportPreview } from '../../../src-shared/ipc/imports.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { notebookProblem } from '../../notes/name-problems.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
@@ -90,6 +91,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
             onEnter={start}
           />
         ) : null}
+        {isEmpty ? null : <KeepFolder />}
         <Encodings preview={preview} />
         <FileList
           lines={refused}
@@ -114,6 +116,26 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
         )}
       </DialogActions>
     </Dialog>
+  )
+}
+
+function KeepFolder() {
+  const { folder, keepsFolder } = useImports()
+  const isOn = useStore(keepsFolder)
+  if (useStatus()?.mirror) return null
+  if (folder() === null)
+    return isOn ? (
+      <p>{t('This isn’t a folder of plain Markdown, so Quire only copies its notes.')}</p>
+    ) : null
+  return (
+    <label className="import-keep">
+      <input
+        type="checkbox"
+        checked={isOn}
+        onChange={(event) => keepsFolder.set(event.currentTarget.checked)}
+      />
+      {t('Keep using this folder with other apps')}
+    </label>
   )
 }
 

@@ -12,9 +12,10 @@ import type {
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
 import { pathLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { errorMessage, type WindowBridge } from '../../bridge/bridge.ts'
+import type { Bytes } from '../../bridge/upload.ts'
 import { createService } from '../../ui/service.ts'
 import { createStore, type Readable, type Store } from '../../ui/store.ts'
-import { backupFolderOf, type ChosenFile } from './chosen-files.ts'
+import { backupFolderOf, type ChosenFile, chosenFolderOf } from './chosen-files.ts'
 import { batchesOf } from './sending.ts'
 
 export type ImportState =
@@ -48,8 +49,12 @@ interface ReadOptions {
 export interface Imports extends Readable<ImportState> {
   /** The notebook as typed in the preview. It outlasts reading the files again. */
   readonly destination: Store<string>
+  /** Whether the user wants to keep using the imported folder, through the mirror. */
+  readonly keepsFolder: Store<boolean>
+  /** The full path of the folder that is being imported, if it holds Markdown that a mirror would recognize. */
+  folder(): string | null
   /** Sends the files to the device and shows what they hold. Does nothing while another import is under way. */
-  import(files: readonly ChosenFile[], how?: 'dropped' | 'chosen'): Promise<void>
+  import(files: readonly ChosenFile[], how?: 'dropped' | 'chosen' | 'opened'): Promise<void>
   /** Reads the files again: with an encoding, or after the user has accepted their size. */
   reread(options: ReadOptions): Promise<void>
   /** `notebook`: where the new notes go. */
@@ -72,6 +77,7 @@ interface Run {
   /** The names of the chosen files and folders. */
   readonly names?: string
   isPreviewed?: boolean
+  folder?: string | null
   options: ReadOptions
 }
 
@@ -82,6 +88,7 @@ export function createImports(
 ): Imports {
   const store = createStore<ImportState>({ kind: 'idle' })
   const destination = createStore('')
+  const keepsFolder = createStore(false)
   let current: Run | null = null
   let undoable: ImportReport | null = null
   /** The last import, until it has run to its end. It may have stopped before a note could show its notebook. */
@@ -153,6 +160,7 @@ export function createImports(
     if (response !== null && !run.isPreviewed) {
       const resumed = unfinished?.names === run.names ? unfinished?.notebook : undefined
       destination.set(resumed ?? response.value.destination ?? '')
+      if (!isMarkdownFolder(response.value)) run.folder = null
       run.isPreviewed = true
     }
     return response && { ...response.value, refused: [...run.refused, ...response.value.refused] }
@@ -182,13 +190,18 @@ export function createImports(
     get: store.get,
     subscribe: store.subscribe,
     destination,
+    keepsFolder,
+    folder: () => current?.folder ?? null,
     start,
     async import(files, how = 'dropped') {
       if (isBusy()) return
-      const backups = backupFolderOf(files, (file) => bridge.locate?.(file))
+      const locate = (file: Bytes) => bridge.locate?.(file)
+      const backups = backupFolderOf(files, locate)
       if (backups !== null) return restore(backups)
       const names = [...new Set(files.map(({ source, path }) => source || path))].sort().join('\n')
-      const run: Run = { run: crypto.randomUUID(), names, refused: [], options: {} }
+      const folder = chosenFolderOf(files, locate)
+      const run: Run = { run: crypto.randomUUID(), names, folder, refused: [], options: {} }
+      keepsFolder.set(how === 'opened')
       current = run
       const preview = (await send(run, files)) ? await read(run) : null
       if (preview === null) return
@@ -237,6 +250,12 @@ export function createImports(
       store.set({ kind: 'undone', undone: response.value })
     },
   }
+}
+
+/** The notes of another app's export are converted, so the mirror would take in their files again. A vault may hold a few web pages. */
+function isMarkdownFolder({ formats }: ImportPreview): boolean {
+  const others = formats.filter(({ format }) => format !== 'html')
+  return others.length === 1 && others[0]?.format === 'markdown'
 }
 
 function validateFile({ path, file }: ChosenFile): string | null {

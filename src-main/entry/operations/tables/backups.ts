@@ -168,9 +168,15 @@ export const backupOperations = [
   }),
 
   // What the user should know before choosing this folder.
-  call('mirror/check', z.strictObject({ folder: path }), async ({ folder }, { mirror }) =>
-    textField('warning', await mirror.warningFor(folder)),
-  ),
+  call('mirror/check', z.strictObject({ folder: path }), async ({ folder }, { mirror, lock }) => ({
+    ...textField('warning', await mirror.warningFor(folder)),
+    ...(await mirror.newcomersFor(folder)),
+    isEncrypted: lock.status().isEncrypted,
+  })),
+  call('mirror/keep', z.strictObject({ paths: z.array(path) }), async ({ paths }, { mirror }) => {
+    await mirror.keep(paths)
+    return null
+  }),
   fallible(
     'mirror/choose',
     folderOrNone.extend({ confirm, encoding }),

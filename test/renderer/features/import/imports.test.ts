@@ -193,3 +193,21 @@ test('the preview offers the notebook of an earlier import, and after Cancel the
   await imports.start('Chosen')
   expect(await offeredFor('Vault.zip')).toBe('Earlier')
 })
+
+test.for([
+  ['/home/ann/Vault/Food/Soup.md', ['markdown'], '/home/ann/Vault'],
+  ['C:\\Vault\\Food\\Soup.md', ['html', 'markdown'], 'C:\\Vault'],
+  ['/home/ann/Vault/Food/Soup.md', ['logseq', 'markdown'], null],
+  [undefined, ['markdown'], null],
+] as const)('with a note at %s and the formats %j, the folder to keep is %s', async (row) => {
+  const [location, formats, folder] = row
+  const { imports } = importsWith({
+    'imports/preview': () => ok({ ...preview, formats: formats.map((format) => ({ format })) }),
+  })
+  const note = toChosenFiles('Vault/Food/Soup.md', Object.assign(new Blob(['Soup']), { location }))
+  await imports.import([...toChosenFiles('Vault/a.png', new Blob(['a'])), ...note], 'opened')
+  await imports.start()
+  expect([imports.folder(), imports.keepsFolder.get()]).toEqual([folder, true])
+  await imports.import([...note, ...toChosenFiles('Other/b.md', new Blob(['b']))])
+  expect([imports.folder(), imports.keepsFolder.get()]).toEqual([null, false])
+})

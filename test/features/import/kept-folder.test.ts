@@ -1,0 +1,104 @@
+/** A vault that is imported and then mirrored to, in a collection that may have other notes. */
+import * as fs from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, type TestContext, test } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { applied, until, value, wait } from '../../app/support/devices.ts'
+import { FastClock } from '../../app/support/fast-clock.ts'
+import { run } from '../../app/support/operations.ts'
+import { encryptFolder, keyOf } from '../../support/encrypted-folder.ts'
+import { type Files, filesIn } from './exports.ts'
+import { vault } from './sample-vault.ts'
+import { filesOn, household, importVault, liveNotes } from './vault.ts'
+
+const files = { ...vault, '.NET.md': 'Generics, see [[Inbox]]\n', 'Map.canvas': '{"nodes":[]}' }
+
+async function importedVault(context: TestContext, before?: (device: Device) => Promise<unknown>) {
+  const house = household(context)
+  const clock = new FastClock()
+  const device = await house.start('Laptop', undefined, { clock })
+  const folder = await house.newDir()
+  const yesterday = new Date(Date.now() - 86_400_000)
+  for (const [path, text] of Object.entries(files)) {
+    fs.mkdirSync(dirname(join(folder, path)), { recursive: true })
+    fs.writeFileSync(join(folder, path), text)
+    fs.utimesSync(join(folder, path), yesterday, yesterday)
+  }
+  await before?.(device)
+  await importVault(device, files)
+  const mirror = async (): Promise<void> => {
+    value(await device.mirror.choose(folder))
+    clock.hurry(4)
+    await until('the mirror', () => device.mirror.status.isUpToDate)
+  }
+  const check = (path = folder) => run(device, 'mirror/check', { folder: path })
+  return { house, device, folder, mirror, check }
+}
+
+function textsIn(folder: string): Files {
+  const all = Object.entries(filesIn(folder)).filter(([path]) => !path.startsWith('.quire-'))
+  return Object.fromEntries(all.map(([path, data]) => [path.replaceAll('\\', '/'), `${data}`]))
+}
+
+test.concurrent('a vault that is all of the collection needs no question, and stays as it is', async (context) => {
+  const { device, folder, mirror, check } = await importedVault(context)
+  expect(await check()).toMatchObject({ notes: 0, attachments: 0, isEncrypted: false })
+  expect(fs.existsSync(join(folder, '.quire-mirror'))).toBe(false)
+  await mirror()
+  expect(textsIn(folder)).toEqual(files)
+  expect((await liveNotes(device)).filter(({ dataKind }) => !dataKind)).toHaveLength(4)
+})
+
+test.concurrent('other notes are counted, also those with the names of the vault’s, and replace none of its files', async (context) => {
+  const { folder, mirror, check } = await importedVault(context, async (device) => {
+    applied(await device.notes.create({ body: 'Inbox\n\nMy own\n' }, wait))
+    const { id } = applied(await device.notes.create({ body: 'Thrown away\n' }, wait))
+    await run(device, 'DELETE /v1/notes/{id}', { id, purge: false })
+    const other = { 'Food/Soup.md': 'Leeks\n\n![[tomato.png]]\n', 'img/tomato.png': 'green' }
+    await importVault(device, other, { source: 'Other' })
+  })
+  expect(await check()).toMatchObject({ notes: 2, attachments: 1 })
+  await mirror()
+  // The bare name could now mean the other picture.
+  const soup = files['Food/Soup.md'].replace('[[tomato', '[[../img/tomato')
+  expect(textsIn(folder)).toMatchObject({ ...files, 'Food/Soup.md': soup })
+  expect(Object.keys(textsIn(folder))).toHaveLength(Object.keys(files).length + 3)
+})
+
+test.concurrent('a folder without notes counts none, and the mirror’s former folder only those since', async (context) => {
+  const { house, device, mirror, check } = await importedVault(context)
+  applied(await device.notes.create({ body: 'Diary\n' }, wait))
+  for (const folder of [await house.newDir(), join(await house.newDir(), 'new'), '.'])
+    expect(await check(folder)).toMatchObject({ notes: 0, attachments: 0 })
+  await mirror()
+  value(await device.mirror.choose(null))
+  applied(await device.notes.create({ body: 'Secret\n' }, wait))
+  expect(await check()).toMatchObject({ notes: 1, attachments: 0 })
+})
+
+test.concurrent('an encrypted collection says so, with the number of its notes', async (context) => {
+  const house = household(context)
+  const dir = await house.newDir()
+  await house.stop(await house.start('Laptop', dir))
+  await encryptFolder(dir)
+  const device = await house.start('Laptop', dir, { key: await keyOf(dir) })
+  await importVault(device, vault)
+  const folder = await house.newDir()
+  expect(await run(device, 'mirror/check', { folder })).toMatchObject({
+    isEncrypted: true,
+    total: 3,
+  })
+})
+
+test.concurrent('a deleted attachment is listed, and goes for good when the user deletes it in Quire', async (context) => {
+  const { device, folder, mirror } = await importedVault(context)
+  await mirror()
+  fs.rmSync(join(folder, 'img/tomato.png'))
+  const deleted = await until('the list', () => device.mirror.status.deleted)
+  expect(deleted).toEqual([{ path: 'img/tomato.png', attachment: 'Vault/img/tomato.png' }])
+  await until('the file', () => fs.existsSync(join(folder, 'img/tomato.png')))
+  value(await device.files.mark(deleted[0].attachment, 'trashed'))
+  await until('its removal', () => !fs.existsSync(join(folder, 'img/tomato.png')))
+  expect(device.mirror.status.deleted).toBeUndefined()
+  expect(await filesOn(device)).not.toContain('Vault/img/tomato.png')
+})
