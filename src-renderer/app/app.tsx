@@ -40,6 +40,7 @@ import { useTrail } from '../workspace/trail.ts'
 import { usePane } from '../workspace/workspace.ts'
 import { WorkspaceView } from '../workspace/workspace-view.tsx'
 import { providersOf } from './create-services.ts'
+import { FirstHint } from './first-hint.tsx'
 import { Panes } from './layout.tsx'
 import { followNativeMenus } from './native-menus.ts'
 import { ReminderNotices } from './reminder-notices.tsx'
@@ -213,6 +214,7 @@ function FirstRun() {
   const openFolder = has('files.open-folder') ? 'files.open-folder' : 'mirror.open'
   return (
     <div className="first-run">
+      <FirstHint />
       <p>{t('Already have notes somewhere else?')}</p>
       <Button variant="quiet" onClick={() => run('files.import')}>
         <Upload size={15} aria-hidden /> {t('Import notes')}

@@ -37,6 +37,7 @@ test('the first screen offers import and devices until there is a note', async (
   await page.goto(device.open)
   await expect(text(page)).toBeFocused()
   const offer = page.locator('.first-run')
+  await expect(offer.locator('kbd')).toHaveText(['/', '[[', 'F1'])
   await offer.getByRole('button', { name: 'Import notes' }).click()
   const chooser = page.waitForEvent('filechooser')
   await button(page, 'Choose a folder…').click()
@@ -53,6 +54,45 @@ test('the first screen offers import and devices until there is a note', async (
   await page.keyboard.type('Milk')
   await expect.poll(device.text).toBe('Milk')
   await expect(offer).toBeHidden()
+})
+
+test('the search finds rows on every page, also on those that load later, and leads to their control', async ({
+  page,
+  device,
+}) => {
+  await openWith(page, device, 'Milk')
+  await press(page, 'ControlOrMeta+,')
+  const tabs = page.getByRole('dialog').getByRole('tab')
+  const selected = page.getByRole('dialog').getByRole('tab', { selected: true })
+  const field = page.getByRole('searchbox', { name: 'Search settings' })
+  const marked = page.getByRole('tabpanel').locator('[data-found]')
+  await expect(selected).toBeFocused()
+  const count = await tabs.count()
+  await press(page, 'ControlOrMeta+f')
+  await page.keyboard.type('BINDINGS vim')
+  await expect(tabs).toHaveText(['Editor'])
+  await expect(marked).toHaveText(['Vim key bindings'])
+  await press(page, 'Enter')
+  await expect(page.getByRole('switch', { name: 'Vim key bindings' })).toBeFocused()
+
+  await field.fill('erase now')
+  await expect(selected).toHaveText('Deleted data')
+  await expect(marked).toHaveText(['Erase now'])
+  await field.fill('backups')
+  await expect(selected).toHaveText('Backups')
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  await tabs.filter({ hasText: 'Keyboard shortcuts' }).click()
+  await expect(marked.first()).toBeInViewport()
+  await field.fill('sync details')
+  await expect(marked).toBeInViewport()
+
+  await field.fill('quagga')
+  await expect(page.getByText('No results for “quagga”')).toBeVisible()
+  await expect(page.getByRole('tabpanel')).toHaveCount(0)
+  await press(page, 'Escape')
+  await expect(tabs).toHaveCount(count)
+  await expect(page.getByRole('tabpanel')).toBeVisible()
+  await expect(page.locator('[data-found]')).toHaveCount(0)
 })
 
 test('commands open their page of Settings, and the palette skips disabled ones', async ({

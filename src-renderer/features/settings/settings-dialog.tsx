@@ -16,6 +16,7 @@ import { EditorPage } from './editor-page.tsx'
 import { LanguagePage } from './language-page.tsx'
 import { ShortcutsPage } from './shortcuts-page.tsx'
 import { isSnippetPaused } from './snippet/stored-snippet.ts'
+import { usePageSearch } from './use-page-search.ts'
 import './settings.css'
 
 interface SettingsDialogProps extends DialogProps {
@@ -46,6 +47,7 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
   const { has } = useCommands()
   const layout = useLayout()
   const page = useStore(shown)
+  const { root, field, query, setQuery, found, onKeyDown } = usePageSearch(shown)
   useLayoutEffect(() => {
     isSnippetPaused.set(true)
     return () => isSnippetPaused.set(false)
@@ -80,30 +82,55 @@ export function SettingsDialog({ shown, others, onClose }: SettingsDialogProps) 
   const { desktop } = bridge
   const ofDesktop = desktop && <DesktopPage key="page" desktop={desktop} />
   if (ofDesktop) pages.push(['desktop', t('Desktop app'), AppWindow, ofDesktop, 'desktop'])
+  const listed = pages.filter(([id]) => found?.includes(id) ?? true)
   const [, , , , section = null] = pages.find(([id]) => id === page) ?? []
   return (
     <Dialog title={t('Settings')} placement="wide" fillsPhone onClose={onClose}>
       <Tabs.Root
+        ref={root}
         className="settings"
-        value={page}
+        onKeyDown={onKeyDown}
+        value={listed.length === 0 ? null : page}
         onValueChange={(id) => shown.set(id)}
         orientation={isNarrow ? 'horizontal' : 'vertical'}
       >
-        <Tabs.List className="settings-tabs" aria-label={t('Settings')} activateOnFocus>
-          {pages.map(([id, title, Icon]) => (
-            <Tabs.Tab
-              key={id}
-              value={id}
-              data-first={id === page ? '' : undefined}
-              // The dialog focuses this tab before it knows its index, and the arrow keys would start from the top.
-              onFocus={(event) => id === page && event.preventBaseUIHandler()}
-            >
-              <Icon size={16} aria-hidden /> {title}
-            </Tabs.Tab>
-          ))}
-        </Tabs.List>
-        {pages.map(([id, , , content]) => (
-          <Tabs.Panel key={id} value={id} className="dialog-body settings-page">
+        <div className="settings-side">
+          <input
+            ref={field}
+            className="settings-search"
+            type="search"
+            aria-label={t('Search settings')}
+            placeholder={t('Search settings')}
+            value={query}
+            spellCheck={false}
+            onChange={(event) => setQuery(event.target.value)}
+          />
+          <Tabs.List className="settings-tabs" aria-label={t('Settings')} activateOnFocus>
+            {listed.map(([id, title, Icon]) => (
+              <Tabs.Tab
+                key={id}
+                value={id}
+                data-first={id === page ? '' : undefined}
+                // The dialog focuses this tab before it knows its index, and the arrow keys would start from the top.
+                onFocus={(event) => id === page && event.preventBaseUIHandler()}
+              >
+                <Icon size={16} aria-hidden /> {title}
+              </Tabs.Tab>
+            ))}
+          </Tabs.List>
+        </div>
+        <p className="settings-none" role="status">
+          {listed.length === 0 ? t('No results for “{query}”', { query: query.trim() }) : null}
+        </p>
+        {pages.map(([id, title, , content]) => (
+          <Tabs.Panel
+            key={id}
+            value={id}
+            className="dialog-body settings-page"
+            keepMounted={query !== ''}
+            data-page={id}
+            data-title={title}
+          >
             {content}
           </Tabs.Panel>
         ))}
