@@ -1,10 +1,13 @@
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { useDialogs } from '../../ui/dialogs.tsx'
-import { useStore } from '../../ui/store.ts'
-import { type FilePick, fullText } from './pick.ts'
-import { lostText, namesOf, type Picks } from './picks.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
+import { displayTitle } from '../../workspace/open-button.tsx'
+import type { FilePick } from './pick.ts'
+import { leftOverText, namesOf } from './pick-text.ts'
+import type { Picks } from './picks.ts'
 
 /** Below the list: how far the picked files are, and which have not made it. */
 export function PickNotices({ picks }: { readonly picks: Picks }) {
@@ -31,7 +34,8 @@ export function PickNotices({ picks }: { readonly picks: Picks }) {
 }
 
 function LeftOver({ pick, retry }: { readonly pick: FilePick; readonly retry: () => void }) {
-  const { lost, waiting, problem } = pick
+  const { lost, waiting, stored } = pick
+  const title = useSelected(useNoteStore(), ({ byId }) => byId.get(stored.note)?.title)
   const dialogs = useDialogs()
   // A photo that was taken from the picker has no other copy.
   const askToDiscard = (): void =>
@@ -47,25 +51,25 @@ function LeftOver({ pick, retry }: { readonly pick: FilePick; readonly retry: ()
       </Confirm>
     ))
   return (
-    <>
-      {lost.length === 0 ? null : (
-        <div className="phone-advice phone-picked">
-          <p role="alert">{pick.wasFull ? `${fullText} ${lostText(lost)}` : lostText(lost)}</p>
-          <Button onClick={() => void pick.forget(lost)}>{t('OK')}</Button>
-        </div>
-      )}
-      {waiting.length === 0 ? null : (
-        <div className="phone-advice phone-picked">
-          <p role="alert">
-            {t('Kept on this phone, but not added yet: {names}.', { names: namesOf(waiting) })}{' '}
-            {problem}
-          </p>
+    <div className="phone-advice phone-picked">
+      <p role="alert">
+        <strong>
+          {title === undefined
+            ? t('For a new note')
+            : t('For “{title}”', { title: displayTitle(title) })}
+        </strong>{' '}
+        {leftOverText(pick)}
+      </p>
+      {waiting.length === 0 ? (
+        <Button onClick={() => void pick.forget(lost)}>{t('OK')}</Button>
+      ) : (
+        <>
           <Button onClick={retry}>{t('Try again')}</Button>
           <Button variant="quiet" onClick={askToDiscard}>
             {t('Discard')}
           </Button>
-        </div>
+        </>
       )}
-    </>
+    </div>
   )
 }

@@ -2,7 +2,6 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AddedFile } from '../../../src-shared/ipc/files.ts'
 import type { StoredFile, StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
@@ -25,6 +24,7 @@ import {
   storedBytes,
   writeBytes,
 } from './pick-store.ts'
+import { fullText, reasonOf } from './pick-text.ts'
 import { endsOf, findPlace, placeIn } from './place.ts'
 
 /** How often a file is passed to the engine, if one worker after another stops meanwhile. */
@@ -40,8 +40,9 @@ export class FilePick {
   readonly #lost = new Set<string>()
   /** By id, the files that the database has not taken. They are lost unless the engine takes them. */
   readonly #unstored = new Map<string, NamedBytes>()
+  /** Why files have failed in this run, each cause once. */
+  readonly #reasons = new Set<string>()
   #isRunning = false
-  #wasFull = false
   #problem: string | null = null
 
   constructor(ports: PickPorts, stored: StoredPick, changed: () => void) {
@@ -61,11 +62,6 @@ export class FilePick {
   /** Why the last run has left files over. */
   get problem(): string | null {
     return this.#problem
-  }
-
-  /** Files were lost for lack of space. */
-  get wasFull(): boolean {
-    return this.#wasFull
   }
 
   /** The files that can still reach the note. */
@@ -125,10 +121,21 @@ export class FilePick {
     )
   }
 
+  /** Stops asking for the lost files that `later` brings, so that nobody picks them a third time. */
+  forgetPickedAgain(later: StoredPick): void {
+    const again = this.lost.filter((file) =>
+      later.files.some(({ name, size }) => name === file.name && size === file.size),
+    )
+    if (again.length > 0 && !this.#isRunning && later.note === this.#stored.note)
+      void this.forget(again)
+  }
+
   async #run(work: () => Promise<string | null>): Promise<string | null> {
     this.#isRunning = true
     this.#changed()
-    this.#problem = await work().catch(errorMessage)
+    this.#reasons.clear()
+    const errors = await work().catch(errorMessage)
+    this.#problem = errors && ([...this.#reasons].join(' ') || errors)
     for (const { id, added } of this.#stored.files)
       if (this.#unstored.has(id) && added === undefined) this.#lost.add(id)
     this.#unstored.clear()
@@ -159,7 +166,6 @@ export class FilePick {
         await begun
         await writeBytes(file, bytes)
       } catch (error) {
-        this.#wasFull ||= isFull(error)
         if (isFull(error)) this.#lost.add(file.id)
         else this.#unstored.set(file.id, bytes)
         await removeBytes(file).catch(() => undefined) // `forget` tries again
@@ -176,7 +182,9 @@ export class FilePick {
       {
         add: async (note, file) => {
           await storing
-          return this.#add(note, file)
+          const added = await this.#add(note, file)
+          if (!added.ok) this.#reasons.add(reasonOf(added.error))
+          return added
         },
         beforeLink: (file, added, link) =>
           this.#saveAdded({ ...file, added: { ...added, links: endsOf(text(), link).length } }),
@@ -217,5 +225,3 @@ export class FilePick {
     })
   }
 }
-
-export const fullText = t('This phone’s storage is full. Free up some space.')

@@ -1,17 +1,17 @@
 /** All files that were picked on this phone, and are not linked in their note yet. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
 import type { StoredPick } from '../../../src-shared/ipc/picks.ts'
 import { whenConnected } from '../../bridge/bridge.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { randomHex } from '../../session/sessions.ts'
 import { whenAllDurable } from '../../session/unconfirmed.ts'
-import { escapeBidi } from '../../ui/bidi.ts'
-import { createStore, type Readable } from '../../ui/store.ts'
+import { createStore, type Readable, when } from '../../ui/store.ts'
+import { visiblePanes } from '../../workspace/layout-store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { FilePick, type PickPorts } from './pick.ts'
 import { beginPick, readPicks } from './pick-store.ts'
+import { leftOverText, lostText } from './pick-text.ts'
 import { placeIn } from './place.ts'
 
 export interface Picks extends Readable<readonly FilePick[]> {
@@ -22,17 +22,35 @@ export interface Picks extends Readable<readonly FilePick[]> {
   retry(pick: FilePick): void
 }
 
-export function createPicks(ports: PickPorts & Pick<Services, 'notices'>): Picks {
-  const { bridge, additions, notices } = ports
+export function createPicks(ports: PickPorts & Pick<Services, 'notices' | 'layout'>): Picks {
+  const { bridge, additions, notices, layout } = ports
   const all = createStore<readonly FilePick[]>([])
   const changed = (): void => all.set(all.get().filter(({ stored }) => stored.files.length > 0))
-  const retry = (pick: FilePick): void => void pick.resume().then(notices.report)
+  /** The list has a line of its own for this, but it is out of sight from a note. */
+  const notify = (text: string, picks: readonly FilePick[]): void => {
+    const showsList = (): boolean => visiblePanes(layout.get()).includes('list')
+    if (showsList()) return
+    notices.notify(text, null, [...new Set(picks.map(({ stored }) => stored.note))])
+    const notice = notices.get()
+    when(layout, showsList, () => notices.get() === notice && notices.clear())
+  }
+  /** Each new connection tries again, and would repeat the same words. */
+  const notified = new WeakMap<FilePick, string>()
+  const report = (pick: FilePick, problem: string | null): null => {
+    const text = leftOverText(pick)
+    if (problem === null || notified.get(pick) === text) return null
+    notified.set(pick, text)
+    notify(text, [pick])
+    return null
+  }
+  const retry = (pick: FilePick): void => void pick.resume().then((error) => report(pick, error))
   additions.subscribe(changed)
   additions.adder = (session, files, at) => {
     const pick = new FilePick(ports, newPick(session, files, at), changed)
+    for (const earlier of all.get()) earlier.forgetPickedAgain(pick.stored)
     const adding = pick.begin(session, files)
     all.set([...all.get(), pick])
-    return adding
+    return adding.then((error) => report(pick, error))
   }
   // Their bytes are not stored, so the next page finds them lost. An empty file would count as stored.
   additions.recorder = (session, files) => {
@@ -54,9 +72,8 @@ export function createPicks(ports: PickPorts & Pick<Services, 'notices'>): Picks
       const left = (await readPicks()).map((stored) => new FilePick(ports, stored, changed))
       await Promise.all(left.map((pick) => pick.check()))
       all.set([...left, ...all.get()])
-      // The app may open on a note, from where the list's notice is out of sight.
-      const lost = left.flatMap((pick) => pick.lost)
-      if (lost.length > 0) notices.notify(lostText(lost))
+      const lacking = left.filter(({ lost }) => lost.length > 0)
+      if (lacking.length > 0) notify(lostText(lacking.flatMap(({ lost }) => lost)), lacking)
       whenConnected(bridge, () => all.get().forEach(retry))
     },
     retry,
@@ -74,17 +91,4 @@ function newPick(session: NoteSession, files: readonly NamedBytes[], at: number)
     total: files.length,
     files: files.map(({ name, size }) => ({ id: randomHex(16), name, size })),
   }
-}
-
-type Named = readonly { readonly name: string }[]
-
-export function namesOf(files: Named): string {
-  return files.map(({ name }) => `“${escapeBidi(name)}”`).join(', ')
-}
-
-export function lostText(files: Named): string {
-  return t('Not saved: {names}. Pick {count, plural, one {it} other {them}} again.', {
-    names: namesOf(files),
-    count: files.length,
-  })
 }

@@ -61,7 +61,7 @@ test('a full phone says so and links nothing, and takes the photos when there is
   await expect(advice).toContainText('This phone’s storage is full.')
   expect(await expectArrivedOrNamed(phone, host, id, photos)).toEqual(photos)
 
-  await advice.getByRole('button', { name: 'OK' }).tap()
+  // Picking them again ends the advice, which would else ask for them a third time.
   await freeUp()
   await phone.openNote('Trip')
   await pick(phone, photos)
@@ -80,11 +80,17 @@ test('a photo that fits only once is kept, also over a restart, and added when t
   const freeUp = await leaveSpace(phone, 6_000_000)
   await pick(phone, photos)
   const kept = () => adviceOf(phone, 'Kept on this phone, but not added yet: “IMG-1.png”.')
+  const said =
+    'This phone’s storage is full. Free up some space. Kept on this phone, but not added yet: “IMG-1.png”. Don’t pick it again.'
+  await expect(phone.page.getByText(said).filter({ visible: true })).toBeVisible()
+  await expect(phone.page.locator('.notice-subject')).toHaveText('Trip')
   await phone.showList()
-  await expect(kept()).toContainText('no space')
+  await expect(kept().getByRole('alert')).toHaveText(`For “Trip” ${said}`)
+  await expect(phone.page.getByText(said)).toHaveCount(1)
+  await expect(phone.page.getByText('add it again')).toHaveCount(0)
   await phone.reopen()
   await phone.showList()
-  await expect(kept()).toContainText('no space')
+  await expect(kept()).toContainText(said)
   await expect(phone.row('Trip')).toContainText('Not saved yet')
   expect(await host.text(id)).toBe('Trip\n\n')
 
