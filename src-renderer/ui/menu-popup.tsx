@@ -31,6 +31,10 @@ export function MenuPopup({ label, at, items, onClose }: MenuProps) {
             anchor={anchor}
             align="start"
             positionMethod="fixed"
+            // With too little room on either side, it moves over its anchor in place of scrolling.
+            sticky
+            // On a phone, the page keeps clear of the notch and the keyboard.
+            collisionBoundary={document.getElementById('page') ?? undefined}
           >
             <Menu.Popup
               ref={focusFirstItem}

@@ -1,6 +1,9 @@
 /** The window on a phone's screen. What only the phone app does is tested in `phone/`. */
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/device-fixture.ts'
+import { svgPicture } from './support/editor-page.ts'
+import { manualPdf } from './support/handmade-pdfs.ts'
+import { books, booksBase, fenced } from './support/sample-books.ts'
 import {
   compose,
   coverByKeyboard,
@@ -69,6 +72,80 @@ test('Back closes what is on top, retraces links, and then leaves from the list'
   await expect(list).toBeVisible()
   await systemBack(page, 0)
   await page.waitForURL('about:blank')
+})
+
+test('Back closes Outline and Find before it leaves the note, but not while the list covers them', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: '# Quince\n\n## Care\n\nPrune in March.' })
+  await page.goto(device.open)
+  const choose = async (name: RegExp) => {
+    await button(page, 'More actions').tap()
+    await page.getByRole('menu').getByText(name).tap()
+  }
+  await row(page, 'Quince').tap()
+  await choose(/outline/i)
+  await choose(/^Find in/)
+  await expect(page.locator('.find-field').first()).toBeVisible()
+  await systemBack(page, 3)
+  await expect(page.locator('.find-field')).toHaveCount(0)
+  await button(page, 'Back to notes').tap()
+  await expectSteps(page, 0)
+  await row(page, 'Quince').tap()
+  await expect(page.locator('.outline')).toBeVisible()
+  await systemBack(page, 2)
+  await expect(page.locator('.outline')).toBeHidden()
+  await expect(page.locator('.cm-content')).toBeVisible()
+  await expectSteps(page, 1)
+})
+
+test('Back closes the panels of a PDF and the search of a view', async ({ page, device }) => {
+  await device.attach('manual.pdf', manualPdf())
+  await device.addAll([
+    ...books,
+    { body: '# Paper\n\n[[manual.pdf]]' },
+    { body: `# Shelf\n\n${fenced(booksBase)}\n` },
+  ])
+  await page.goto(device.open)
+  await row(page, 'Shelf').tap()
+  await button(page, 'View tools').tap()
+  await button(page, 'Search this view').tap()
+  await systemBack(page, 2)
+  await expect(page.locator('.base-search')).toBeHidden()
+  await systemBack(page, 1)
+
+  await row(page, 'Paper').tap()
+  await page.locator('.cm-content').getByText('manual.pdf').tap()
+  await button(page, 'Outline').tap()
+  await button(page, 'Find').tap()
+  await systemBack(page, 4)
+  await expect(page.getByLabel('Find in this PDF')).toBeHidden()
+  await systemBack(page, 3)
+  await expect(page.locator('.pdf-outline')).toBeHidden()
+  await expect(page.locator('.pdf-view')).toBeVisible()
+})
+
+test('a row’s menu is whole wherever the row stands', async ({ page, device }) => {
+  const names = ['Ash', 'Beech', 'Cedar', 'Elm', 'Fir', 'Hazel']
+  await device.addAll(names.map((body, age) => ({ body, age })))
+  await page.goto(device.open)
+  for (const name of names) {
+    await longPress(row(page, name))
+    for (const item of await page.getByRole('menuitem').all())
+      await expect(item).toBeInViewport({ ratio: 0.99 })
+    await expect(page.getByRole('menuitem', { name: 'Move to Trash' })).toBeVisible()
+    await systemBack(page, 1)
+    await expect(page.getByRole('menu')).toBeHidden()
+  }
+})
+
+test('a note with only photos is not called empty', async ({ page, device }) => {
+  await device.attach('lake.svg', svgPicture(120, 80))
+  await device.add({ body: '![](lake.svg)\n' })
+  await page.goto(device.open)
+  await expect(page.locator('.note-row-title')).toHaveText('Untitled')
+  await expect(page.locator('.note-row-thumbnail')).toBeVisible()
 })
 
 test('one tap starts a note, and the bar formats it above the keyboard without taking the focus', async ({

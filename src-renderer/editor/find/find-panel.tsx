@@ -25,6 +25,7 @@ import { createRoot } from 'react-dom/client'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { formatShortcut } from '../../ui/keys.ts'
+import { pagePanels, useClosedByBack } from '../../ui/overlays.ts'
 import { createStore, type Readable, type Store, useStore } from '../../ui/store.ts'
 import { matchCountLabel, patternProblem } from './find-status.ts'
 import {
@@ -101,6 +102,7 @@ interface FindBarProps {
 
 function FindBar({ view, changes, replacing }: FindBarProps) {
   useStore(changes)
+  useClosedByBack(() => closeSearchPanel(view), true, pagePanels)
   const isReplacing = useStore(replacing)
   const query = getSearchQuery(view.state)
   const isReadOnly = view.state.readOnly

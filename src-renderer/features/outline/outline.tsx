@@ -11,8 +11,10 @@ import { showsOutline } from '../../editor/view-settings.ts'
 import { whenSettled } from '../../editor/view-updates.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { useStore } from '../../ui/store.ts'
+import { pagePanels, useClosedByBack } from '../../ui/overlays.ts'
+import { useSelected, useStore } from '../../ui/store.ts'
 import { isTouch } from '../../ui/touch.ts'
+import { useLayout } from '../../workspace/layout-store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import './outline.css'
 
@@ -70,7 +72,11 @@ const close = (): void => showsOutline.set(false)
 export function Outline() {
   // Null while a note opens. The outline keeps its room meanwhile.
   const view = useStore(usePane().editor)
-  if (!useStore(showsOutline)) return null
+  const isShown = useStore(showsOutline)
+  // On a wide screen it is a part of the layout, as the sidebar is.
+  const isWide = useSelected(useLayout(), ({ mode }) => mode === 'wide')
+  useClosedByBack(close, isShown && !isWide, pagePanels)
+  if (!isShown) return null
   return (
     <div className="outline">
       <div className="outline-bar">

@@ -15,6 +15,7 @@ import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { matches } from '../../ui/keys.ts'
+import { pagePanels, useClosedByBack } from '../../ui/overlays.ts'
 import type { Where } from '../../workspace/open-options.ts'
 import { PageField, ZoomButtons } from './controls.tsx'
 import { FindBar, type Search } from './find-bar.tsx'
@@ -84,6 +85,8 @@ export function PdfView(props: PdfViewProps) {
     setSearch(null)
     focusPages()
   }
+  useClosedByBack(closeFind, search !== null, pagePanels)
+  useClosedByBack(() => setShowsOutline(false), showsOutline && outline.length > 0, pagePanels)
   const highlight = (text: string): void => setSearch({ ...findFor(text), focusRequests: 0 })
   const quotes = useQuotes({ ports, file, pdf, reader, scroller, target, where })
   useImperativeHandle(ref, () => ({ reader, pdf, openFind, highlight, reveal: quotes.reveal }))

@@ -1,4 +1,5 @@
 /** What a view of a PDF has of quotes: the highlights, their list, and the controls that quote. */
+
 import { Highlighter, Quote } from 'lucide-react'
 import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import { type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
@@ -8,6 +9,7 @@ import { offerItems } from '../../../bridge/context-items.ts'
 import { linksGapMs } from '../../../bridge/queries.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { IconButton } from '../../../ui/button.tsx'
+import { pagePanels, useClosedByBack } from '../../../ui/overlays.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
 import type { Where } from '../../../workspace/open-options.ts'
 import { selectedRange } from '../copying.ts'
@@ -91,6 +93,7 @@ export function useQuotes({ ports, file, pdf, reader, scroller, target, where }:
   }, [reader, scroller])
 
   const hasList = highlights.length > 0 && reader !== null
+  useClosedByBack(() => setShowsList(false), hasList && showsList, pagePanels)
   const goTo = (highlight: Highlight): void => {
     reader?.goTo({ page: highlight.page })
     reveal(highlight)

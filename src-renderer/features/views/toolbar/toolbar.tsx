@@ -17,6 +17,7 @@ import { fieldsIn, readData } from '../../../../src-shared/views/editing/yaml-da
 import { layoutOf } from '../../../../src-shared/views/view-spec.ts'
 import { escapeBidi } from '../../../ui/bidi.ts'
 import { Button, classes, IconButton } from '../../../ui/button.tsx'
+import { pagePanels, useClosedByBack } from '../../../ui/overlays.ts'
 import type { FrameActions } from '../hosts/use-view-actions.ts'
 import { countAllFilters, FilterPanel } from './filter-panel.tsx'
 import { PanelButton } from './panel.tsx'
@@ -139,6 +140,7 @@ export function Toolbar(props: ToolbarProps) {
     onSearch('')
     searchButton.current?.focus()
   }
+  useClosedByBack(endSearch, isSearching, pagePanels)
   const viewsPanel = (
     <ViewsPanel
       views={views}
