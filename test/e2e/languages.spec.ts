@@ -172,6 +172,26 @@ for (const [locale, language, catalog] of [
   test.describe(() => {
     test.use({ locale, viewport: wide })
 
+    test(`a view’s settings show each layout’s name whole in ${language}`, async ({ page }) => {
+      const translated = (english: string) => (language === 'en' ? english : catalog[english])
+      const device = await devices.start('Laptop')
+      await page.goto(device.open)
+      await expect(page.locator('.cm-content')).toBeFocused()
+      await page.keyboard.insertText(
+        'Shelf\n\n```base\nviews:\n  - type: table\n    name: All\n```\n\n',
+      )
+      for (const name of ['All', translated('Settings of “{name}”').replace('{name}', 'All')])
+        await page.locator('.base').getByRole('button', { name, exact: true }).first().click()
+      const layouts = page.getByRole('group', { name: translated('Layout') }).getByRole('button')
+      await expect(layouts).toHaveCount(5)
+      const cutOff = await layouts.evaluateAll((buttons) =>
+        buttons
+          .filter((each) => each.scrollWidth > each.clientWidth)
+          .map((each) => each.textContent),
+      )
+      expect(cutOff).toEqual([])
+    })
+
     test(`the system’s language ${locale} shows the first run, Settings and Devices in ${language}`, async ({
       page,
     }) => {
