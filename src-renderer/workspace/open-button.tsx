@@ -29,6 +29,7 @@ export function OpenButton({ id, at, className, children }: OpenButtonProps) {
   )
 }
 
+/** A note without a title need not be empty: it may hold only photos. */
 export function displayTitle(title: string): string {
-  return title === '' ? t('Empty note') : escapeBidi(title)
+  return title === '' ? t('Untitled') : escapeBidi(title)
 }

@@ -20,11 +20,12 @@ interface Modifiers extends Pick<MouseEvent, 'ctrlKey' | 'metaKey' | 'altKey' | 
 
 export const middleButton = 1
 
-/** Where a click or Enter opens a note. */
-export function whereFor({ ctrlKey, metaKey, altKey, shiftKey, button }: Modifiers): Where {
+/** Where a click or Enter opens a note. `usual` is the place without a modifier. */
+export function whereFor(modifiers: Modifiers, usual: Where = 'here'): Where {
+  const { ctrlKey, metaKey, altKey, shiftKey, button } = modifiers
   const isMain = ctrlKey || metaKey
   if (shiftKey || (isMain && altKey)) return 'beside'
-  return isMain || button === middleButton ? 'tab' : 'here'
+  return isMain || button === middleButton ? 'tab' : usual
 }
 
 /** Where a link in a note's text opens. */

@@ -24,7 +24,7 @@ export function tabId({ key }: Tab): string {
 
 /** Arrow keys select a tab, with Shift they move it; Delete closes it. Tabs and notes can be dropped on the bar. */
 export function TabBar({ pane }: { readonly pane: Pane }) {
-  const { keysOf } = useCommands()
+  const { keysOf, run } = useCommands()
   const router = useRouter()
   const workspace = useWorkspace()
   const { tabs } = pane
@@ -65,11 +65,7 @@ export function TabBar({ pane }: { readonly pane: Pane }) {
           <TabButton key={tab.key} tab={tab} isSelected={tab.key === pane.active} />
         ))}
       </div>
-      <IconButton
-        label={t('New tab')}
-        keys={keysOf('tab.new')}
-        onClick={() => router.newNote('', 'tab')}
-      >
+      <IconButton label={t('New tab')} keys={keysOf('tab.new')} onClick={() => run('tab.new')}>
         <Plus size={15} aria-hidden />
       </IconButton>
     </div>
@@ -122,7 +118,7 @@ export function pageTitle(page: Page, { byId, first, phase }: NotesStoreState): 
     case 'note': {
       const note = byId.get(page.id) ?? first.find(({ id }) => id === page.id)
       if (note === undefined) return phase === 'loading' ? t('Loading…') : t('Note')
-      return note.title === '' ? t('Empty note') : note.title
+      return note.title === '' ? t('Untitled') : note.title
     }
     case 'graph': {
       const title = byId.get(page.around ?? '')?.title

@@ -42,7 +42,6 @@ export function commands({ workspace, layout, router }: Services): CommandTable 
     'go.neighbours': inMain(() =>
       workspace.open({ kind: 'graph', around: router.current()?.id ?? null }, { where: 'beside' }),
     ),
-    'tab.new': inMain(() => router.newNote('', 'tab')),
     'tab.close': amongTabs(({ key }) => workspace.close(key)),
     'tab.close-others': amongTabs((active) => {
       for (const { key } of allTabs(workspace.get())) if (key !== active.key) workspace.close(key)

@@ -1,4 +1,4 @@
-/** Save as Word in a browser, from the command to the download: a thesis of 80,000 words, and a tenth of it. */
+/** Export as Word in a browser, from the command to the download: a thesis of 80,000 words, and a tenth of it. */
 import { chromium, type Page } from '@playwright/test'
 import { noteHash } from '../../src-shared/ipc/note-address.ts'
 import { buildWindow } from '../e2e/support/build.ts'
@@ -43,7 +43,7 @@ async function measure(page: Page, hasContents: boolean): Promise<object> {
 }
 
 async function cancelMs(page: Page): Promise<number> {
-  await runCommand(page, 'Save as Word')
+  await runCommand(page, 'Export as Word')
   await page.waitForFunction(() => document.querySelector('progress')?.value >= 0.35)
   const start = performance.now()
   await page.keyboard.press('Escape')

@@ -477,7 +477,7 @@ test('a tentative note keeps its cursor when the list arrives', async ({ page, d
 
 test('after a click on a tab, typing goes on in its note', async ({ page, device, note }) => {
   await note.open('Milk')
-  await press(page, 'End', `${altKey}+t`)
+  await press(page, 'End', `${altKey}+t`, 'Enter')
   await page.keyboard.type('Bread')
   await expect(page.getByRole('tab', { name: /Bread/ })).toBeVisible()
   const release = holdBack(device, 'notes/open')

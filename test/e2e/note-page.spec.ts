@@ -195,7 +195,7 @@ test('a note has four icons, and one Export… that offers each format', async (
   await expect(page.getByRole('button', { name: 'More actions' })).toBeFocused()
   await noteAction(page, 'Export…')
   const downloading = page.waitForEvent('download')
-  await menuItem(page, 'Save as HTML…').click()
+  await menuItem(page, 'Export as HTML…').click()
   await (await whenPrepared(page)).click()
   expect((await downloading).suggestedFilename()).toMatch(/\.html$/)
 })

@@ -76,7 +76,7 @@ const inTrash = async (page: Page): Promise<void> => {
 /** A command without a row here is run too, with the default of each field. */
 const cases: { readonly [Id in CommandId]?: Case } = {
   'note.new': { place: /^note QZJ/ },
-  'tab.new': { place: /^note QZJ/ },
+  'tab.new': { answers: 'Bread\n', place: /^note Bread$/ },
   'template.new': { answers: 'Meeting\nMonday\n', place: /^note Monday$/ },
   'template.insert': { answers: 'Meeting\n', place: /^note Plan$/ },
   'go.today': { place: /^note 20[2-9]/ },

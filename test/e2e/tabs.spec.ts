@@ -72,8 +72,8 @@ test('tabs open, move, close and reopen, and each keeps its own tentative note',
   await row(page, 'Birch').click({ button: 'middle' })
   await pick(page, 'ControlOrMeta+p', 'cedar', 'ControlOrMeta+Enter')
   await expect(tabs).toHaveText(['Apple', 'Birch', 'Cedar'])
-  await page.keyboard.press(`${altKey}+t`)
-  await page.keyboard.press(`${altKey}+t`)
+  await pick(page, `${altKey}+t`, '')
+  await pick(page, `${altKey}+t`, '')
   await page.keyboard.type('Elm')
   await page.keyboard.press('Alt+PageUp')
   await page.keyboard.type('Date')
@@ -92,6 +92,25 @@ test('tabs open, move, close and reopen, and each keeps its own tentative note',
   await row(page, 'Elm').click({ button: 'right' })
   await page.getByRole('menuitem', { name: 'Open in a new tab' }).click()
   await expect(tabs).toHaveText(['Date', 'Cedar', 'Apple', 'Elm'])
+})
+
+test('a new tab asks which note to open, so a typed name makes no duplicate', async ({
+  page,
+  device,
+}) => {
+  await start(page, device)
+  const tabs = page.getByRole('tab')
+  await page.keyboard.press(`${altKey}+t`)
+  await page.keyboard.type('Cedar\n')
+  await expect(tabs).toHaveText(['Apple', 'Cedar'])
+  await expect(text(page)).toBeFocused()
+  await page.getByRole('button', { name: 'New tab' }).click()
+  await expect(page.getByRole('dialog').getByRole('option').first()).toContainText('New note')
+  await page.keyboard.press('Escape')
+  await expect(tabs).toHaveCount(2)
+  await pick(page, `${altKey}+t`, 'Willow')
+  await expect(tabs).toHaveText(['Apple', 'Cedar', 'Willow'])
+  await expect.poll(async () => (await device.notes()).length).toBe(4)
 })
 
 test('one note is edited in both panes, and commands act on the active one', async ({

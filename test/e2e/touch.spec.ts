@@ -47,6 +47,10 @@ test('on a touch screen, rows, buttons, menus, tabs and chips take touches acros
   await expectLargeTargets(page, 'history')
   await page.keyboard.press('Escape')
   await command(page, 'new tab')
+  await page
+    .getByRole('dialog')
+    .getByRole('option', { name: /^New note/ })
+    .tap()
   await command(page, 'show tasks')
   await page.getByText('Book the ferry').last().waitFor()
   await expectLargeTargets(page, 'tasks')

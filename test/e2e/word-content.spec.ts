@@ -105,7 +105,7 @@ test('pictures keep their size and direction, and become a format that Word show
   }
   expect(remarks(page, 'Kept as images')).toEqual(['Canvas: Idea'])
   expect(remarks(page, 'On the web')).toEqual(['https://example.org/far.png'])
-  await runCommand(page, 'Save as Word')
+  await runCommand(page, 'Export as Word')
   await whenPrepared(page)
   await expectAccessibleInBothThemes(page, 'dialog')
 })
@@ -243,7 +243,7 @@ test('a thesis has its plain chapter titles as headings, citations, and a page f
   await page.evaluate(() => {
     window.print = () => document.body.setAttribute('data-printed', document.title)
   })
-  await runCommand(page, 'Save as PDF')
+  await runCommand(page, 'Export as PDF')
   await (await whenPrepared(page)).click()
   await expect(page.locator('body')).toHaveAttribute('data-printed', 'Sample')
   await expect(page).toHaveTitle(/^Sample · /)
@@ -307,7 +307,7 @@ test('Cancel stops the work and saves nothing, and a failure can be tried again'
     )
   await answerWith('onmessage = () => postMessage({ kind: "converted" })')
   const starting = page.waitForEvent('worker')
-  await runCommand(page, 'Save as Word')
+  await runCommand(page, 'Export as Word')
   const closing = (await starting).waitForEvent('close')
   await expect(shareDialog(page).getByRole('progressbar')).toHaveAttribute('value', '0.6')
   await expect(shareButton(page, 'Save')).toBeDisabled()
@@ -316,7 +316,7 @@ test('Cancel stops the work and saves nothing, and a failure can be tried again'
   await expect(shareDialog(page)).toHaveCount(0)
 
   await answerWith('onmessage = () => postMessage({ kind: "failed", message: "No memory" })')
-  await runCommand(page, 'Save as Word')
+  await runCommand(page, 'Export as Word')
   await expect(shareDialog(page).getByRole('alert')).toContainText('the file: No memory')
   expect(downloads).toEqual([])
   await page.unrouteAll()

@@ -53,7 +53,7 @@ function appMenu(): Submenu {
     ['settings.open', optionsMenu()],
     ['services'],
     ['hide', 'hide-others', 'unhide'],
-    ['app.lock', 'quit'],
+    ['quit'],
   )
 }
 
@@ -72,8 +72,12 @@ function fileMenu(isMac: boolean): Submenu {
     tIn('menu', 'File'),
     [
       'note.new',
-      menu('new', t('New'), ['template.new', 'drawing.new', 'canvas.new'], ['tab.new']),
-      'quick-note',
+      menu(
+        'new',
+        t('New'),
+        ['quick-note', 'template.new', 'drawing.new', 'canvas.new'],
+        ['tab.new'],
+      ),
       menu(
         'collections',
         t('Collections'),
@@ -104,7 +108,7 @@ function fileMenu(isMac: boolean): Submenu {
     ],
     ['go.past', 'backups.open', 'backups.restore', 'assistants.open'],
     isMac ? [] : ['settings.open', optionsMenu()],
-    isMac ? [] : ['quit'],
+    isMac ? ['app.lock'] : ['app.lock', 'quit'],
   )
 }
 
@@ -273,7 +277,7 @@ function windowMenu(isMac: boolean): Submenu {
   return menu(
     'window',
     tIn('menu', 'Window'),
-    isMac ? ['minimize', 'zoom-window'] : ['minimize', 'close-window', 'app.lock'],
+    isMac ? ['minimize', 'zoom-window'] : ['minimize', 'close-window'],
     ['tab.next', 'tab.previous', 'tab.close-others', 'tab.reopen'],
     ['tab.split', 'tab.move', 'pane.next', 'pane.previous'],
     isMac ? ['front'] : [],

@@ -136,7 +136,7 @@ function Match({
     <li className="answer">
       <h3>
         <span className="answer-title" dir="auto">
-          {note.title === '' ? t('Empty note') : escapeBidi(note.title)}
+          {note.title === '' ? t('Untitled') : escapeBidi(note.title)}
         </span>
         {note.trashed ? <small>{t('In Trash')}</small> : null}
         {lastVersion.pending ? <small>{t('Not safe yet')}</small> : null}

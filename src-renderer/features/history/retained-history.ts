@@ -43,7 +43,7 @@ export function lossSentence(
   { version, kept }: { readonly version: NoteVersion; readonly kept: RetainedHistory },
 ): string {
   const count = version.rev - kept.from
-  const title = note.title === '' ? t('Empty note') : escapeBidi(note.title)
+  const title = note.title === '' ? t('Untitled') : escapeBidi(note.title)
   const before = dateAndTime(version.at)
   return kept.at === null
     ? t(

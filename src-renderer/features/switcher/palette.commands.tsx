@@ -33,7 +33,12 @@ const keywords: Partial<Record<CommandId, string>> = {
 }
 
 /** Names that rank as a label does, so that `daily` finds today's note before "Previous daily note". */
-const aliases: Partial<Record<CommandId, string>> = { 'go.today': msg('Daily note') }
+const aliases: Partial<Record<CommandId, string>> = {
+  'go.today': msg('Daily note'),
+  'note.pdf': msg('Save as PDF…'),
+  'note.word': msg('Save as Word…'),
+  'note.html': msg('Save as HTML…'),
+}
 
 /** The commands that were last chosen here. Those that run by their keys would crowd them out. */
 const recent = createStoredList(

@@ -16,7 +16,7 @@ import { useStore } from '../../ui/store.ts'
 import { relativeTime, useNow } from '../../ui/time.ts'
 import { useLayout } from '../../workspace/layout-store.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
-import { whereFor } from '../../workspace/open-options.ts'
+import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { useRouter } from '../../workspace/router.ts'
 import type { Services } from '../../workspace/services.ts'
 
@@ -43,6 +43,7 @@ function useAliases(): Aliases {
 /** The notes that match the typed text, best first. `files` follow the notes whose name holds the words. */
 export function useNoteChoices(
   max = visibleMax,
+  where: Where = 'here',
 ): (typed: string, files?: readonly PickerItem[]) => readonly PickerItem[] {
   const { phase, first, byId: all } = useStore(useNoteStore())
   const byId = phase === 'loading' ? new Map(first.map((note) => [note.id, note])) : all
@@ -65,7 +66,7 @@ export function useNoteChoices(
         hint: details.join(' · '),
         run: (event) => {
           layout.showNotes('main')
-          router.openAt(note.id, { where: whereFor(event) })
+          router.openAt(note.id, { where: whereFor(event, where) })
         },
       }
     })
@@ -94,7 +95,7 @@ function matches(
 const filesMax = 8
 
 /** The attachments that open in a tab and whose name has the typed words, the shortest name first. */
-function useFileChoices(): (typed: string) => readonly PickerItem[] {
+function useFileChoices(where: Where): (typed: string) => readonly PickerItem[] {
   const layout = useLayout()
   const router = useRouter()
   const { data } = useCall('files/openable', { dataNotes: true }, kept)
@@ -116,38 +117,46 @@ function useFileChoices(): (typed: string) => readonly PickerItem[] {
       hint: escapeBidi(path.slice(0, Math.max(0, path.lastIndexOf('/')))),
       run: (event) => {
         layout.showNotes('main')
-        router.openFile(path, { where: whereFor(event) })
+        router.openFile(path, { where: whereFor(event, where) })
       },
     }))
   }
 }
 
 export function commands({ dialogs }: Services): CommandTable {
-  return { 'note.switch': () => dialogs.open(Switcher) }
+  return {
+    'note.switch': () => dialogs.open((props) => <Switcher {...props} where="here" />),
+    'tab.new': () => dialogs.open((props) => <Switcher {...props} where="tab" />),
+  }
 }
 
 /** Opens a note by part of its title or of an alias, or creates a note with that title. */
-function Switcher({ onClose }: DialogProps) {
+function Switcher({ where, onClose }: DialogProps & { readonly where: Where }) {
   const layout = useLayout()
   const router = useRouter()
-  const named = useNoteChoices()
-  const files = useFileChoices()
+  const named = useNoteChoices(visibleMax, where)
+  const files = useFileChoices(where)
   const isLoading = useIsLoading()
+  const create =
+    (text: string): PickerItem['run'] =>
+    (event) => {
+      layout.showNotes('main')
+      router.newNote(text, whereFor(event, where))
+    }
   const choices = (typed: string): readonly PickerItem[] => {
     const found = named(typed, files(typed))
+    if (typed.trim() === '' && where === 'tab')
+      return [{ key: 'blank', label: t('New note'), hint: t('Create'), run: create('') }, ...found]
     // Until all notes are known, a new note might duplicate one of them.
     if (typed.trim() === '' || isLoading) return found
     const label = t('New note “{title}”', { title: typed.trim() })
-    const run: PickerItem['run'] = (event) => {
-      layout.showNotes('main')
-      router.newNote(`# ${typed.trim()}\n\n`, whereFor(event))
-    }
+    const run = create(`# ${typed.trim()}\n\n`)
     return [...found, { key: 'new', label, hint: t('Create'), run }]
   }
   return (
     <Picker
-      title={t('Go to note')}
-      placeholder={t('Go to note…')}
+      title={where === 'tab' ? t('New tab') : t('Go to note')}
+      placeholder={where === 'tab' ? t('Open a note in a new tab…') : t('Go to note…')}
       choices={choices}
       isLoading={isLoading}
       nothing={() => (isLoading ? t('Loading notes…') : t('No notes yet'))}

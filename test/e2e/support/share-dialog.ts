@@ -42,6 +42,6 @@ export async function saveShared(page: Page): Promise<Buffer> {
 }
 
 export async function saveAsHtml(page: Page): Promise<string> {
-  await runCommand(page, 'Save as HTML')
+  await runCommand(page, 'Export as HTML')
   return String(await saveShared(page))
 }

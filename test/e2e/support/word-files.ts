@@ -9,7 +9,7 @@ import { listsOf, saveShared, shareButton, shareDialog } from './share-dialog.ts
 const listed = new WeakMap<Page, Record<string, string[]>>()
 
 export async function saveAsWord(page: Page, { hasContents = false } = {}): Promise<Buffer> {
-  await runCommand(page, 'Save as Word')
+  await runCommand(page, 'Export as Word')
   await shareDialog(page).getByLabel('Add a table of contents').setChecked(hasContents)
   await shareButton(page, 'A4').click()
   listed.set(page, await listsOf(page))

@@ -157,6 +157,20 @@ test('macOS has its app menu and closes a window from File, the others quit from
   }
 })
 
+test.each(['linux', 'win32', 'darwin'])(
+  'File has Lock, and one verb for its formats (%s)',
+  (platform) => {
+    const { menus, all } = items(platform)
+    const below = (name: string) =>
+      [...menus, ...all].find(({ id }) => id === `menu.${name}`).submenu
+    expect(below('file').map(({ id }) => id)).toContain('app.lock')
+    const labels = below('export').flatMap(({ label }) => label?.replace('&', '') ?? [])
+    expect(labels.filter((label) => / as /.test(label))).toEqual(
+      ['PDF', 'Word', 'HTML', 'Markdown'].map((format) => `Export as ${format}…`),
+    )
+  },
+)
+
 test('on macOS “Paste as plain text” has the documented keys', () => {
   const item = items('darwin').all.find(({ role }) => role === 'pasteAndMatchStyle')
   expect(item?.accelerator).toBe('CmdOrCtrl+Shift+V')

@@ -57,7 +57,7 @@ test('after a kill, all tabs are back', async ({ machine }) => {
   await display.window('First · Quire')
   // By default, Chromium would take a minute for each write after the first.
   for (const tab of [1, 2, 3]) {
-    await display.keys('ctrl+t')
+    await display.keys('ctrl+t', 'Return')
     await expect.poll(stored).toContain(`"active":${tab},"tabs"`)
   }
   await machine.killAll()

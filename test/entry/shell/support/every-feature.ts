@@ -247,6 +247,10 @@ async function arrangeWindow({ shell, page }: Scene, id: string): Promise<void> 
   await shell.choose('app', 'go.graph')
   await page.getByRole('heading', { name: 'Graph' }).waitFor()
   await shell.choose('app', 'tab.new')
+  await page
+    .getByRole('dialog')
+    .getByRole('option', { name: /^New note/ })
+    .click()
   await page.getByRole('tab', { name: 'New note' }).waitFor()
   await show(page, id, marker.text)
   await expectArranged(page)

@@ -42,7 +42,7 @@ test('the confirmation names the number of versions, the note, the dates and the
     /^2 versions of “Market” saved between .*Mar.* and .*Nov.* will be deleted from all your devices/,
   )
   const one = lossSentence({ title: '' }, { version: versionAt(5), kept: { ...since, at: null } })
-  expect(one).toMatch(/^1 version of “Empty note” saved before .*Nov.* will be deleted/)
+  expect(one).toMatch(/^1 version of “Untitled” saved before .*Nov.* will be deleted/)
 })
 
 test('the history does not claim that pending versions are on all devices', () => {
