@@ -28,6 +28,7 @@ export type Unconfirmed = { readonly notes: number; readonly why: string } | nul
 /** The settings that only the desktop app has. Null: not offered on this system. */
 export interface DesktopOptions {
   readonly keepsRunning: boolean | null
+  readonly asksBeforeQuitting: boolean
   readonly atLogin: boolean
   /** Null: another collection takes the quick notes. */
   readonly quickNoteKeys: boolean | null
@@ -39,6 +40,7 @@ export interface DesktopOptions {
 
 export const desktopOptionNames = [
   'keepsRunning',
+  'asksBeforeQuitting',
   'atLogin',
   'quickNoteKeys',
   'reminders',

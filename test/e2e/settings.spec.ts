@@ -289,6 +289,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
   const received: unknown[] = []
   const options = {
     keepsRunning: null,
+    asksBeforeQuitting: true,
     atLogin: false,
     quickNoteKeys: false,
     reminders: true,
@@ -318,7 +319,7 @@ test('the desktop app shows its options as the shell reports them, and learns of
   await record(page, 'New note', 'F4')
   await record(page, 'Select line', 'F7')
   await page.getByRole('tab', { name: 'Desktop app' }).click()
-  await expect(page.getByRole('switch')).toHaveCount(4)
+  await expect(page.getByRole('switch')).toHaveCount(5)
   await page.getByLabel('Quick note shortcut').click()
   await page.getByLabel('Start at login').click()
   await expect(page.getByLabel('Start at login')).toBeChecked()

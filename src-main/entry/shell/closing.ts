@@ -3,8 +3,10 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { DesktopSettings } from './desktop-settings.ts'
 import type { Question } from './question.ts'
 
-/** `hide`: the window closes and Quire keeps running. `minimise`: used instead if there is no tray, where that is possible. `manual`: stay, and open it. */
-export type Closing = 'hide' | 'minimise' | 'quit' | 'stay' | 'manual'
+/** `quit-unasked`: quit, and never ask about unsynced edits again. `manual`: stay, and open it. */
+export type Quitting = 'quit' | 'quit-unasked' | 'stay' | 'manual'
+/** `hide`: the window closes and Quire keeps running. `minimise`: used instead if there is no tray, where that is possible. */
+export type Closing = 'hide' | 'minimise' | Quitting
 
 export interface ClosingState {
   readonly keepsRunning: DesktopSettings['keepsRunning']
@@ -16,7 +18,7 @@ export interface ClosingState {
   readonly hasKeys: boolean
   /** A task will remind, which it does only while Quire runs. */
   readonly hasReminders: boolean
-  /** Edits that no other device of the group has yet. */
+  /** Edits that no other device of the group has yet. They are on disk; 0 if the user does not want to be asked about them. */
   readonly unsent: number
   /** Says which devices they wait for. */
   readonly unsentDetail: string
@@ -67,7 +69,7 @@ function reasonToRun({ others, hasReminders }: ClosingState): string {
 }
 
 /** Asked before quitting if some edits are only on this device. */
-export function quitQuestion(state: Unsent): Question<'quit' | 'stay' | 'manual'> {
+export function quitQuestion(state: Unsent): Question<Quitting> {
   const { unsent, unsentDetail } = state
   return {
     message: unsentText(unsent),
@@ -75,6 +77,7 @@ export function quitQuestion(state: Unsent): Question<'quit' | 'stay' | 'manual'
     choices: [[t('Quit'), 'quit'], [t('Cancel'), 'stay'], ...remedyChoices(state)],
     usual: 'quit',
     cancel: 'stay',
+    checkbox: { label: t('Don’t ask again'), turns: 'quit', into: 'quit-unasked' },
   }
 }
 

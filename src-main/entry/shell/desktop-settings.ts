@@ -15,6 +15,8 @@ const off = z.boolean().catch(false)
 const schema = z.object({
   /** Whether Quire keeps running after the last window closes. `ask`: the user has not been asked yet. */
   keepsRunning: z.enum(['ask', 'yes', 'no']).catch('ask'),
+  /** Quitting asks about edits that no other device has. Text that is not on disk is always asked about. */
+  asksBeforeQuitting: z.boolean().catch(true),
   /** The user allows Chromium to download dictionaries from Google. macOS has its own. */
   spelling: off,
   /** A key combination opens a quick note from anywhere. */
@@ -61,11 +63,11 @@ export const defaultSettings: DesktopSettings = schema.parse({})
 
 const file: JsonFile<DesktopSettings> = {
   path: 'desktop.json',
-  version: 2,
+  version: 3,
   isFirstVersionImplied: true,
   schema,
-  // Version 1 has neither `reminders` nor `folders`.
-  migrations: { 1: schema },
+  // Version 2 lacks `asksBeforeQuitting`, and version 1 also `reminders` and `folders`.
+  migrations: { 1: schema, 2: schema },
 }
 
 export class SettingsFile extends ProfileFile<DesktopSettings> {

@@ -313,7 +313,8 @@ export class DesktopApp {
     const parent = this.#locking?.window ?? this.#windows.front
     const choice = await showQuestion(quitQuestion(state), parent, signal)
     if (choice === 'manual') this.#windows.openManual(state.unsentRemedy ?? null)
-    return choice === 'quit' || signal.aborted
+    if (choice === 'quit-unasked') await this.#preferences.turn('asksBeforeQuitting', false)
+    return choice === 'quit' || choice === 'quit-unasked' || signal.aborted
   }
 
   /** Edits that wait for other devices are on disk, so a signal asks only about text that would be lost. */
@@ -386,7 +387,8 @@ export class DesktopApp {
     if (choice === 'stay' || choice === 'manual') return false
     if (shouldAskToKeepRunning(state))
       await this.#preferences.turn('keepsRunning', choice !== 'quit')
-    if (choice === 'quit') void this.#leave({ isConfirmed: true })
+    if (choice === 'quit-unasked') await this.#preferences.turn('asksBeforeQuitting', false)
+    if (choice === 'quit' || choice === 'quit-unasked') void this.#leave({ isConfirmed: true })
     // To the user this closes the window, so its drafts are saved.
     if (choice === 'minimise') {
       window.minimize()

@@ -79,7 +79,7 @@ export class DeviceLink {
     const detail = leavingDetail(status)
     return {
       others: count - 1,
-      unsent: count > 1 ? unsentCount(outbox) : 0,
+      unsent: count > 1 && this.#settings.get().asksBeforeQuitting ? unsentCount(outbox) : 0,
       unsentDetail: translateText(detail),
       unsentRemedy: remedyOf(detail),
     }

@@ -94,10 +94,12 @@ export class Preferences {
   }
 
   get options(): DesktopOptions {
-    const { keepsRunning, quickNoteKeys, reminders, spelling } = this.#ports.settings.get()
+    const { keepsRunning, asksBeforeQuitting, quickNoteKeys, reminders, spelling } =
+      this.#ports.settings.get()
     const isMac = platform === 'darwin'
     return {
       keepsRunning: isMac ? null : keepsRunning === 'yes',
+      asksBeforeQuitting,
       atLogin: opensAtLogin(platform),
       quickNoteKeys: quickNoteCollection() === null ? quickNoteKeys : null,
       reminders,
@@ -144,8 +146,9 @@ export class Preferences {
         if (on && !settings.get().quickNoteKeys)
           await showQuestion(shortcutUnavailable(), windows.front)
         break
+      case 'asksBeforeQuitting':
       case 'reminders':
-        settings.change({ reminders: on })
+        settings.change({ [name]: on })
         break
       case 'spelling': {
         const isEnabled =

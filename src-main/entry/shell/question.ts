@@ -20,6 +20,8 @@ export interface Question<Choice extends string> {
   readonly usual: Choice
   /** For the Escape key and a dialog that is closed. */
   readonly cancel: Choice
+  /** While it is checked, the button for `turns` answers `into`. */
+  readonly checkbox?: { readonly label: string; readonly turns: Choice; readonly into: Choice }
 }
 
 /** A message with only an OK button. */
@@ -46,7 +48,7 @@ export async function showQuestion<Choice extends string>(
   /** Aborting closes the dialog with the `cancel` choice. */
   signal?: AbortSignal,
 ): Promise<Choice> {
-  const { type = 'question', message, detail, choices, usual, cancel } = question
+  const { type = 'question', message, detail, choices, usual, cancel, checkbox } = question
   const at = (choice: Choice) => choices.findIndex(([, meant]) => meant === choice)
   const open = new AbortController()
   openQuestions.add(open)
@@ -59,14 +61,16 @@ export async function showQuestion<Choice extends string>(
     defaultId: at(usual),
     cancelId: at(cancel),
     noLink: true,
+    ...(checkbox && { checkboxLabel: checkbox.label }),
     signal: signal === undefined ? open.signal : AbortSignal.any([signal, open.signal]),
   }
   const awake = setInterval(() => undefined, wakeMs)
   try {
-    const { response } = await showMessageBox(options, window ?? null)
+    const { response, checkboxChecked } = await showMessageBox(options, window ?? null)
     // The answer can also arrive inside a window's event, such as 'move'. Electron crashes if the caller destroys the window there.
     await nextTurn()
-    return choices[response]?.[1] ?? cancel
+    const choice = choices[response]?.[1] ?? cancel
+    return checkboxChecked && choice === checkbox?.turns ? checkbox.into : choice
   } finally {
     clearInterval(awake)
     openQuestions.delete(open)

@@ -29,6 +29,11 @@ export function DesktopPage({ desktop }: { readonly desktop: DesktopPreferences 
         t('Your notes keep syncing in the background.'),
       )}
       {toggle(
+        'asksBeforeQuitting',
+        t('Ask before quitting with unsynced edits'),
+        t('Quire always asks about text that isn’t saved.'),
+      )}
+      {toggle(
         'quickNoteKeys',
         t('Quick note shortcut'),
         t('Press {keys} in any app to start a note.', { keys: options.quickNoteKeysLabel }),

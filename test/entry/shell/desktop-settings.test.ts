@@ -43,10 +43,23 @@ test('the settings of 0.4.0 are kept, and reminders are on', () => {
   }
   writeFileSync(join(folder, 'desktop.json'), JSON.stringify(old))
   const settings = new SettingsFile(folder)
-  expect(settings.get()).toEqual({ ...old, reminders: true, folders: {} })
+  expect(settings.get()).toEqual({ ...old, reminders: true, folders: {}, asksBeforeQuitting: true })
   settings.change({ reminders: false })
   const stored = JSON.parse(readFileSync(join(folder, 'desktop.json'), 'utf8'))
-  expect(stored).toEqual({ ...old, version: 2, reminders: false, folders: {} })
+  expect(stored).toEqual({
+    ...old,
+    version: 3,
+    reminders: false,
+    folders: {},
+    asksBeforeQuitting: true,
+  })
+})
+
+test('the settings of version 2 are kept, and quitting asks about unsynced edits', () => {
+  const folder = newFolder()
+  const old = { keepsRunning: 'no', reminders: false, folders: { export: 'Documents' } }
+  writeFileSync(join(folder, 'desktop.json'), JSON.stringify({ version: 2, ...old }))
+  expect(new SettingsFile(folder).get()).toMatchObject({ ...old, asksBeforeQuitting: true })
 })
 
 test('unreadable or unwritable settings do not stop the app', () => {

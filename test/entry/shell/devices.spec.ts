@@ -66,6 +66,31 @@ test('closing the last window with unsynced edits can be canceled, and the windo
   expect(await shell.app.ended).toBe(0)
 })
 
+test('after “Don’t ask again”, quitting with unsynced edits asks no more', async ({
+  machine,
+  other,
+}) => {
+  const shell = Shell.start(machine)
+  const page = await pair(shell, other)
+  await other.end('SIGKILL')
+  await type(page, 'only on this device')
+  const waits = async (on: typeof page) =>
+    ((await call(on, 'status/get')) as Status).outbox.pending > 0
+  await shell.app.until('an edit waits', () => waits(page))
+  await shell.run(({ electron }) => {
+    electron.dialog.showMessageBox = async (...given) => ({
+      response: 0,
+      checkboxChecked: given.at(-1).checkboxLabel === 'Don’t ask again',
+    })
+  })
+  expect(await shell.quit()).toBe(0)
+
+  const again = Shell.start(machine)
+  const next = await again.opened()
+  await again.app.until('the edit still waits', () => waits(next))
+  expect(await again.quit()).toBe(0)
+})
+
 test('erasing this device leaves the browser’s own files, and the next start is a fresh one', async ({
   machine,
   other,
