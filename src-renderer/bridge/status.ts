@@ -3,6 +3,7 @@ import { isPhoneId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { MemberStatus, Status } from '../../src-shared/ipc/status.ts'
 import { countNotes } from '../../src-shared/ipc/status-counts.ts'
+import { distinctName } from '../../src-shared/members/distinct-names.ts'
 import { createService } from '../ui/service.ts'
 import { createMapOf, createStore, type Readable, useSelected, useStore } from '../ui/store.ts'
 import { throttle } from '../ui/throttle.ts'
@@ -36,7 +37,8 @@ export function createStatus(bridge: WindowBridge): StatusStore {
     (events) => status.set(replaceEqualDeep(status.get(), events.at(-1) ?? null)),
     (next) => (withoutProgress(next) === withoutProgress(status.get()) ? progressGapMs : 0),
   )
-  const receive = (next: Status): void => updates.push(countNotes(next, { dataNotes: true }))
+  const receive = (next: Status): void =>
+    updates.push(withDistinctNames(countNotes(next, { dataNotes: true })))
   bridge.subscribe('status', receive)
   whenConnected(bridge, () => bridge.call('status/get', null).then(receive))
   const deviceNames = createMapOf(
@@ -44,6 +46,16 @@ export function createStatus(bridge: WindowBridge): StatusStore {
     (now) => new Map(deviceNamesIn(now).map(({ id, name }) => [id, name])),
   )
   return { get: status.get, subscribe: status.subscribe, deviceNames }
+}
+
+/** A removed member keeps its name: mostly it is the former id of a present one. */
+export function withDistinctNames(status: Status): Status {
+  const present = status.members.filter(({ removed }) => !removed)
+  const members = status.members.map((member) => {
+    const name = member.removed ? member.name : distinctName(member, present)
+    return name === member.name ? member : { ...member, name, givenName: member.name }
+  })
+  return { ...status, members }
 }
 
 /** The members, and this device's phones. */
@@ -83,4 +95,18 @@ export type NameOf = (device: string) => string | null
 export function useNameOf(): NameOf {
   const names = useStore(useStatusStore().deviceNames)
   return (device) => names.get(device) ?? (isPhoneId(device) ? t('Phone') : null)
+}
+
+/** An author of versions. It has a `deviceName` if it was no member of this group. */
+interface Author {
+  readonly deviceId: string
+  readonly deviceName?: string | undefined
+}
+
+/** For a view that shows these authors together. Phones of other hosts, and removed devices, may have one name. */
+export function nameAmong(authors: readonly Author[], nameOf: NameOf): NameOf {
+  const names = new Map(authors.map(({ deviceId, deviceName }) => [deviceId, deviceName]))
+  const named = (id: string) => ({ id, name: nameOf(id) ?? names.get(id) ?? t('Removed device') })
+  const all = [...names.keys()].map(named)
+  return (id) => distinctName(named(id), all)
 }

@@ -66,6 +66,8 @@ export const memberStatus = namedObject('Member', () => ({
 export interface MemberStatus extends Omit<Public<typeof memberStatus>, 'version'> {
   /** The data notes that it holds completely. They are not among `holds`. Absent: none. */
   readonly dataNotes?: number
+  /** Only in a window, if `name` has a part of the id added: the name as it was given. */
+  readonly givenName?: string
   /** The user has marked it as lost, and its removal waits for a majority. */
   readonly isLost?: true
   /** The version of Quire that it runs; absent unless it is this device or connected to it. */
@@ -237,6 +239,8 @@ export interface DisplayStatus extends Translatable<'sentence'> {
   readonly sentence: string
   /** Edits have waited on this device alone for a second, or cannot be committed now. */
   readonly isWaiting: boolean
+  /** When the oldest edit was made that no other device holds, ISO 8601 UTC. Absent: none. */
+  readonly onlyHereSince?: string
   /** Members that are known to hold every note, also while there is no leader. */
   readonly whole: readonly DeviceId[]
 }

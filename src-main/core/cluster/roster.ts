@@ -1,4 +1,5 @@
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
+import { distinctName } from '../../../src-shared/members/distinct-names.ts'
 import {
   addressesMax,
   type MemberRecord,
@@ -167,17 +168,18 @@ export class Roster {
     return currentMembers(this.#ports.table()).map(({ id }) => id)
   }
 
-  /** Present members by id, as the log has them. */
+  /** Present members by id, as the log has them. Their names are for sentences, and so are distinct. */
   members(): readonly MemberView[] {
     const { selfId, confState } = this.#ports
     const learners = new Set(confState().learners.map(String))
-    return currentMembers(this.#ports.table()).map(({ id, name }) => {
+    return currentMembers(this.#ports.table()).map((record, _, all) => {
+      const { id } = record
       const role = learners.has(id) ? 'learner' : 'voter'
       const isSelf = id === selfId
       const holdsAll = this.#isKnown(id) ? this.#ports.holdsAll(id) : null
       return {
         id,
-        name,
+        name: distinctName(record, all),
         role,
         isSelf,
         online: this.isOnline(id),

@@ -1,12 +1,13 @@
 import { useId, useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ConflictChoice, ReviewConflict } from '../../../src-shared/ipc/history.ts'
-import { useNameOf } from '../../bridge/status.ts'
+import { nameAmong, useNameOf } from '../../bridge/status.ts'
 import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/dialog.tsx'
 import {
   choiceInUse,
   currentTextOf,
+  devicesIn,
   isSameChoice,
   type OfferedVersion,
   versionsOf,
@@ -38,7 +39,8 @@ const withoutNumbers = (text: string): string => text.replace(/^\s*\d+[.)]/gm, '
 export function ConflictChooser(props: ConflictChooserProps) {
   const { conflict, number, isRequested, labels, choice, onChoose } = props
   const group = useId()
-  const nameOf = useNameOf()
+  const authors = devicesIn([conflict]).map((deviceId) => ({ deviceId }))
+  const nameOf = nameAmong(authors, useNameOf())
   const typed = typeof choice === 'object' && 'text' in choice ? choice.text : null
   const now = currentTextOf(conflict)
   const versions = useMemo(() => versionsOf(conflict), [conflict])

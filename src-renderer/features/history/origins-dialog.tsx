@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { TextOrigin } from '../../../src-shared/ipc/history.ts'
-import { useNameOf } from '../../bridge/status.ts'
+import { type NameOf, nameAmong, useNameOf } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -42,6 +42,8 @@ export function OriginsDialog({ id, session, from, text, around, onShow, onClose
     { enabled: isSent, version: pendingAt },
   )
   const origins = data?.ok ? data.value : []
+  const authors = origins.flatMap(({ version, placed }) => [version ?? [], placed ?? []].flat())
+  const nameOf = nameAmong(authors, useNameOf())
   if (pendingAt !== rev && origins.some(isPending)) setPendingAt(rev)
   const [count, setCount] = useState(originsPerPage)
   const waiting = isSent
@@ -58,6 +60,7 @@ export function OriginsDialog({ id, session, from, text, around, onShow, onClose
               key={origin.spans[0]?.from}
               origin={origin}
               quote={quote}
+              nameOf={nameOf}
               onShow={onShow}
               isOnly={origins.length === 1}
             />
@@ -76,11 +79,11 @@ function isPending({ kind, version, placed }: TextOrigin): boolean {
 interface OriginProps extends Pick<OriginsProps, 'onShow'> {
   readonly quote: ReturnType<typeof plainQuotations>
   readonly origin: TextOrigin
+  readonly nameOf: NameOf
   readonly isOnly: boolean
 }
 
-function Origin({ origin, quote, isOnly, onShow }: OriginProps) {
-  const nameOf = useNameOf()
+function Origin({ origin, quote, nameOf, isOnly, onShow }: OriginProps) {
   const { version, placed } = origin
   const quoted = quote(origin.spans)
   return (

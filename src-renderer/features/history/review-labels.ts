@@ -5,7 +5,7 @@
 
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared/ipc/history.ts'
-import type { NameOf } from '../../bridge/status.ts'
+import { type NameOf, nameAmong } from '../../bridge/status.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { relativeTimePhrase } from '../../ui/time.ts'
 import { choiceInUse, choicesOfDevice, devicesIn } from './conflict-versions.ts'
@@ -36,12 +36,23 @@ export function nameOfDevices(ids: readonly string[], nameOf: NameOf): string {
   return formatList(ids.map((id) => nameOf(id) ?? t('Removed device')))
 }
 
+/** Tells the devices of a review apart. */
+export function nameInReview(review: Review, nameOf: NameOf): NameOf {
+  const others =
+    review.kind === 'text'
+      ? [...review.others, ...devicesIn(review.places ?? [])]
+      : [review.lostDeviceId ?? review.deviceId]
+  const authors = [review.deviceId, ...others].map((deviceId) => ({ deviceId }))
+  return nameAmong(authors, nameOf)
+}
+
 export function labelsOf(
   review: Review,
-  nameOf: NameOf,
+  knownName: NameOf,
   now: number,
   mayBeLive = false,
 ): ReviewLabels {
+  const nameOf = nameInReview(review, knownName)
   if (review.kind === 'text' && review.isRemoval) {
     return {
       summary: t(

@@ -36,7 +36,7 @@ import {
   setMarks,
 } from './conflict-marks.ts'
 import type { ResolvedAs, ReviewDialogProps } from './review-dialog.tsx'
-import { timingSentence } from './review-labels.ts'
+import { nameInReview, timingSentence } from './review-labels.ts'
 import { carriedSentence, reviewSentence, useCarriedConflicts, useReviews } from './reviews.ts'
 import { undoTextAction } from './undo-text-action.ts'
 
@@ -158,7 +158,12 @@ function PendingReviews({ note }: { readonly note: NoteSummary }) {
           {isMerge && !isByHand ? (
             <span className="conflict-timing">
               {' '}
-              {timingSentence(review, nameOf, now, note.dataKind !== undefined)}
+              {timingSentence(
+                review,
+                nameInReview(review, nameOf),
+                now,
+                note.dataKind !== undefined,
+              )}
             </span>
           ) : null}
         </p>

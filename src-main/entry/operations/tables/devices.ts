@@ -22,7 +22,7 @@ const confirmLengthMax = 256
 const deviceId = string.refine(isDeviceId, 'expected the id of a device')
 export const oneDevice = z.strictObject({ id: deviceId })
 const newAddress = oneDevice.extend({ address: string.trim().pipe(addressSchema) })
-const newName = oneDevice.extend({ name: deviceNameSchema })
+export const newName = oneDevice.extend({ name: deviceNameSchema })
 const removal = oneDevice.extend({ successor: deviceId.nullable() })
 /** Must be the device's name. The handler checks that, so that its error can state the expected text. */
 const confirmation = z.strictObject({ confirm: string.max(confirmLengthMax) })

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { phonesState } from '../../../../src-shared/ipc/phones.ts'
 import { boolean, int, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { call, fallible, nothing } from '../operation.ts'
-import { deviceParams, oneDevice } from './devices.ts'
+import { deviceParams, newName, oneDevice } from './devices.ts'
 
 const urlLengthMax = 256
 
@@ -65,6 +65,11 @@ export const phoneOperations = [
     'POST /v1/phones/certificate',
     'Make a new root certificate, which every phone must install',
     state,
+  ),
+  fallible('phones/rename', newName, ({ id, name }, { phones }) => phones.rename(id, name)).route(
+    'PATCH /v1/phones/{id}',
+    'Rename a phone',
+    { ...state, params: deviceParams },
   ),
   fallible('phones/revoke', oneDevice, ({ id }, { phones }) => phones.revoke(id)).route(
     'DELETE /v1/phones/{id}',

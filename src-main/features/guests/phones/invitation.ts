@@ -33,6 +33,8 @@ interface Ports {
   readonly clock: Clock
   readonly random: Random
   admit(name: string): Promise<Outcome<Pairing, Text>>
+  /** The name that it got, which differs if another phone had its own. */
+  nameOf(id: Pairing['id']): string | undefined
   revoke(id: Pairing['id']): Promise<unknown>
   changed(): void
 }
@@ -128,7 +130,9 @@ export class Invitation {
     }
     applicant.answer(admitted.ok ? ok(admitted.value) : fail('failed'))
     const detail = admitted.ok
-      ? message('phones.paired', '{name} was added.', { name })
+      ? message('phones.paired', '{name} was added.', {
+          name: this.#ports.nameOf(admitted.value.id) ?? name,
+        })
       : admitted.error
     this.#enter({ kind: 'ended', outcome: admitted.ok ? 'paired' : 'failed', detail })
   }

@@ -15,6 +15,7 @@ import type { GuestRecord } from '../guest-table.ts'
 import type { Pairing } from '../link-protocol.ts'
 import { Invitation } from './invitation.ts'
 import type { ListenerError, ListenerPorts, PhoneListener, StartListener } from './listener-port.ts'
+import { checkName, freeName } from './phone-names.ts'
 import { PhoneSession, type PhoneSocket } from './phone-session.ts'
 import type { ListenerSettings, StoredPhones } from './phones-file.ts'
 import { storedPorts, usualPorts } from './port-choice.ts'
@@ -25,6 +26,7 @@ import {
   full,
   neverOn,
   noCertificate,
+  noSuchPhone,
   notReplaced,
 } from './problems.ts'
 import { hashOfToken, newToken } from './tokens.ts'
@@ -64,6 +66,7 @@ export class Phones {
     this.#invitation = new Invitation({
       ...ports,
       admit: (name) => this.#admit(name),
+      nameOf: (id) => ports.stored.get(id)?.name,
       revoke: (id) => this.revoke(id),
     })
     this.#news = new Coalesced(ports.clock, newsGapMs, () => {
@@ -132,12 +135,24 @@ export class Phones {
     return this.state()
   }
 
+  async rename(id: DeviceId, typed: string): Result<PhonesState> {
+    const { stored, changed } = this.#ports
+    const record = stored.get(id)
+    if (record?.isRevoked !== false) return failWith('unknown-device', noSuchPhone)
+    const others = this.#listAdmitted().filter((other) => other.id !== id)
+    const name = checkName(typed, others)
+    if (!name.ok) return name
+    const failure = await stored.put({ ...record, name: name.value }).then(() => null, causeOf)
+    changed()
+    return failure === null
+      ? ok(await this.state())
+      : failWith('stopped', describeSaveFailure(failure))
+  }
+
   /** Takes effect at once, even if it cannot be saved yet. */
   async revoke(id: DeviceId): Result<PhonesState> {
     const { stored, guests, changed } = this.#ports
-    if (stored.get(id) === undefined) {
-      return failWith('unknown-device', message('phones.unknown', 'There is no such phone.'))
-    }
+    if (stored.get(id) === undefined) return failWith('unknown-device', noSuchPhone)
     if (guests.isAdmitted(id)) this.#ports.record({ kind: 'removed', device: id })
     const failure = await guests.revoke(id).then(() => null, causeOf)
     changed()
@@ -315,7 +330,7 @@ export class Phones {
       const unused = this.#listAdmitted().filter(({ lastContact }) => lastContact === null)
       await Promise.all(unused.map((record) => guests.revoke(record.id)))
       const { selfId: hostId, identity } = await this.#ports.member()
-      if (await guests.admit(id, name, hashOfToken(token))) {
+      if (await guests.admit(id, freeName(name, this.#listAdmitted()), hashOfToken(token))) {
         this.#ports.record({ kind: 'added', device: id })
         return ok({
           id,

@@ -38,6 +38,8 @@ export function fileProblem({ error }: StoredPhones): Text | null {
       )
 }
 
+export const noSuchPhone = message('phones.unknown', 'There is no such phone.')
+
 export const neverOn = message('phones.never-on', 'Add a phone first.')
 
 export const noCertificate = message(

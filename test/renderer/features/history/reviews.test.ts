@@ -23,6 +23,19 @@ function review(conflicts: readonly ReviewConflict[] | null, others = ['2']): Re
   return { kind: 'text', ...common, base: 1, over: [2, 2], others, places: conflicts }
 }
 
+test('two devices of one name get different buttons, and so do two that are unknown', () => {
+  const between = { ...review([conflict], ['9000010000005678']), deviceId: '9000010000001234' }
+  const actions = (name: string | null) => {
+    const { mine, theirs } = labelsOf(between, () => name, now)
+    return [mine.action, theirs.action]
+  }
+  expect(actions('Phone')).toEqual([
+    'Keep version from Phone (1234)',
+    'Keep version from Phone (5678)',
+  ])
+  expect(new Set(actions(null)).size).toBe(2)
+})
+
 test('conflicts are counted across merges, and a merge that cannot be shown counts as one', () => {
   expect(reviewSentence([review([conflict])])).toBe(
     '1 conflict between two devices. Both edits were kept.',
