@@ -8,6 +8,7 @@ import { formatList } from '../ui/number-format.ts'
 import type { Provider } from '../ui/service.ts'
 import { useSelected } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
+import { overdueDays } from './unsent-edits.ts'
 import './badge.css'
 
 /** How long an edit may be on this device alone before the badge says for how long, in ms. */
@@ -160,12 +161,18 @@ export function Badge({ note: summary, now, full = false, quiet = false }: Badge
   const nameOf = useNameOf()
   if (notSaved !== null) return <NotSavedBadge notSaved={notSaved} full={full} />
   const waits = isWaitingLong(note, now)
+  const isOverdue = waits && overdueDays(note.updatedAt, now) !== null
   const label = rules.label(settled, nameOf)
   const isCarried = settled.carriedBy !== undefined
   if (quiet && !needsMark(settled)) return <span className="visually-hidden">{label}</span>
   return (
     <span
-      className={classes('badge', settled.state, waits && 'is-overdue', isCarried && 'is-carried')}
+      className={classes(
+        'badge',
+        settled.state,
+        isOverdue && 'is-overdue',
+        isCarried && 'is-carried',
+      )}
       title={quiet && isCarried ? label : undefined}
     >
       <BadgeIcon durability={settled} waits={waits} />

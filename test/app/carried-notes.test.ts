@@ -54,6 +54,18 @@ test('list, search, tasks, links, an export and the mirror show carried edits, a
   expect(await laptop.notes.all()).toHaveLength(2)
 })
 
+test('the status dates the oldest edit that no other device holds, and not a carried one', async () => {
+  const { desktop, fresh } = await carriedPair(house)
+  const since = async () => (await desktop.status()).steady.onlyHereSince
+  expect(await since()).toBeUndefined()
+  const before = new Date().toISOString()
+  value(await desktop.notes.putText(fresh, { body: `${route}Camp\n`, baseRev: null }, saved))
+  const first = await until('the date', since)
+  expect(first >= before).toBe(true)
+  value(await desktop.notes.create({ body: 'Later' }, saved))
+  expect(await since()).toBe(first)
+})
+
 test('the doctor counts carried edits and reports their loss, and a salvage exports them', async () => {
   const { desktop, ofDesktop, fresh } = await carriedPair(house)
   value(await desktop.notes.putText(fresh, { body: `${route}Camp\n`, baseRev: null }, saved))

@@ -6,6 +6,7 @@ import { value } from '../app/support/devices.ts'
 import { dialPorts, pairOnly, rootPemOf } from '../support/phones.ts'
 import { unassignedPort } from '../support/tcp-proxy.ts'
 import { AxeBuilder } from './support/axe.ts'
+import { chooseOnCard, openAdvanced } from './support/device-cards.ts'
 import { test } from './support/device-fixture.ts'
 import { TestDevice } from './support/test-device.ts'
 
@@ -72,11 +73,15 @@ test('a phone is added after its fingerprint was compared, and revoked', async (
   expect((await paired).ok).toBe(true)
   await press('Done')
 
+  await openAdvanced(page)
   await press('Turn off phone access')
   await expect(page.getByText('Phone access is off.')).toBeVisible()
   await press('Turn on phone access')
   await expect.poll(state).toMatchObject({ listener, invitation: null })
-  await press('Revoke <b>Pixel</b>…')
+  await chooseOnCard(page, '<b>Pixel</b>', 'Rename…')
+  await page.getByLabel('New name for').fill('Work phone')
+  await press('Rename')
+  await chooseOnCard(page, 'Work phone', 'Revoke…')
   await expect(dialog).toContainText('Nothing is erased')
   await press('Revoke')
   await expect(page.getByText('Never connected')).toBeHidden()
@@ -102,6 +107,7 @@ test('turning phone access on reports a lost certificate, and adding a phone rep
   await pairOnly(device.api)
   await page.goto(device.open)
   await press('Manage devices')
+  await openAdvanced(page)
   await press('Turn off phone access')
   await expect(page.getByText('Phone access is off.')).toBeVisible()
   rmSync(join(device.dataDir, 'phones/certificates.json'))
@@ -128,6 +134,7 @@ test('Devices lists the addresses for phones, and replaces the certificate after
   const former = await fingerprint()
   await page.goto(device.open)
   await press('Manage devices')
+  await openAdvanced(page)
   await page.getByText('Addresses for phones').click()
   await expect(page.locator('.phones-addresses')).toContainText(new URL(origin).host)
   await press('Replace certificate…')
@@ -166,6 +173,7 @@ test('a port that another collection has too is changed, after the steps', async
     const warning = page.getByText(`Another collection also has port ${port}`)
     await expect(warning).toBeVisible()
 
+    await openAdvanced(page)
     await press('Change port…')
     await expect(dialog.getByRole('listitem')).toHaveText([
       /^Quit the other collection/,
@@ -215,6 +223,7 @@ test('behind a proxy, a change of port keeps the proxy and asks for no new app',
   value(await device.api.phones.invite({ proxy, port: await unassignedPort() }))
   await page.goto(device.open)
   await press('Manage devices')
+  await openAdvanced(page)
   await press('Change port…')
   await expect(page.getByRole('dialog')).toContainText('Phones keep their address.')
   const port = await unassignedPort()
@@ -234,6 +243,7 @@ test('a change of port leaves phone access off', async ({ page, device }) => {
   await pairOnly(device.api)
   await page.goto(device.open)
   await press('Manage devices')
+  await openAdvanced(page)
   await press('Turn off phone access')
   await press('Change port…')
   await expect(dialog.getByRole('listitem').first()).toHaveText('Turn on phone access.')

@@ -10,6 +10,7 @@ import {
   type State,
   shareEdits,
 } from './state-actions.ts'
+import { chooseOnCard, openAdvanced } from './support/device-cards.ts'
 import { groups, nearbyPi } from './support/group-statuses.ts'
 import type { TestDevice } from './support/test-device.ts'
 
@@ -26,8 +27,7 @@ async function choosePi(page: Page, device: TestDevice) {
 /** ThinkPad is lost. `answer` is that for Desktop. */
 async function reportLost(page: Page, answer?: string): Promise<void> {
   await devices(page)
-  const card = page.locator('.member-card', { hasText: 'ThinkPad' })
-  await card.getByRole('button', { name: 'This device is lost…' }).click()
+  await chooseOnCard(page, 'ThinkPad', 'This device is lost…')
   if (answer === undefined) return
   await page.getByRole('radio', { name: answer }).check()
   await page.getByRole('dialog').getByRole('button', { name: 'Continue' }).click()
@@ -163,7 +163,7 @@ export const deviceStates: readonly State[] = [
     set: fill,
     go: async (page) => {
       await devices(page)
-      await page.getByRole('button', { name: 'Remove ThinkPad…' }).click()
+      await chooseOnCard(page, 'ThinkPad', 'Remove…')
       await page.getByText('will stop syncing').waitFor()
     },
   },
@@ -172,7 +172,7 @@ export const deviceStates: readonly State[] = [
     set: fill,
     go: async (page) => {
       await devices(page)
-      await page.getByRole('button', { name: 'Rename Desktop' }).click()
+      await chooseOnCard(page, 'Desktop', 'Rename…')
     },
   },
   {
@@ -240,7 +240,7 @@ export const deviceStates: readonly State[] = [
     set: loseMajority,
     go: async (page) => {
       await devices(page)
-      await page.getByText('Advanced').click()
+      await openAdvanced(page)
       await page.getByRole('button', { name: 'Show a code', exact: true }).click()
       await page.getByText('Hide code').scrollIntoViewIfNeeded()
     },
@@ -250,7 +250,7 @@ export const deviceStates: readonly State[] = [
     set: loseMajority,
     go: async (page) => {
       await devices(page)
-      await page.getByText('Advanced').click()
+      await openAdvanced(page)
       await page.getByRole('button', { name: 'Show a code', exact: true }).scrollIntoViewIfNeeded()
     },
   },
@@ -262,6 +262,7 @@ export const deviceStates: readonly State[] = [
     },
     go: async (page) => {
       await devices(page)
+      await openAdvanced(page)
       await page.getByRole('button', { name: 'Check connection' }).click()
       await page.getByText('Connection to ThinkPad').scrollIntoViewIfNeeded()
     },

@@ -66,6 +66,7 @@ test('files are renamed, deleted and restored at once, and the links follow at t
   await expect(page.getByText('Deleted soup.svg.').first()).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).last().click()
   await rename('soup.svg', 'dinner.svg')
+  await page.getByRole('button', { name: 'Device list' }).click()
   await expect(page.getByText('Your edits are saved here.').first()).toBeVisible()
   await openPage('All notes')
   await page.getByText('Trip', { exact: true }).first().click()

@@ -2,6 +2,7 @@ import { expect, type Locator } from '@playwright/test'
 import { appVersion } from '../../src-main/app/version.ts'
 import { upgradeMessage } from '../../src-main/features/upgrade/upgrade-notice.ts'
 import { ok } from '../../src-shared/basics/outcome.ts'
+import { cardMenu, chooseOnCard, openAdvanced } from './support/device-cards.ts'
 import { test } from './support/device-fixture.ts'
 import { groups, nearbyPi } from './support/group-statuses.ts'
 
@@ -134,10 +135,15 @@ test('only a device that has others offers to leave the group', async ({ page, d
   await device.add({ body: 'hello' })
   await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
-  const leave = page.getByRole('button', { name: 'Leave the group…' })
+  const leave = page.getByRole('menuitem', { name: 'Leave the group…' })
   await expect(page.locator('.member-card')).toHaveCount(1)
+  await cardMenu(page, 'Laptop').click()
+  await expect(page.getByRole('menuitem')).toContainText(['Rename…'])
   await expect(leave).toHaveCount(0)
+  await page.keyboard.press('Escape')
   await device.proxy.setStatus(groups.allHere)
+  await expect(page.locator('.member-card')).toHaveCount(3)
+  await cardMenu(page, 'Laptop').click()
   await expect(leave).toBeVisible()
 })
 
@@ -153,8 +159,9 @@ test('a fourth device is shown as a non-voting copy that is up to date', async (
   const card = page.locator('.member-card', { hasText: 'Pi in the cupboard' })
   await expect(card).toContainText('Non-voting')
   await expect(card).toContainText('Up to date')
-  const lead = page.getByRole('button', { name: 'Make Pi in the cupboard the leader' })
-  await expect(lead).toHaveAttribute('title', /starts voting when another device is removed/)
+  await cardMenu(page, 'Pi in the cupboard').click()
+  const lead = page.getByRole('menuitem', { name: 'Make leader', disabled: true })
+  await expect(lead).toContainText(/starts voting when another device is removed/)
 })
 
 test('with five devices the screen explains who votes, and the user can change it', async ({
@@ -170,11 +177,14 @@ test('with five devices the screen explains who votes, and the user can change i
   }
   await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
+  await openAdvanced(page)
   await expect(page.getByText('Desktop votes because it is always on')).toBeVisible()
-  await page.getByRole('button', { name: 'Make Pi in the cupboard a voting device' }).click()
+  await chooseOnCard(page, 'Pi in the cupboard', 'Let it vote')
   await expect.poll(() => device.proxy.requests('devices/vote')).toContainEqual({ id: '44' })
-  const asleep = page.getByRole('button', { name: 'Make Old laptop a voting device' })
+  await cardMenu(page, 'Old laptop').click()
+  const asleep = page.getByRole('menuitem', { name: 'Let it vote' })
   await expect(asleep).toHaveAttribute('aria-disabled', 'true')
+  await page.keyboard.press('Escape')
   const maxVotersField = page.getByLabel('Number of voting devices')
   await maxVotersField.selectOption('5')
   await expect.poll(() => device.proxy.requests('devices/voters')).toContainEqual({ most: 5 })
@@ -259,7 +269,8 @@ test('the sidebar names the leader, and reports less safety in the same update a
     },
     await panel.elementHandle(),
   )
-  expect(await firstWithOffline.jsonValue()).toContain('safe (2 of 3)')
+  expect(await firstWithOffline.jsonValue()).toBe('ThinkPad is offline.')
+  await expect(panel).toContainText('safe (2 of 3)')
 })
 
 test('a device in the sidebar opens its card, which leads to the details', async ({
@@ -275,7 +286,7 @@ test('a device in the sidebar opens its card, which leads to the details', async
     await expect(page.locator('.member-card:focus')).toContainText(name)
   }
   await expect(page.getByText('Commit index')).toBeHidden()
-  await page.locator('.member-card:focus').getByRole('button', { name: 'Sync details…' }).click()
+  await chooseOnCard(page, 'Desktop', 'Sync details…')
   await expect(page.getByText('Commit index')).toBeVisible()
 })
 
@@ -313,9 +324,29 @@ test('without a majority the actions that need one are grayed and say why', asyn
   await device.proxy.setStatus(groups.noMajority)
   await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
-  const rename = page.getByRole('button', { name: 'Rename Desktop' })
+  await cardMenu(page, 'Desktop').click()
+  const rename = page.getByRole('menuitem', { name: 'Rename…' })
   await expect(rename).toHaveAttribute('aria-disabled', 'true')
-  await expect(rename).toHaveAttribute('title', /online/)
+  await expect(rename).toContainText(/online/)
+})
+
+test('two devices of one name are told apart, and renamed from their own name', async ({
+  page,
+  device,
+}) => {
+  await device.addDevice('Laptop')
+  const { id } = (await device.api.status()).members.find(({ isSelf }) => !isSelf)
+  const shown = `Laptop (${id.slice(-4)})`
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  await expect(page.locator('.group-leader-name')).toHaveText(/^Leader: Laptop \(\d+\)$/)
+  await expect(page.locator('.devices h3:visible')).toHaveText(['Add a device'])
+  await chooseOnCard(page, shown, 'Rename…')
+  await expect(page.getByLabel(`New name for ${shown}`)).toHaveValue('Laptop')
+  await page.keyboard.type('Desktop')
+  await page.keyboard.press('Enter')
+  await expect(cardMenu(page, 'Desktop')).toBeVisible()
+  await expect(cardMenu(page, 'Laptop')).toBeVisible()
 })
 
 test('without a majority an addition waits, says for what, and can be canceled', async ({

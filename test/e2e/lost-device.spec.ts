@@ -1,7 +1,9 @@
 /** Each path of "This device is lost…", on real devices. recover.spec.ts has the loss of two of three. */
+
 import { expect, type Page } from '@playwright/test'
 import { until, value } from '../app/support/devices.ts'
 import { expectAccessibleInBothThemes } from './support/axe.ts'
+import { cardMenu, chooseOnCard } from './support/device-cards.ts'
 import { test } from './support/device-fixture.ts'
 import type { TestDevice } from './support/test-device.ts'
 
@@ -17,8 +19,7 @@ async function switchOff(device: TestDevice, ...names: string[]): Promise<void> 
 
 const card = (page: Page, name: string) =>
   page.locator('.member-card').filter({ has: page.locator('.member-card-name', { hasText: name }) })
-const reportLost = (page: Page, name: string) =>
-  card(page, name).getByRole('button', { name: 'This device is lost…' }).click()
+const reportLost = (page: Page, name: string) => chooseOnCard(page, name, 'This device is lost…')
 const answer = (page: Page, name: string, label: string) =>
   page.getByRole('group', { name }).getByRole('radio', { name: label }).check()
 const press = (page: Page, name: string) =>
@@ -34,7 +35,7 @@ test('the removal of one of two leads to a recovery, which says only what applie
   await device.addDevice('Desktop')
   await switchOff(device, 'Desktop')
   await openDevices(page, device)
-  await page.getByRole('button', { name: 'Remove Desktop…' }).click()
+  await chooseOnCard(page, 'Desktop', 'Remove…')
   const link = page.getByRole('dialog').getByRole('button', { name: 'Learn more' })
   expect((await link.boundingBox()).height).toBeLessThan(30)
 
@@ -64,7 +65,10 @@ test('with a majority, the lost device is removed', async ({ page, device }) => 
   for (const name of ['Desktop', 'ThinkPad']) await device.addDevice(name)
   await device.member('ThinkPad').stop()
   await openDevices(page, device)
-  await expect(card(page, 'Laptop').getByText('is lost')).toBeHidden()
+  await cardMenu(page, 'Laptop').click()
+  await expect(page.getByRole('menu')).toContainText('Leave the group…')
+  await expect(page.getByRole('menu')).not.toContainText('is lost')
+  await page.keyboard.press('Escape')
   await reportLost(page, 'ThinkPad')
   const dialog = page.getByRole('dialog')
   await expect(dialog).toContainText('ThinkPad will stop syncing')

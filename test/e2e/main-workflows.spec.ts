@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { value } from '../app/support/devices.ts'
+import { cardMenu } from './support/device-cards.ts'
 import { test } from './support/device-fixture.ts'
 import { addTextConflict } from './support/sample-history.ts'
 import { someNotes } from './support/sample-library.ts'
@@ -117,7 +118,8 @@ const jobs: Readonly<Record<string, Job>> = {
     await hands.press(button(page, /Laptop/))
     const card = page.locator('[data-device]', { hasText: 'Laptop' })
     await expect(card).toBeFocused()
-    await hands.press(card.getByRole('button', { name: 'Sync details…' }))
+    await hands.press(cardMenu(page, 'Laptop'))
+    await hands.press(page.getByRole('menuitem', { name: 'Sync details…' }))
     await expect(page.getByRole('dialog')).toContainText('Commit index')
   },
   '6 remove a machine that is lost': async (page, hands, device) => {
@@ -125,7 +127,8 @@ const jobs: Readonly<Record<string, Job>> = {
     await page.goto(device.open)
     await expect(text(page)).toBeFocused()
     await hands.press(button(page, 'Manage devices'))
-    await hands.press(button(page, /^Remove ThinkPad/))
+    await hands.press(cardMenu(page, 'ThinkPad'))
+    await hands.press(page.getByRole('menuitem', { name: 'Remove…' }))
     await expect(page.getByRole('dialog')).toContainText('ThinkPad')
   },
   '7 add a box without a screen, by its address': async (page, hands, device) => {

@@ -179,6 +179,7 @@ test('a message links to its remedy, in the sidebar and on the Devices screen', 
   await expect(page.locator('.group-sentence')).toContainText('all 3 devices')
   await expect(page.getByRole('button', more)).toHaveCount(0)
   await device.proxy.setStatus(groups.removed)
+  await page.getByRole('button', { name: 'Device list' }).click()
   await page.getByRole('region', { name: 'Your devices' }).getByRole('button', more).click()
   await expectSection(page, 'A device that comes back')
   await page.keyboard.press('Escape')

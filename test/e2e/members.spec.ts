@@ -1,5 +1,6 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import { noteAction } from './state-actions.ts'
+import { chooseOnCard } from './support/device-cards.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
 
@@ -185,7 +186,7 @@ test('pin, tag and trash are the same on every device', async () => {
 test('a removed device leaves the group, and the others continue', async () => {
   const here = pageOf(laptop)
   await here.getByRole('button', { name: 'Manage devices' }).click()
-  await here.getByRole('button', { name: 'Remove NAS…' }).click()
+  await chooseOnCard(here, 'NAS', 'Remove…')
   const dialog = here.getByRole('dialog')
   await expect(dialog.locator('.consequences li').first()).toBeVisible()
   await dialog.getByRole('button', { name: 'Remove device', exact: true }).click()
@@ -228,7 +229,7 @@ test('a removed device says so, still shows its notes, is erased, and rejoins wi
 test('removing the unreachable one of two devices leads to Recover and keeps edits made meanwhile', async () => {
   const here = pageOf(laptop)
   await here.getByRole('button', { name: 'Manage devices' }).click()
-  await here.getByRole('button', { name: 'Remove NAS…' }).click()
+  await chooseOnCard(here, 'NAS', 'Remove…')
   await here.getByRole('dialog').getByRole('button', { name: 'Remove device', exact: true }).click()
   await expect(here.locator('.member')).toHaveCount(2)
   await desktop.kill()
@@ -240,7 +241,7 @@ test('removing the unreachable one of two devices leads to Recover and keeps edi
   await here.keyboard.press('ControlOrMeta+End')
   await here.keyboard.type(' and alone')
   await here.getByRole('button', { name: 'Manage devices' }).click()
-  await here.getByRole('button', { name: 'Remove Desktop…' }).click()
+  await chooseOnCard(here, 'Desktop', 'Remove…')
   const dialog = here.getByRole('dialog')
   await expect(dialog).toContainText('choose “This device is lost”')
   await dialog.getByRole('button', { name: 'This device is lost…' }).click()

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { loseMajority } from './state-actions.ts'
+import { chooseOnCard } from './support/device-cards.ts'
 import { test } from './support/device-fixture.ts'
 
 test('Recover after losing two of three devices says that it is done, and keeps the unsynced edits', async ({
@@ -20,7 +21,7 @@ test('Recover after losing two of three devices says that it is done, and keeps 
 
   await page.goto(device.open)
   await page.getByRole('button', { name: 'Manage devices' }).click()
-  await page.getByRole('button', { name: 'This device is lost…' }).first().click()
+  await chooseOnCard(page, 'Desktop', 'This device is lost…')
   await page.getByRole('radio', { name: 'It is lost too' }).check()
   await page.getByRole('dialog').getByRole('button', { name: 'Continue' }).click()
   await page.getByLabel('To confirm, type').fill('Laptop')

@@ -26,15 +26,22 @@ test('the status takes two lines, keeps them while edits sync, unfolds, and neve
   expect(await panel.boundingBox()).toEqual(box)
 
   await device.proxy.setStatus(groups.oneBehind)
-  await expect(panel.getByRole('status')).toContainText('ThinkPad is offline')
+  await expect(panel.getByRole('status')).toHaveText('ThinkPad is offline.')
+  expect(await panel.boundingBox()).toEqual(box)
   await expect(page.getByText(/offline/i)).toHaveCount(1)
   await device.proxy.setStatus(groups.noMajority)
-  await expect(panel.getByRole('status')).toContainText('are offline. 3 edits are saved here.')
+  await expect(panel.getByRole('status')).toHaveText('2 devices are offline.')
+  await expect(panel.locator('.is-trouble')).toHaveCount(0)
   await expect(panel.getByText('Waiting for 1 device')).toBeInViewport({ ratio: 1 })
   await expect(lines).toHaveCount(0)
 
   await panel.getByRole('button', { name: 'Device list' }).press('Enter')
   await expect(lines).toHaveText([/3 edits not synced/, /Desktop.*Offline/, /ThinkPad.*Offline/])
+  await expect(panel).toContainText('Desktop and ThinkPad are offline. 3 edits are saved here.')
+  await device.proxy.setStatus(groups.longApart)
+  await expect(panel.locator('.is-trouble').getByRole('status')).toHaveText(
+    'Some edits have been only on this device for 4 days.',
+  )
   await device.proxy.setStatus(groups.allHere)
   await page.reload()
   await expect(lines).toHaveCount(3)
@@ -42,10 +49,10 @@ test('the status takes two lines, keeps them while edits sync, unfolds, and neve
   await expect(lines).toHaveCount(0)
 
   await page.setViewportSize({ width: 900, height: 700 })
-  const belowList = page.getByRole('button', { name: /ThinkPad are offline/ })
-  await device.proxy.setStatus(groups.noMajority)
+  const belowList = page.getByRole('button', { name: /only on this device/ })
+  await device.proxy.setStatus(groups.longApart)
   await expect(belowList).toBeInViewport({ ratio: 1 })
-  await device.proxy.setStatus(groups.allHere)
+  await device.proxy.setStatus(groups.noMajority)
   await expect(belowList).toHaveCount(0)
 })
 

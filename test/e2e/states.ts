@@ -73,6 +73,7 @@ export const states: readonly State[] = [
     pane: 'main',
   },
   { name: 'no-majority', set: loseMajority },
+  { name: 'long-apart', status: groups.longApart, set: fill, pane: 'sidebar' },
   { name: 'removed', set: getRemoved },
   { name: 'disk-full', status: failing(diskFailures.full), set: fill },
   { name: 'version-behind', status: failing(outdated), set: fill },

@@ -28,8 +28,10 @@ test('pages take the list’s width until a list or a note is chosen, and hide n
 
   await entry(page, 'Tasks').click()
   await page.setViewportSize({ width: 900, height: 700 })
-  await device.proxy.setStatus(groups.noMajority)
-  await expect(page.getByRole('button', { name: /are offline/ })).toBeInViewport({ ratio: 1 })
+  await device.proxy.setStatus(groups.longApart)
+  await expect(page.getByRole('button', { name: /only on this device/ })).toBeInViewport({
+    ratio: 1,
+  })
   await page.keyboard.press('ControlOrMeta+Shift+f')
   await expect(page.getByLabel('Search all notes')).toBeFocused()
 })

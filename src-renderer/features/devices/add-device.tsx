@@ -3,6 +3,7 @@ import { type SubmitEvent, useId, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Nearby } from '../../../src-shared/ipc/devices.ts'
 import { useStatus } from '../../bridge/status.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { Button } from '../../ui/button.tsx'
 import { richText } from '../../ui/rich-text.tsx'
 import { CodeDialog, type Purpose } from './code-dialog.tsx'
@@ -13,14 +14,9 @@ import { Problem } from './parts.tsx'
 /** "192.168.1.20:4711", "[fe80::1]:4711", "desk.local:4711". */
 const addressPattern = /^(\[[0-9a-fA-F:.]+(%[\w.-]+)?\]|[\w.-]+):\d{1,5}$/
 
-interface AddDeviceProps {
-  readonly blocked: string | null
-  /** This device is alone and has no notes. */
-  readonly isNew: boolean
-}
-
 /** The user picks the new device or types its address, then enters the code that it shows. */
-export function AddDevice({ blocked, isNew }: AddDeviceProps) {
+export function AddDevice({ blocked }: Pick<PickDeviceProps, 'blocked'>) {
+  const { run } = useCommands()
   return (
     <section className="devices-section">
       <h3>{t('Add a device')}</h3>
@@ -31,7 +27,8 @@ export function AddDevice({ blocked, isNew }: AddDeviceProps) {
         )}
       </p>
       <PickDevice blocked={blocked} purpose="add" />
-      <HostCode blocked={blocked} isOffered={!isNew} />
+      <HostCode />
+      <Button onClick={() => run('devices.add-phone')}>{t('Add a phone…')}</Button>
     </section>
   )
 }
@@ -50,9 +47,12 @@ export function JoinByCode() {
       {isOpen ? (
         <>
           <p className="host-code">
-            {richText('On one of your other devices, choose {button} under Devices.', {
-              button: <strong>{t('Show a code here instead')}</strong>,
-            })}
+            {richText(
+              'Try to add this device on one of your others. When it can’t connect, choose {button} there.',
+              {
+                button: <strong>{t('Show a code here instead')}</strong>,
+              },
+            )}
           </p>
           <PickDevice blocked={null} purpose="join" />
         </>

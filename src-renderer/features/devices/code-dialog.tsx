@@ -20,7 +20,7 @@ import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { Explained, ManualLink } from '../../workspace/manual-link.tsx'
 import { CodeField, isWhole } from './code-field.tsx'
-import { isDeadlocked } from './devices-store.ts'
+import { isDeadlocked, usePairing } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
 import { PairingStall } from './pairing-code.tsx'
 import { ReadableThere, SyncProgress } from './parts.tsx'
@@ -36,7 +36,7 @@ interface CodeDialogProps extends DialogProps {
 }
 
 type Step =
-  | { readonly kind: 'code'; readonly problem: Text | null }
+  | { readonly kind: 'code'; readonly problem: Text | null; readonly isUnreachable?: boolean }
   | { readonly kind: 'connecting' }
   /** The new device has notes: ask the user whether to bring them along. The code stays valid. */
   | { readonly kind: 'has-notes'; readonly error: CallError }
@@ -66,6 +66,7 @@ interface AddedProps extends DialogProps {
 /** The steps of adding a device: enter its code, decide about its existing notes, wait until it has caught up. */
 export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps) {
   const { call } = useBridge()
+  const pairing = usePairing()
   const recover = isDeadlocked(useStatus())
   const [code, setCode] = useState('')
   const [step, setStep] = useState<Step>({ kind: 'code', problem: null })
@@ -103,7 +104,16 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
     if (added.error.kind === 'to-confirm')
       return setStep({ kind: 'mismatch', warning: errorText(added.error) })
     setCode('')
-    setStep({ kind: 'code', problem: causeOf(added.error) })
+    setStep({
+      kind: 'code',
+      problem: causeOf(added.error),
+      isUnreachable: added.error.kind === 'unreachable',
+    })
+  }
+  const showCodeHere = async (): Promise<void> => {
+    const problem = await pairing.showCode('host')
+    if (problem === null) onClose()
+    else setStep({ kind: 'code', problem })
   }
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
@@ -190,6 +200,12 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
             {isConnecting ? t('Connecting…') : <Explained text={step.problem} />}
           </p>
           {isConnecting ? <PairingStall /> : null}
+          {step.kind === 'code' && step.isUnreachable && !isJoining ? (
+            <p>
+              {t('Is a firewall blocking the new device?')}{' '}
+              <Button onClick={() => void showCodeHere()}>{t('Show a code here instead')}</Button>
+            </p>
+          ) : null}
         </div>
         <DialogActions>
           <Button onClick={cancel}>{t('Cancel')}</Button>

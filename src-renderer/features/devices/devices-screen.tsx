@@ -10,29 +10,22 @@ import type { PageProps } from '../../workspace/feature.tsx'
 import { ManualLink } from '../../workspace/manual-link.tsx'
 import { AddDevice } from './add-device.tsx'
 import { Advanced } from './advanced.tsx'
-import { Checkup } from './checkup.tsx'
-import {
-  addingDisabledReason,
-  changesDisabledReason,
-  isDeadlocked,
-  useNearby,
-} from './devices-store.ts'
+import { addingDisabledReason, isDeadlocked, useNearby } from './devices-store.ts'
 import { introText } from './intro-text.ts'
 import { JoinerCode } from './joiner-code.tsx'
 import { MemberCard } from './member-card.tsx'
-import { PhonesPart } from './phones/phones-part.tsx'
+import { PhoneCards } from './phones/phone-cards.tsx'
 import { QueuedAdditions } from './queued-additions.tsx'
 import { RemovedPart } from './removed-part.tsx'
-import { VotingPart } from './voting-part.tsx'
 import { WaitingChangesPart } from './waiting-changes.tsx'
 
-/** Lists the members, and lets the user add a device or join another group. */
+/** Lists the devices, and lets the user add one or join another group. All else is on the cards' menus, or under Advanced. */
 export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
   const status = useStatus()
   const commands = useCommands()
   useNearby() // from the start, so that the list is there when it is needed
   const members = status?.members.filter((member) => !member.removed) ?? []
-  const blocked = changesDisabledReason(status)
+  const blocked = status && describeBlocked(status)
   const isOut =
     status?.device.role === 'removed' || status?.copy === 'older' || status?.copy === 'forked'
   const isNew = members.length === 1 && status?.notes.total === 0
@@ -64,9 +57,9 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                   {status === null ? t('Checking your devices…') : introText(members)}
                 </p>
               )}
-              {blocked === null || status === null || isJoining(status) ? null : (
+              {blocked === null || status === null ? null : (
                 <p className="devices-blocked" role="status">
-                  {describeBlocked(status, blocked)}{' '}
+                  {blocked}{' '}
                   <ManualLink
                     section={
                       isDeadlocked(status)
@@ -81,19 +74,10 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
                   <MemberCard key={member.id} member={member} />
                 ))}
               </ul>
-              <WaitingChangesPart />
-              {status !== null && status.voting.sentence !== null ? (
-                <VotingPart
-                  voting={status.voting}
-                  hasChoice={members.length > 4}
-                  blocked={blocked}
-                />
-              ) : null}
-              <AddDevice blocked={addingDisabledReason(status)} isNew={isNew} />
+              <PhoneCards />
+              <AddDevice blocked={addingDisabledReason(status)} />
               {leadsWithJoin ? null : join}
-              <PhonesPart />
-              <RemovedDevices status={status} />
-              <Checkup />
+              <WaitingChangesPart />
               <Advanced />
             </>
           )}
@@ -103,42 +87,14 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
   )
 }
 
-function describeBlocked(status: Status, reason: string): string {
+/** Why no device can be added as usual; null if one can. The cards' menus say why their items are disabled. */
+function describeBlocked(status: Status): string | null {
+  if (isJoining(status)) return null
   if (isDeadlocked(status)) {
     return t(
       'Your other device was opened from an older copy of its data, and can no longer sync. When you add a device, this one starts a new group with all its notes. Then add each computer that has a copy.',
     )
   }
-  return addingDisabledReason(status) === null
-    ? t('You can’t rename or remove devices right now. {reason}', { reason })
-    : t('You can’t add, rename or remove devices right now. {reason}', { reason })
-}
-
-function RemovedDevices({ status }: { readonly status: Status | null }) {
-  const present = new Set(status?.members.filter(({ removed }) => !removed).map(({ name }) => name))
-  // A device that rejoined or recovered is still listed as removed under its old id. Hide it by name.
-  const removed = status?.members.filter(({ removed, name }) => removed && !present.has(name)) ?? []
-  if (removed.length === 0) return null
-  return (
-    <section className="devices-section">
-      <h3>{t('Removed')}</h3>
-      <ul className="removed-list">
-        {removed.map((member) => (
-          <li key={member.id}>
-            {member.isCopied ? (
-              <>
-                {t(
-                  '{name}, because a computer came with an older copy of its data. Add each computer again with a new code.',
-                  { name: member.name },
-                )}{' '}
-                <ManualLink section="copied" />
-              </>
-            ) : (
-              member.name
-            )}
-          </li>
-        ))}
-      </ul>
-    </section>
-  )
+  const reason = addingDisabledReason(status)
+  return reason && t('You can’t add, rename or remove devices right now. {reason}', { reason })
 }

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { Button } from '../../ui/button.tsx'
@@ -6,19 +5,12 @@ import { useStore } from '../../ui/store.ts'
 import { usePairing } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
 import { PairingCode, PairingEnded, PairingStall } from './pairing-code.tsx'
-import { Problem, ReadableThere } from './parts.tsx'
+import { ReadableThere } from './parts.tsx'
 
-interface HostCodeProps {
-  readonly blocked: string | null
-  /** False on a new device, whose one button for a code is that for joining. */
-  readonly isOffered: boolean
-}
-
-/** Pairing with a new device that cannot be reached: this device shows the code, the user types it there and confirms here. */
-export function HostCode({ blocked, isOffered }: HostCodeProps) {
+/** Pairing with a new device that cannot be reached: this device shows the code, the user types it there and confirms here. `CodeDialog` starts it. */
+export function HostCode() {
   const store = usePairing()
   const pairing = useStore(store)
-  const [problem, setProblem] = useState<string | null>(null)
   if (pairing?.isHost && pairing.state === 'waiting') {
     return (
       <PairingCode pairing={pairing}>
@@ -54,19 +46,11 @@ export function HostCode({ blocked, isOffered }: HostCodeProps) {
       </div>
     )
   }
-  const stall = pairing?.isHost && pairing.state === 'joining' ? <PairingStall /> : null
-  if (!isOffered) return stall
+  if (!pairing?.isHost) return null
   return (
     <>
-      {pairing?.isHost ? <PairingEnded pairing={pairing} /> : null}
-      {stall}
-      <p className="host-code">
-        {t('Is a firewall blocking the new device?')}{' '}
-        <Button blocked={blocked} onClick={async () => setProblem(await store.showCode('host'))}>
-          {t('Show a code here instead')}
-        </Button>
-      </p>
-      <Problem text={problem} />
+      <PairingEnded pairing={pairing} />
+      {pairing.state === 'joining' ? <PairingStall /> : null}
     </>
   )
 }

@@ -10,19 +10,26 @@ import { InlineForm } from './parts.tsx'
 /** It is shown only while the member is as online or offline as when the address was entered. */
 type Result = Outcome<Text, string> & { readonly isOnline: boolean }
 
+interface MemberAddressProps {
+  readonly member: MemberStatus
+  readonly isEditing: boolean
+  readonly onDone: () => void
+}
+
 /** Shows a member's last known address. The user can enter another, also one that is meant for a different network. */
-export function MemberAddress({ member }: { readonly member: MemberStatus }) {
+export function MemberAddress({ member, isEditing, onDone }: MemberAddressProps) {
   const { call } = useBridge()
-  const [state, setState] = useState<'idle' | 'typing' | 'connecting'>('idle')
+  const [isConnecting, setConnecting] = useState(false)
   const [result, setResult] = useState<Result | null>(null)
   const isOnline = member.online === true
   const [lastAddress] = member.addresses
   const check = async (address: string): Promise<void> => {
-    setState('connecting')
+    setConnecting(true)
     const reached = await attempt(call('devices/reach', { id: member.id, address }))
     const outcome = reached.ok ? ok(readField(reached.value, 'detail')) : reached
     setResult({ ...outcome, isOnline })
-    setState(reached.ok ? 'idle' : 'typing')
+    setConnecting(false)
+    if (reached.ok) onDone()
   }
   return (
     <>
@@ -31,29 +38,20 @@ export function MemberAddress({ member }: { readonly member: MemberStatus }) {
           ? null
           : isOnline
             ? lastAddress
-            : t('Last address: {address}', { address: lastAddress })}{' '}
-        {state !== 'idle' ? null : (
-          <button
-            type="button"
-            className="member-card-change-address"
-            onClick={() => setState('typing')}
-          >
-            {lastAddress === undefined ? t('Enter address') : t('Change address')}
-          </button>
-        )}
+            : t('Last address: {address}', { address: lastAddress })}
       </p>
-      {state === 'idle' ? null : (
+      {!isEditing ? null : (
         <InlineForm
           aria-label={t('Address of {name}', { name: member.name })}
           placeholder="192.168.1.20:4711"
           spellCheck={false}
           autoComplete="off"
           confirmLabel={t('Connect')}
-          blocked={state === 'connecting' ? t('Connecting…') : null}
+          blocked={isConnecting ? t('Connecting…') : null}
           onConfirm={(address) => address !== '' && void check(address)}
           onCancel={() => {
             setResult(null)
-            setState('idle')
+            onDone()
           }}
         />
       )}

@@ -1,4 +1,3 @@
-import { Crown, LogOut, Pencil, Trash2, Vote } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
@@ -6,14 +5,14 @@ import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { useCommands } from '../../commands/commands.ts'
-import { IconButton } from '../../ui/button.tsx'
 import { Dot } from '../../ui/dot.tsx'
+import type { MenuItem } from '../../ui/menu-items.ts'
 import { useNow } from '../../ui/time.ts'
 import { cardState, isOffline, isShownAsNonVoting, learnerExplanation } from './card-state.ts'
 import { changesDisabledReason } from './devices-store.ts'
 import { useReportLost } from './lost/use-report-lost.tsx'
 import { MemberAddress } from './member-address.tsx'
-import { InlineForm, Problem, SyncProgress, UpdateAdvice } from './parts.tsx'
+import { CardMenu, Problem, RenameForm, SyncProgress, UpdateAdvice } from './parts.tsx'
 import { RemoveDialog } from './remove-dialog.tsx'
 
 export function MemberCard({ member }: { readonly member: MemberStatus }) {
@@ -23,7 +22,7 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
   const notes = status?.notes.total ?? 0
   const now = useNow()
   const reportLost = useReportLost(member)
-  const [state, setState] = useState<'idle' | 'renaming' | 'removing'>('idle')
+  const [state, setState] = useState<'idle' | 'renaming' | 'readdressing' | 'removing'>('idle')
   const [problem, setProblem] = useState<string | null>(null)
   const blocked = changesDisabledReason(status)
   const isBehind = isCatchingUp(member, notes)
@@ -35,11 +34,21 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
     const answers = { [member.id]: 'meets' as const }
     setProblem(await errorMessageOf(bridge.call('devices/mark-lost', { answers })))
   }
-  const rename = async (name: string): Promise<void> => {
-    setState('idle')
-    if (name === '' || name === member.name) return
+  const rename = async (name: string): Promise<void> =>
     setProblem(await errorMessageOf(bridge.call('devices/rename', { id: member.id, name })))
-  }
+  const close = (): void => setState('idle')
+  const leadBlocked = blocked ?? leadDisabledReason(member, isBehind, status)
+  const voteBlocked = blocked ?? (isOffline(member) ? t('This device is offline.') : null)
+  const removeLabel = member.isSelf ? t('Leave the group…') : t('Remove…')
+  const items = [
+    menuItem(t('Rename…'), () => setState('renaming'), blocked),
+    !member.isSelf && menuItem(t('Change address…'), () => setState('readdressing')),
+    !member.isLeader && menuItem(t('Make leader'), () => void promote('devices/lead'), leadBlocked),
+    isNonVoting && menuItem(t('Let it vote'), () => void promote('devices/vote'), voteBlocked),
+    menuItem(t('Sync details…'), () => run('status.details')),
+    !isAlone && { ...menuItem(removeLabel, () => setState('removing')), startsGroup: true },
+    !member.isSelf && menuItem(t('This device is lost…'), reportLost),
+  ].filter((item) => item !== false)
   return (
     <li className="member-card" data-device={member.id} tabIndex={-1}>
       <Dot
@@ -50,14 +59,11 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
       />
       <div className="member-card-body">
         {state === 'renaming' ? (
-          <InlineForm
-            aria-label={t('New name for {name}', { name: member.name })}
-            initial={member.name}
-            maxLength={deviceNameLengthMax}
-            onFocus={(event) => event.target.select()}
-            confirmLabel={t('Rename')}
-            onConfirm={(name) => void rename(name)}
-            onCancel={() => setState('idle')}
+          <RenameForm
+            name={member.name}
+            givenName={member.givenName ?? member.name}
+            onRename={(name) => void rename(name)}
+            onClose={close}
           />
         ) : (
           <p className="member-card-name">
@@ -91,21 +97,9 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
         {member.version === undefined ? null : (
           <p className="member-card-state">{t('Version {version}', { version: member.version })}</p>
         )}
-        {member.isSelf ? null : <MemberAddress member={member} />}
-        <div className="member-card-links">
-          <button
-            type="button"
-            className="member-card-details"
-            onClick={() => run('status.details')}
-          >
-            {t('Sync details…')}
-          </button>
-          {member.isSelf ? null : (
-            <button type="button" className="member-card-details" onClick={reportLost}>
-              {t('This device is lost…')}
-            </button>
-          )}
-        </div>
+        {member.isSelf ? null : (
+          <MemberAddress member={member} isEditing={state === 'readdressing'} onDone={close} />
+        )}
         {isBehind && member.holds !== null ? (
           <SyncProgress
             label={t('{name} is catching up', { name: member.name })}
@@ -115,45 +109,9 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
         ) : null}
         <Problem text={problem} />
       </div>
-      <div className="member-card-actions" hidden={state === 'renaming'}>
-        {member.isLeader ? null : (
-          <IconButton
-            label={t('Make {name} the leader', { name: member.name })}
-            blocked={blocked ?? leadDisabledReason(member, isBehind, status)}
-            onClick={() => void promote('devices/lead')}
-          >
-            <Crown size={16} aria-hidden />
-          </IconButton>
-        )}
-        {isNonVoting ? (
-          <IconButton
-            label={t('Make {name} a voting device', { name: member.name })}
-            blocked={blocked ?? (isOffline(member) ? t('This device is offline.') : null)}
-            onClick={() => void promote('devices/vote')}
-          >
-            <Vote size={16} aria-hidden />
-          </IconButton>
-        ) : null}
-        <IconButton
-          label={t('Rename {name}', { name: member.name })}
-          blocked={blocked}
-          onClick={() => setState('renaming')}
-        >
-          <Pencil size={16} aria-hidden />
-        </IconButton>
-        {isAlone ? null : (
-          <IconButton
-            label={
-              member.isSelf ? t('Leave the group…') : t('Remove {name}…', { name: member.name })
-            }
-            onClick={() => setState('removing')}
-          >
-            {member.isSelf ? <LogOut size={16} aria-hidden /> : <Trash2 size={16} aria-hidden />}
-          </IconButton>
-        )}
-      </div>
+      <CardMenu name={member.name} items={items} />
       {state === 'removing' ? (
-        <RemoveDialog member={member} blocked={blocked} onClose={() => setState('idle')} />
+        <RemoveDialog member={member} blocked={blocked} onClose={close} />
       ) : null}
     </li>
   )
@@ -169,4 +127,7 @@ function leadDisabledReason(
   return isOffline(member) ? t('This device is offline.') : null
 }
 
-const deviceNameLengthMax = 64
+/** `blocked`: why it cannot be chosen now. */
+function menuItem(label: string, run: () => void, blocked: string | null = null): MenuItem {
+  return blocked === null ? { label, run } : { label, run, detail: blocked, isDisabled: true }
+}

@@ -1,10 +1,14 @@
 /** Small pieces that the sections of the devices screen share. */
 
+import { ChevronDown } from 'lucide-react'
 import { type InputHTMLAttributes, type SubmitEvent, useState } from 'react'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { deviceNameLengthMax } from '../../../src-shared/members/member.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
+import { MenuButton } from '../../ui/menu-button.tsx'
+import type { MenuItem } from '../../ui/menu-items.ts'
 import { Explained } from '../../workspace/manual-link.tsx'
 import '../../ui/progress.css'
 
@@ -66,6 +70,43 @@ export function InlineForm(props: InlineFormProps) {
       </Button>
       <Button onClick={onCancel}>{t('Cancel')}</Button>
     </form>
+  )
+}
+
+interface RenameFormProps {
+  /** As it is shown, and as it was given. */
+  readonly name: string
+  readonly givenName: string
+  readonly onRename: (name: string) => void
+  readonly onClose: () => void
+}
+
+export function RenameForm({ name, givenName, onRename, onClose }: RenameFormProps) {
+  const confirm = (typed: string): void => {
+    onClose()
+    if (typed !== '' && typed !== givenName) onRename(typed)
+  }
+  return (
+    <InlineForm
+      aria-label={t('New name for {name}', { name })}
+      initial={givenName}
+      maxLength={deviceNameLengthMax}
+      onFocus={(event) => event.target.select()}
+      confirmLabel={t('Rename')}
+      onConfirm={confirm}
+      onCancel={onClose}
+    />
+  )
+}
+
+/** The menu on the card of a device or a phone. */
+export function CardMenu({ name, items }: { readonly name: string; readonly items: MenuItem[] }) {
+  return (
+    <div className="member-card-actions">
+      <MenuButton label={t('Options for {name}', { name })} items={items}>
+        {t('Options')} <ChevronDown size={14} aria-hidden />
+      </MenuButton>
+    </div>
   )
 }
 

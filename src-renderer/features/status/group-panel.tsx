@@ -1,5 +1,6 @@
 import { ChevronRight, CloudOff } from 'lucide-react'
 import { useState } from 'react'
+import { fieldText } from '../../../src-shared/i18n/fields.ts'
 import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { isCatchingUp } from '../../../src-shared/ipc/join-progress.ts'
@@ -23,13 +24,13 @@ import './group-panel.css'
 
 const showsDevices = createStoredFlag('quire.shows-devices')
 
-/** The top of the sidebar: the status sentence and the leader, which unfold to a line per device. */
+/** The top of the sidebar: the status sentence and the leader, which unfold to the whole status and a line per device. */
 export function GroupPanel() {
   const status = useStatus()
   const isLost = useStore(useBridge().connection).kind === 'lost'
   const notSaved = useStore(useUnconfirmed().notSaved)
   const isOpen = useStore(showsDevices)
-  const { state, sentence, topic } = useSummary(status, isLost) ?? checking
+  const { state, sentence } = useSummary(status, isLost) ?? checking
   // A draft may wait for days, and must not hide trouble.
   const unsaved = state === 'trouble' && notSaved?.isOnlyDrafts ? null : notSaved
   const isEditing = unsaved !== null && unsaved.edited.size === unsaved.notes.size
@@ -37,10 +38,13 @@ export function GroupPanel() {
   const warning = unsaved && t('Not saved yet. {reason}', { reason: unsaved.reason })
   const text = isEditing ? editing.label : (warning ?? sentence)
   const [kept, keep] = useState(noRoom)
-  const room = roomFor({ state, topic, sentence: state === 'trouble' ? text : sentence }, kept)
+  const room = roomFor({ state, sentence: state === 'trouble' ? text : sentence }, kept)
   if (room !== kept) keep(room)
   const lines = status === null ? [] : linesOf(status)
   const isRemoved = status?.device.role === 'removed'
+  const isShortened = !isLost && (state === 'offline' || state === 'trouble')
+  const whole =
+    isOpen && isShortened && status !== null ? fieldText(status.steady, 'sentence') : null
   return (
     <section className={classes('group', isOpen && 'is-open')} aria-label={t('Your devices')}>
       <div
@@ -75,8 +79,12 @@ export function GroupPanel() {
           aria-expanded={isOpen}
           onClick={() => showsDevices.set(!isOpen)}
         />
-        <ManualLink section={isLost ? null : remedyOf(status?.steady.sentenceI18n)} />
       </div>
+      {whole === null ? null : (
+        <p className="group-details">
+          {whole} <ManualLink section={remedyOf(status?.steady.sentenceI18n)} />
+        </p>
+      )}
       <ul className="members">
         {isOpen ? lines.map((line) => <MemberLine key={line.member.id} {...line} />) : null}
       </ul>
@@ -162,7 +170,7 @@ function MemberLine({ member, total, unsent }: MemberLineProps) {
           {member.name}
           {member.isSelf ? <span className="member-self"> {t('this device')}</span> : null}
         </span>
-        <span className={classes('member-status', unsent !== null && 'is-waiting')}>
+        <span className="member-status">
           {unsent === null
             ? memberLabel(member, total, now)
             : withLeader(unsentMessage(unsent, now), member)}

@@ -1,29 +1,26 @@
 /** Decides how much of the group's status the sidebar shows by default, and how much height it reserves for it. */
-import { fieldText, type Text, translateText } from '../../../src-shared/i18n/fields.ts'
-import type { MemberStatus, Status } from '../../../src-shared/ipc/status.ts'
+import { fieldText, translateText } from '../../../src-shared/i18n/fields.ts'
+import type { Status } from '../../../src-shared/ipc/status.ts'
+import { isJoining, listedMembers } from '../../bridge/status.ts'
+import { isAway, offlineHeadline, partsOf, troubleHeadline } from './headline.ts'
 
-/** `syncing` is transient and comes with ordinary typing; `trouble` needs the user's attention. */
-export type GroupState = 'well' | 'syncing' | 'trouble'
+/** `syncing` is transient and comes with ordinary typing. `offline`: another device is. Only `trouble` needs the user's attention. */
+export type GroupState = 'well' | 'syncing' | 'offline' | 'trouble'
 
 export interface Summary {
   readonly state: GroupState
   readonly sentence: string
-  /** See `topicOf`. */
-  readonly topic?: string | undefined
 }
 
-export function groupStateOf(status: Status): GroupState {
-  const { trouble, device, cluster, steady, replacements } = status
-  const members = status.members.filter(({ removed }) => !removed)
-  const isFileWaiting = replacements?.some(({ noteId }) => noteId === undefined)
-  if (trouble !== null || device.role === 'removed' || isFileWaiting) return 'trouble'
-  if (members.some(({ isSelf, isJoining }) => isSelf && isJoining)) return 'syncing'
-  if (members.some(({ lacksRoom }) => lacksRoom !== undefined)) return 'trouble'
-  if (codesOf(steady.sentenceI18n).includes('status.update')) return 'trouble'
-  if (members.length <= 1) return 'well'
-  if (cluster.leaderId === null || members.some(isAway)) return 'trouble'
+export function summaryOf(status: Status, now: number): Summary {
+  const trouble = troubleHeadline(status, now)
+  if (trouble !== null) return { state: 'trouble', sentence: trouble }
+  const offline = offlineHeadline(status)
+  if (offline !== null) return { state: 'offline', sentence: offline }
+  const isAlone = listedMembers(status).length <= 1 && !isJoining(status)
   // Only the sentence tells whether attachments are under way.
-  return steady.sentenceI18n?.code === 'status.on-all' ? 'well' : 'syncing'
+  const isWell = isAlone || status.steady.sentenceI18n?.code === 'status.on-all'
+  return { state: isWell ? 'well' : 'syncing', sentence: sentenceOf(status) }
 }
 
 /** While only attachments are under way, the sidebar says only that: the whole sentence would push its rows down. */
@@ -35,26 +32,6 @@ export function sentenceOf({ steady }: Status): string {
     : fieldText(steady, 'sentence')
 }
 
-/** The parts of the sentence that come and go while the user types. */
-const typingCodes: ReadonlySet<string> = new Set([
-  'status.syncing',
-  'status.syncing-count',
-  'status.on-all',
-  'status.text-on-all',
-  'status.safe',
-  'status.text-safe',
-  'status.saved-here',
-  'status.catching-up',
-  'status.files-syncing',
-])
-
-/** Names what the sentence is about. Typing does not change that. */
-export function topicOf({ steady }: Status): string {
-  return codesOf(steady.sentenceI18n)
-    .filter((code) => !typingCodes.has(code))
-    .join()
-}
-
 /**
  * How many devices have every note; less for edits that wait. An election does not change it. Attachments lower it only while a device
  * is away, because connected ones get them in a moment.
@@ -62,33 +39,15 @@ export function topicOf({ steady }: Status): string {
 export function safetyOf({ trouble, steady, members }: Status): number {
   if (trouble !== null) return -1
   if (steady.isWaiting) return 0
-  const isTextOnly = codesOf(steady.sentenceI18n).includes('status.text-on-all')
+  const isTextOnly = partsOf(steady.sentenceI18n).some(({ code }) => code === 'status.text-on-all')
   const lacksFiles = isTextOnly && members.some((member) => !member.removed && isAway(member))
   return steady.whole.length - (lacksFiles ? 0.5 : 0)
 }
 
-function codesOf(text: Text | number | undefined): readonly string[] {
-  if (typeof text !== 'object') return []
-  if (text.code !== 'text.sentences') return [text.code]
-  return [...codesOf(text.params?.before), ...codesOf(text.params?.next)]
-}
-
-function isAway({ isSelf, online, isApart, isJoining }: MemberStatus): boolean {
-  return !isSelf && !isJoining && (online === false || isApart === true)
-}
-
-/**
- * The summary whose height is reserved, so that the rows below do not move while the user types. Syncing reuses the height of the
- * last good state, and during trouble the height only grows until the topic changes. A household always has a device offline.
- */
+/** The summary whose height is reserved, so that the rows below do not move while the user types. Syncing keeps the last good one. */
 export function roomFor(next: Summary, kept: Summary): Summary {
   if (next.state === 'syncing') return kept.state === 'trouble' ? noRoom : kept
-  if (next.state !== kept.state) return next
-  const isKept =
-    next.state === 'well'
-      ? next.sentence === kept.sentence
-      : next.topic === kept.topic && next.sentence.length <= kept.sentence.length
-  return isKept ? kept : next
+  return next.state === kept.state && next.sentence === kept.sentence ? kept : next
 }
 
 export const noRoom: Summary = { state: 'well', sentence: '' }

@@ -1,16 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import { useNow } from '../../ui/time.ts'
 import { useSettled } from '../../ui/use-settled.ts'
-import {
-  groupStateOf,
-  isContradicted,
-  presenceOf,
-  type Summary,
-  safetyOf,
-  sentenceOf,
-  topicOf,
-} from './group-state.ts'
+import { isContradicted, presenceOf, type Summary, safetyOf, summaryOf } from './group-state.ts'
 
 /**
  * The device's status sentence and its state; null until known. It follows the badge's rule, so that the two agree: a drop in safety
@@ -18,9 +11,11 @@ import {
  * the old sentence.
  */
 export function useSummary(status: Status | null, isLost: boolean): Summary | null {
-  const sentence = isLost
-    ? t('Quire isn’t responding. Reconnecting…')
-    : status && sentenceOf(status)
+  const now = useNow()
+  const summary: Summary | null = isLost
+    ? { state: 'trouble', sentence: t('Quire isn’t responding. Reconnecting…') }
+    : status && summaryOf(status, now)
+  const sentence = summary?.sentence ?? null
   const safety = status === null || isLost ? null : safetyOf(status)
   const [displayedSafety, setDisplayedSafety] = useState(safety)
   const isWorse = safety !== null && displayedSafety !== null && safety < displayedSafety
@@ -36,11 +31,10 @@ export function useSummary(status: Status | null, isLost: boolean): Summary | nu
   useEffect(() => {
     if (visible === sentence && safety !== null) setDisplayedSafety(safety)
   }, [visible, sentence, safety])
-  const state = status === null || isLost ? 'trouble' : groupStateOf(status)
-  const topic = status === null || isLost ? '' : topicOf(status)
-  // The state and the topic belong to the sentence, and wait with it.
-  const [shown, setShown] = useState<Omit<Summary, 'sentence'>>({ state, topic })
-  const isOutdated = visible === sentence && (state !== shown.state || topic !== shown.topic)
-  if (isOutdated) setShown({ state, topic })
-  return visible === null ? null : { ...(isOutdated ? { state, topic } : shown), sentence: visible }
+  const state = summary?.state ?? 'syncing'
+  // The state belongs to the sentence, and waits with it.
+  const [shown, setShown] = useState(state)
+  const isOutdated = visible === sentence && state !== shown
+  if (isOutdated) setShown(state)
+  return visible === null ? null : { state: isOutdated ? state : shown, sentence: visible }
 }

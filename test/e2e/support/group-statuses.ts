@@ -32,6 +32,8 @@ const offline = { online: false, isLeader: false, lastSeen: minutesAgo(140) }
 
 interface Circumstances {
   readonly pending?: number
+  /** How long ago the first pending edit was made. */
+  readonly minutes?: number
   readonly trouble?: Text
   readonly removed?: GroupView['removed']
 }
@@ -39,7 +41,7 @@ interface Circumstances {
 /** The status on Laptop in a group of these members. Desktop is always on, and the other voters mostly. */
 export function groupStatus(
   members: readonly MemberStatus[],
-  { pending = 0, trouble, removed = null }: Circumstances = {},
+  { pending = 0, minutes = 64, trouble, removed = null }: Circumstances = {},
 ): Partial<Status> {
   const leaderId = members.find(({ isLeader }) => isLeader)?.id ?? null
   const views = members.map((each) => ({
@@ -56,10 +58,15 @@ export function groupStatus(
     members,
     voting: votingOf(views, null),
     notes: { total },
-    outbox: { pending, oldest: pending === 0 ? null : minutesAgo(64) },
+    outbox: { pending, oldest: pending === 0 ? null : minutesAgo(minutes) },
     ...textField('trouble', view.failure),
     ...text,
-    steady: { ...text, isWaiting: pending > 0, whole },
+    steady: {
+      ...text,
+      isWaiting: pending > 0,
+      whole,
+      ...(pending > 0 && { onlyHereSince: minutesAgo(minutes) }),
+    },
   }
 }
 
@@ -71,6 +78,10 @@ export const groups = {
   oneTooOld: groupStatus([laptop, desktop, { ...thinkpad, ...offline, needsUpdate: true }]),
   noMajority: groupStatus([laptop, { ...desktop, ...offline }, { ...thinkpad, ...offline }], {
     pending: 3,
+  }),
+  longApart: groupStatus([laptop, { ...desktop, ...offline }], {
+    pending: 3,
+    minutes: 4.5 * 24 * 60,
   }),
   removed: groupStatus([laptop, { ...desktop, online: null, isLeader: false }], {
     pending: 2,

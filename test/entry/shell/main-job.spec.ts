@@ -149,7 +149,8 @@ test('three packaged apps find each other, pair, share typing, survive the leade
 
   await test.step('remove the dead device through the window', async () => {
     await press(one, 'Manage devices')
-    await press(one, `Remove ${leader.name}…`)
+    await press(one, `Options for ${leader.name}`)
+    await click(one, one.page.getByRole('menuitem', { name: 'Remove…' }))
     await one.page.getByRole('dialog').locator('.consequences li').first().waitFor()
     await press(one, 'Remove device')
     await eventually(one.page.locator('.member-card')).toHaveCount(2)

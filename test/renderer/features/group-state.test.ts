@@ -2,16 +2,16 @@ import { expect, test } from 'vitest'
 import { sentence } from '../../../src-main/core/cluster/status-sentence.ts'
 import {
   type GroupState,
-  groupStateOf,
   isContradicted,
   noRoom,
   presenceOf,
   roomFor,
   safetyOf,
   sentenceOf,
-  topicOf,
+  summaryOf,
 } from '../../../src-renderer/features/status/group-state.ts'
 import { leaderLabel } from '../../../src-renderer/features/status/member-label.ts'
+import { unsentDaysMax } from '../../../src-renderer/notes/unsent-edits.ts'
 import { textField } from '../../../src-shared/i18n/fields.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { groupStatus, groups, threeMembers } from '../../e2e/support/group-statuses.ts'
@@ -23,12 +23,23 @@ test.each<[string, Partial<Status>, GroupState]>([
   ['a device is alone', groupStatus(threeMembers.slice(0, 1)), 'well'],
   ['edits are under way', groupStatus(threeMembers, { pending: 2 }), 'syncing'],
   ['a new device catches up', groups.catchingUp, 'syncing'],
-  ['a device is offline', groups.oneBehind, 'trouble'],
-  ['an offline device has every note', groups.fiveDevices, 'trouble'],
-  ['there is no majority', groups.noMajority, 'trouble'],
+  ['a device is offline', groups.oneBehind, 'offline'],
+  ['an offline device has every note', groups.fiveDevices, 'offline'],
+  ['there is no majority', groups.noMajority, 'offline'],
   ['this device was removed', groups.removed, 'trouble'],
-  ['a lone disk is full', groupStatus(threeMembers.slice(0, 1), { trouble: 'Full.' }), 'trouble'],
-  ['an attachment cannot sync', { ...groups.allHere, replacements: [waitingFile] }, 'trouble'],
+  [
+    'a lone disk is full',
+    {
+      ...groupStatus(threeMembers.slice(0, 1), { trouble: 'Full.' }),
+      diagnostics: { disk: 'full' },
+    },
+    'trouble',
+  ],
+  [
+    'an attachment waits for a majority',
+    { ...groups.noMajority, replacements: [waitingFile] },
+    'offline',
+  ],
   [
     'an edit of a canvas is under way',
     {
@@ -38,7 +49,42 @@ test.each<[string, Partial<Status>, GroupState]>([
     'syncing',
   ],
 ])('the state when %s', (_, status, state) => {
-  expect(groupStateOf(status as Status)).toBe(state)
+  expect(summaryOf(status as Status, Date.now()).state).toBe(state)
+})
+
+const [laptop, desktop] = threeMembers
+const withDesktop = (more: object, pending = 0) =>
+  groupStatus([laptop, { ...desktop, online: false, isLeader: false, ...more }], {
+    pending,
+  }) as Status
+const lacking = (isFull: boolean) => ({ online: true, lacksRoom: { bytes: 1e6, files: 2, isFull } })
+
+test.each<[Partial<Status>, GroupState, string]>([
+  [withDesktop({}), 'offline', 'Desktop is offline.'],
+  [withDesktop({}, 12), 'offline', 'Desktop is offline.'],
+  [withDesktop({ online: null }), 'offline', 'Desktop is offline.'],
+  [withDesktop({ awayHours: 500 }), 'offline', 'Desktop is offline.'],
+  [groups.noMajority, 'offline', '2 devices are offline.'],
+  [groups.longApart, 'trouble', 'Some edits have been only on this device for 4 days.'],
+  [withDesktop(lacking(true)), 'trouble', 'The disk of Desktop is full.'],
+  [withDesktop(lacking(false)), 'trouble', 'Desktop is low on disk space.'],
+  [withDesktop({ isApart: true }), 'trouble', 'A firewall is blocking Desktop.'],
+  [groups.oneTooOld, 'trouble', 'Update Quire on ThinkPad to sync with it again.'],
+  [groups.removed, 'trouble', 'Desktop removed this device.'],
+  [
+    withDesktop({ isFenced: true }),
+    'trouble',
+    'Desktop reconnected with an older copy of the notes and can no longer sync.',
+  ],
+])('the sidebar has one sentence (%#)', (status, state, sentence) => {
+  expect(summaryOf(status as Status, Date.now())).toEqual({ state, sentence })
+})
+
+test('an edit turns the sidebar amber when it has been only here for three days', () => {
+  const status = withDesktop({}, 1)
+  const limit = Date.parse(status.steady.onlyHereSince) + unsentDaysMax * 86_400_000
+  expect(summaryOf(status, limit - 1).state).toBe('offline')
+  expect(summaryOf(status, limit).state).toBe('trouble')
 })
 
 test.each([
@@ -54,13 +100,12 @@ test.each([
   expect(sentenceOf({ steady } as Status)).toMatch(said)
 })
 
-test('syncing keeps the reserved height, and during trouble it only grows', () => {
+test('syncing keeps the reserved height, but not that of trouble', () => {
   const steps: readonly [GroupState, sentence: string, room: string][] = [
     ['well', 'On all.', 'On all.'],
     ['syncing', 'Your edits are syncing.', 'On all.'],
-    ['trouble', 'Pi is offline.', 'Pi is offline.'],
-    ['trouble', 'Syncing. Pi is offline.', 'Syncing. Pi is offline.'],
-    ['trouble', 'Pi is offline.', 'Syncing. Pi is offline.'],
+    ['offline', 'Pi is offline.', 'Pi is offline.'],
+    ['trouble', 'The disk of Pi is full.', 'The disk of Pi is full.'],
     ['syncing', 'Pi is catching up.', ''],
     ['well', 'On all.', 'On all.'],
   ]
@@ -70,22 +115,6 @@ test('syncing keeps the reserved height, and during trouble it only grows', () =
     expect(kept.sentence).toBe(room)
     expect(roomFor({ state, sentence }, kept), 'settled').toBe(kept)
   }
-})
-
-test('during trouble, the height is kept while the user types, and shrinks when a notice goes', () => {
-  const summaryOf = (pending: number, needsCode: boolean) => {
-    const members = [
-      { id: 'a', name: 'Laptop', isSelf: true, online: true, holdsAll: true },
-      { id: 'b', name: 'Home', isSelf: false, online: false, holdsAll: false, needsCode },
-    ]
-    const group = { members, leaderId: 'a', pending, failure: null, removed: null }
-    const status = { steady: textField('sentence', sentence(group)) } as Status
-    return { state: 'trouble', sentence: sentenceOf(status), topic: topicOf(status) } as const
-  }
-  const typing = summaryOf(12, true)
-  expect(roomFor(summaryOf(0, true), typing)).toBe(typing)
-  const connected = summaryOf(0, false)
-  expect(roomFor(connected, typing)).toBe(connected)
 })
 
 test('the sentence is debounced, unless a device joins, has joined, or returns to a group with a leader', () => {
@@ -105,7 +134,7 @@ test('the sentence is debounced, unless a device joins, has joined, or returns t
     true,
   ])
   expect([isUrgent(here, offline), isUrgent(offline, presence({}, null))]).toEqual([false, false])
-  expect(groupStateOf(joining)).not.toBe('trouble')
+  expect(summaryOf(joining, Date.now()).state).toBe('well')
 })
 
 test('without a leader, its line says what the group waits for', () => {

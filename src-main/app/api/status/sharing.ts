@@ -1,7 +1,7 @@
 /** The part of the status about edits that devices exchange directly, without a leader. */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { majority } from '../../../core/cluster/status-sentence.ts'
-import { carriedCount } from '../../../core/notes/carrying/carrier-rules.ts'
+import { carriedCount, firstUncarriedAt } from '../../../core/notes/carrying/carrier-rules.ts'
 import { currentMembers } from '../../../logic/replicated/members/table.ts'
 import type { StatusParts } from './status-parts.ts'
 
@@ -27,4 +27,28 @@ export function countCarried({
   let count = 0
   for (const { document } of proposer.pending) count += carriedCount(document.pending, others)
   return count
+}
+
+/** When the oldest edit, or new content of a file, was made that no other member holds; null if there is none. */
+export function onlyHereSince(member: StatusParts): string | null {
+  const { roster, proposer, attachments, selfId } = member
+  const others = roster.memberIds().filter((id) => id !== selfId)
+  const times = [
+    ...Array.from(proposer.pending, ({ document }) => firstUncarriedAt(document.pending, others)),
+    ...attachments.pending.replacements.pending.map(({ at }) => at),
+    ...committedAloneAt(member, others),
+  ]
+  return times.filter((at) => at !== null).sort()[0] ?? null
+}
+
+/** A sole voter commits without the others. An imported note has an older date, but is no older here than the last contact. */
+function committedAloneAt(member: StatusParts, others: readonly DeviceId[]): readonly string[] {
+  const { replica, progress, machine, confirmed } = member
+  if (replica.confState.voters.length > 1) return []
+  const contacts = others.flatMap((id) => confirmed.lastSeen(id) ?? [])
+  const lastContact = contacts.sort().at(-1) ?? ''
+  return progress
+    .listHeldOnlyHere()
+    .flatMap((id) => machine.state.notes.get(id)?.updatedAt ?? [])
+    .map((at) => (at > lastContact ? at : lastContact))
 }

@@ -41,7 +41,7 @@ export interface StatusParts {
   readonly arrivals: Pick<Arrivals, 'joining'>
   readonly memberReports: Pick<MemberReports, 'of'>
   readonly replication: Pick<ReplicationStatus, 'heldIndex'>
-  readonly progress: Pick<ProgressReports, 'holdsAll' | 'countHeldOnlyHere'>
+  readonly progress: Pick<ProgressReports, 'holdsAll' | 'listHeldOnlyHere'>
   readonly byIndex: Pick<NotesByIndex, 'countHeldAt' | 'dataNotesHeldAt' | 'newest'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has'>
   readonly comparison: Pick<StateComparison, 'last'>

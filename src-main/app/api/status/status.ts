@@ -27,7 +27,7 @@ import {
 } from '../../../logic/replicated/members/table.ts'
 import { cleanName } from '../../../network/identity/name.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
-import { countCarried, sharingIds } from './sharing.ts'
+import { countCarried, onlyHereSince, sharingIds } from './sharing.ts'
 import type { StatusParts } from './status-parts.ts'
 import { waitingChangesOf } from './waiting.ts'
 
@@ -72,7 +72,7 @@ export function createReports(member: StatusParts): Reports {
         members: member.roster.members(),
         targetId: id,
         leaderId: member.self.leaderId,
-        heldNowhereElse: id === member.selfId ? member.progress.countHeldOnlyHere() : 0,
+        heldNowhereElse: id === member.selfId ? member.progress.listHeldOnlyHere().length : 0,
         pending: id === member.selfId ? pending() - countCarried(member) : 0,
         filesNowhereElse: member.attachments.whereabouts.onlyOn(id),
       }),
@@ -206,9 +206,13 @@ function displayStatusOf(input: GroupInput): DisplayStatus {
   const members = view.members.map((each) => {
     return { ...each, holdsAll: each.holdsAll === null ? null : whole.includes(each.id) }
   })
+  // While a connected device takes each edit, the time would change with every key.
+  const isApart = members.length > 1 && members.every(({ isSelf, online }) => isSelf || !online)
+  const since = isWaiting || isApart ? onlyHereSince(member) : null
   return {
     ...textField('sentence', sentence({ ...view, members, isWaiting })),
     isWaiting,
+    ...(since !== null && { onlyHereSince: since }),
     whole,
   }
 }

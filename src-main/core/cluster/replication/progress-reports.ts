@@ -108,13 +108,13 @@ export class ProgressReports {
   }
 
   /** Notes whose last change no other present member is known to hold. */
-  countHeldOnlyHere(): number {
+  listHeldOnlyHere(): readonly NoteId[] {
     const { replication, byIndex, present, selfId } = this.#ports
     let elsewhere = 0
     for (const id of present()) {
       if (id !== selfId) elsewhere = Math.max(elsewhere, replication.confirmedIndex(id))
     }
-    return byIndex.between(elsewhere, Number.POSITIVE_INFINITY).length
+    return byIndex.between(elsewhere, Number.POSITIVE_INFINITY)
   }
 
   #table(): StatusTable | null {

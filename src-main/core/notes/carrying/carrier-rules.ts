@@ -29,6 +29,16 @@ export function carriedCount({ carried }: PendingNote, others: readonly DeviceId
   return edits.filter(({ command }) => others.includes(command.client)).length
 }
 
+/** When the note's first edit was made that none of these `others` is known to hold; null if there is none. */
+export function firstUncarriedAt(pending: PendingNote, others: readonly DeviceId[]): string | null {
+  const { parcels = [], holders = [] } = pending.carried ?? {}
+  const isHeld = holders.some((id) => others.includes(id))
+  const parcel = isHeld
+    ? undefined
+    : parcels.find(({ command }) => !others.includes(command.client))
+  return (parcel?.command ?? unsealedOf(pending)[0])?.at ?? null
+}
+
 /** The other members that hold every pending edit of the note [G9]. */
 export function carriersOf(pending: PendingNote, members: readonly DeviceId[]): DeviceId[] {
   if (pending.carried === undefined || unsealedOf(pending).length > 0) return []
