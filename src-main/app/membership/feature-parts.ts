@@ -191,6 +191,7 @@ export function createFeatureParts(
       withInlineTags: (summaries) => withInlineTags(links, summaries),
       mayLinkFiles: (text) => attachments.names.mayBeLinkedFrom(text),
       settle: () => untilCommitted(parts),
+      onRestored: (id) => links.keeper.onRestored(id),
     })),
     confirmed,
     majority: new MajorityWatch({

@@ -20,7 +20,7 @@ import { Memory } from './memory.ts'
 import { indexedNames, isNameChange, mayRedirect, namedNoteOf } from './name-changes.ts'
 import { NameView } from './name-view.ts'
 import { type TextWrite, withNewPins } from './pinning.ts'
-import type { Pin } from './pins.ts'
+import { hasPins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { repairedDocuments } from './repairs.ts'
 import { runRound } from './rounds.ts'
@@ -117,7 +117,7 @@ export class LinkKeeper implements NoteObserver {
     if (mayClash) this.#memory.addNote(id, was)
   }
 
-  #pin(after: Document, write: TextWrite, isLater: boolean): Document {
+  #pin(after: Document, write: Required<TextWrite>, isLater: boolean): Document {
     const { index, clock } = this.#ports
     const before = asMarkdown(dataKindOfDocument(after), write.before)
     if (this.#unpinned.has(after.noteId) || !mayChangeLinks(before, markdownOfDocument(after)))
@@ -166,6 +166,12 @@ export class LinkKeeper implements NoteObserver {
     for (const [id, named] of this.#created) this.#memory.remember(id, named)
     this.#created.clear()
     void this.#runRound()
+  }
+
+  /** Call in a batch that brings back this note's text with the names of its time. */
+  onRestored(id: NoteId): void {
+    if (this.#unpinned.has(id) || hasPins(this.#ports.notes.note(id)?.fields ?? {}))
+      this.#unpinned.set(id, { ...this.#unpinned.get(id), kind: 'restoration' })
   }
 
   /** Says what the note's new links were written for, where that need not be what they open. Resolves when that is durable. */

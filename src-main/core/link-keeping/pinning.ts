@@ -9,10 +9,13 @@ import { inferred, NotePins, type Pin } from './pins.ts'
 import { isOutdated, targetOf } from './targets.ts'
 
 export interface TextWrite {
-  /** The note's text before it. */
-  readonly before: string
-  /** `rewrite`: Quire has respelled the links, so each keeps its target. `keys`: a name that they give the note is none yet. */
-  readonly kind: 'edit' | 'rewrite' | 'keys'
+  /** The note's text before it. Absent: that is the same. */
+  readonly before?: string
+  /**
+   * `rewrite`: Quire has respelled the links, so each keeps its target. `keys`: a name that they give the note is none yet.
+   * `restoration`: the names of the text's time are back, so each link is for what it opens, whatever a later pin says.
+   */
+  readonly kind: 'edit' | 'rewrite' | 'keys' | 'restoration'
 }
 
 /** `view`: the names for which the links were written. */
@@ -26,7 +29,7 @@ export function withNewPins(
   const { noteId: id } = document
   const pins = memory.pinsOf(id, shownNoteOf(document)?.fields)
   const kind = dataKindOfDocument(document)
-  const earlier = sitesIn(asMarkdown(kind, write.before))
+  const earlier = sitesIn(asMarkdown(kind, write.before ?? document.text))
   const sites = sitesIn(asMarkdown(kind, document.text))
   const isInPlace = write.kind === 'rewrite' && earlier.length === sites.length
   const origins = isInPlace
@@ -39,8 +42,10 @@ export function withNewPins(
     const origin = origins.get(site)
     const pin = origin && earlierPins.get(origin)
     const kept = pin && !pin.awaited ? { ...pin, ...anchor } : undefined
-    if (origin?.mark === site.mark) return pin && pins.own.includes(pin) ? kept : undefined
     const target = targetOf(view.meaning(id, site.link))
+    const isVoid = write.kind === 'restoration' && pin && target && pin.target !== target
+    if (origin?.mark === site.mark && !isVoid)
+      return pin && pins.own.includes(pin) ? kept : undefined
     if (origin === undefined || write.kind !== 'rewrite' || !pins.isRewrite(origin.mark, site.mark))
       return target || leftoverPins.has(site)
         ? { ...anchor, target, rank: pins.nextRank }

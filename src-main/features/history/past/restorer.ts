@@ -60,6 +60,8 @@ export interface RestorerPorts extends ChangePorts {
   writes(): Writes
   /** Waits briefly for the edits in flight to be committed. */
   settle(): Promise<unknown>
+  /** The note's links mean what they open when the batch has ended. */
+  onRestored(id: NoteId): void
 }
 
 export interface RestoreRequest {
@@ -85,6 +87,8 @@ interface NoteRestoration {
 interface Restoration {
   readonly steps: readonly NoteRestoration[]
   readonly files: readonly FilePlan[]
+  /** The notes that are as they were, among the names of that time. */
+  readonly inPlace: readonly NoteId[]
 }
 
 /** The value is null if the note needed no change. */
@@ -141,9 +145,17 @@ export class Restorer {
     const past = this.#ports.past()
     const collection = await past.at({ index })
     if (!collection.ok) return collection
-    const { steps, errors } = await this.#writeInBatches([...new Set(ids)], async (id, writes) => {
+    const wanted = new Set(ids)
+    // A link may be spelled as it was then, and have got another target since.
+    const others = scope.kind === 'all' ? notesChangedSince(past, collection.value) : []
+    const all = [...new Set([...ids, ...others])]
+    const inPlace: NoteId[] = []
+    const { steps, errors } = await this.#writeInBatches(all, inPlace, async (id, writes) => {
       const plan = await planRestore(past, this.#ports, collection.value, scope, id)
-      return plan === null ? ok(null) : this.#restoreNote(writes, plan, replacesWaiting)
+      if (plan !== null && !wanted.has(id)) return ok(null)
+      const done = plan === null ? ok(null) : await this.#restoreNote(writes, plan, replacesWaiting)
+      if (done.ok && scope.kind !== 'note' && !plan?.isAlone) inPlace.push(id)
+      return done
     })
     const accepted = new Set(request.files)
     const files: FilePlan[] = []
@@ -156,7 +168,7 @@ export class Restorer {
     const [error = null] = errors
     if (steps.length + files.length === 0 && error !== null) return fail(error)
     const undo = newNoteId(this.#ports.random)
-    this.#undoable.add(undo, { steps, files })
+    this.#undoable.add(undo, { steps, files, inPlace })
     return ok({ undo, restored: steps.length, files: files.length, failed: errors.length, error })
   }
 
@@ -172,7 +184,8 @@ export class Restorer {
         ),
       )
     }
-    const { errors } = await this.#writeInBatches(restoration.steps, (step, writes) =>
+    const { steps, inPlace } = restoration
+    const { errors } = await this.#writeInBatches(steps, inPlace, (step, writes) =>
       this.#undoNote(writes, step),
     )
     for (const plan of restoration.files) {
@@ -186,6 +199,7 @@ export class Restorer {
   /** All count as one write, because the links in the texts were written for the names that come back with them. */
   async #writeInBatches<Item>(
     items: readonly Item[],
+    inPlace: readonly NoteId[],
     write: (item: Item, writes: Writes) => Promise<NoteOutcome>,
   ) {
     const writes = this.#ports.writes()
@@ -201,6 +215,7 @@ export class Restorer {
         }
         await this.#ports.offload.pause()
       }
+      for (const id of inPlace) this.#ports.onRestored(id)
     })
     return { steps, errors }
   }

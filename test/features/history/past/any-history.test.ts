@@ -138,6 +138,9 @@ test('[H11] [H14] the notes at each position are those recorded then, and restor
   for (const { at, index } of pauses) {
     expect(await collectionOn(pick(devices), { at }), at).toMatchObject(recorded.get(index))
   }
+  // A position may lie between a clash of names and its repair, which would respell a link at any moment. going-back.test.ts has links.
+  for (const device of devices) await (await device.member()).links.keeper.close()
+  await atRest(...devices)
   for (let count = 0; count < rounds / 4; count++) {
     const index = pick(positions)
     const device = pick(devices)
