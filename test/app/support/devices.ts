@@ -152,3 +152,8 @@ export async function textOf(device: Device, id: string): Promise<string | null>
   const read = await device.notes.read(id, { linearizable: false })
   return read.ok && read.value.pending === 0 ? read.value.body : null
 }
+
+/** For after a request that resolves when its edits are only saved, as a rename does. */
+export function committedText(device: Device, id: string): Promise<string> {
+  return until('the note’s edits are committed', () => textOf(device, id))
+}

@@ -1,7 +1,7 @@
 /** A rename and its undo reach everything that names the renamed thing, and date no note. */
 import { expect, test } from 'vitest'
 import { inlineTagsUndo } from '../../../src-shared/ipc/links.ts'
-import { textOf, value, wait } from '../../app/support/devices.ts'
+import { committedText, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn, run } from '../../app/support/operations.ts'
 import { canvasText, card, fileCard } from '../../support/canvases.ts'
 import { addDataNote } from '../../support/data-notes.ts'
@@ -15,7 +15,7 @@ const create = async (device, note, until = wait) =>
   value(await device.notes.create(note, until)).id
 const rename = async (device, what, from, to, until = wait) =>
   value(await notesOn(device).renameAll({ what, from, to }, until))
-const textsOf = (device, ids) => Promise.all(ids.map((id) => textOf(device, id)))
+const textsOf = (device, ids) => Promise.all(ids.map((id) => committedText(device, id)))
 const datesOf = async (device, ids) =>
   (await notesOn(device).summaries(ids)).map(({ updatedAt, editedInTrash }) => [
     updatedAt,
@@ -119,7 +119,7 @@ test('every kind of rename and its undo rewrite the notes in Trash, and mark non
 const openDay = async (device, date: string, period = 'day') => {
   const { id } = value(await run(device, 'daily/open', { date, period }, wait))
   const [{ notebook }] = await notesOn(device).summaries([id])
-  return { id, notebook, text: await textOf(device, id) }
+  return { id, notebook, text: await committedText(device, id) }
 }
 
 test.for([
@@ -200,9 +200,9 @@ test('the undo of a merge restores the queries that followed it', async (context
   const body = fence('dataview', 'LIST FROM #a AND -#b')
   const id = await create(device, { title: 'Overview', body, tags: ['a', 'b'] })
   await rename(device, 'tag', 'a', 'b')
-  expect(await textOf(device, id)).toContain('FROM #b AND -#b')
+  expect(await committedText(device, id)).toContain('FROM #b AND -#b')
   await run(device, 'names/restore-in-views', { what: 'tag', from: 'a', to: 'b' })
-  expect(await textOf(device, id)).toBe(body)
+  expect(await committedText(device, id)).toBe(body)
 })
 
 test('a response names the query that stays, but not to a request that may not see its note', async (context) => {
@@ -220,7 +220,7 @@ test('a response names the query that stays, but not to a request that may not s
   value(await renames.rename(id, 'Plan'))
   const limited = value(await renames.rename(id, 'Goals', { notebooks: ['Work'] }))
   expect(limited.unchangedQueries).toBeUndefined()
-  expect(await textOf(device, noteId)).toBe(fence('tasks', source))
+  expect(await committedText(device, noteId)).toBe(fence('tasks', source))
 })
 
 test('a query that is written apart from a rename follows it', async (context) => {
@@ -243,7 +243,7 @@ test('a query that is written apart from a rename follows it', async (context) =
   await rename(renamer, 'tag', 'home', 'house', saved)
   await rename(renamer, 'notebook', 'Work', 'Job', saved)
   await start(0)
-  await soon(() => textOf(renamer, id)).toBe(text('house', 'Job'))
+  await soon(() => committedText(renamer, id)).toBe(text('house', 'Job'))
 })
 
 test('the rename of an attachment and its undo reach a note in Trash', async (context) => {
@@ -255,7 +255,7 @@ test('the rename of an attachment and its undo reach a note in Trash', async (co
   const { undo } = value(
     await run(device, 'files/rename', { path: 'Vault/map.png', to: 'rome.png' }),
   )
-  expect(await textOf(device, id)).toBe('![[rome.png]]')
+  expect(await committedText(device, id)).toBe('![[rome.png]]')
   value(await linksOn(device).undo(undo))
-  expect([await textOf(device, id), await datesOf(device, [id])]).toEqual(['![[map.png]]', dates])
+  expect([await committedText(device, id), await datesOf(device, [id])]).toEqual(['![[map.png]]', dates])
 })
