@@ -4,31 +4,25 @@ import { pinsOfAllLinks } from './inference.ts'
 import type { Memory } from './memory.ts'
 import { indexedNames } from './name-changes.ts'
 import type { Pin } from './pins.ts'
-import type { KeepingPorts } from './ports.ts'
-
-interface Side {
-  readonly ports: KeepingPorts
-  readonly memory: Memory
-}
 
 /** Pins all links of these notes with an author's rank, since only `from` knows them. A repetition after a crash stores the same pins again. */
 export async function handOver(
-  from: Side,
-  to: Side,
+  from: Memory,
+  to: Memory,
   ids: readonly NoteId[],
   idOf: (id: NoteId) => NoteId,
 ): Promise<void> {
   await Promise.all([from, to].map(({ ports }) => ports.index.waitForNames()))
-  const pins = new Map(from.memory.unwrittenPins)
+  const pins = new Map(from.unwrittenPins)
   const slice = from.ports.slices()
   for (const id of ids) {
-    const rank = from.memory.pinsOf(id).nextRank
-    const all = (await pinsOfAllLinks(from.ports, from.memory, id)).map((pin) => ({ ...pin, rank }))
+    const rank = from.pinsOf(id).nextRank
+    const all = (await pinsOfAllLinks(from, id)).map((pin) => ({ ...pin, rank }))
     if (all.length > 0) pins.set(id, all)
     await slice()
   }
-  for (const id of ids.map(idOf)) to.memory.addNote(id, indexedNames(to.ports.index, id))
+  for (const id of ids.map(idOf)) to.addNote(id, indexedNames(to.ports.index, id))
   const follow = (pin: Pin): Pin => ({ ...pin, target: pin.target && idOf(pin.target) })
-  for (const [id, all] of pins) to.memory.unwrittenPins.set(idOf(id), all.map(follow))
-  await to.memory.save()
+  for (const [id, all] of pins) to.unwrittenPins.set(idOf(id), all.map(follow))
+  await to.save()
 }

@@ -28,7 +28,8 @@ interface Inquiry {
 }
 
 /** A link without a pin gets an inferred one, for what it opens now. */
-export async function pinsOfAllLinks(ports: KeepingPorts, memory: Memory, id: NoteId) {
+export async function pinsOfAllLinks(memory: Memory, id: NoteId): Promise<readonly Pin[]> {
+  const { ports } = memory
   const sites = sitesIn((await ports.notes.markdown(id)) ?? '')
   const found = memory.pinsOf(id).find(sites)
   const view = new NameView(ports)

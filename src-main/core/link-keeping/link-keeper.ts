@@ -69,13 +69,14 @@ export class LinkKeeper implements NoteObserver {
   }
 
   settled(): Promise<void> {
-    return this.#memory.settled()
+    return this.#memory.file.settled()
   }
 
   /** A change holds a note's former names. This forgets them without waiting for a pause. False: the disk refuses. */
   async eraseDeleted(): Promise<boolean> {
     if (this.#memory.hasOwnChanges) await this.#runRound()
-    return this.#memory.eraseForgotten()
+    await this.#memory.file.removeUnfinished()
+    return this.#memory.save()
   }
 
   /** Call before each write of this device is saved. Returns its document with the pins of its new links. */
@@ -234,8 +235,7 @@ export class LinkKeeper implements NoteObserver {
 
   /** Call before these notes are brought over from a former membership. `idOf`: their ids here. Resolves when it is durable. */
   takeOver(former: LinkKeeper, ids: Iterable<NoteId>, idOf = (id: NoteId) => id): Promise<void> {
-    const from = { ports: former.#ports, memory: former.#memory }
-    return handOver(from, { ports: this.#ports, memory: this.#memory }, [...ids], idOf)
+    return handOver(former.#memory, this.#memory, [...ids], idOf)
   }
 
   /** Rounds take their turn with the renames, and wait for the end of a batch. */
@@ -250,7 +250,7 @@ export class LinkKeeper implements NoteObserver {
         await this.#pinAll()
         await this.#ports.index.waitForNames()
         this.#hasRun = true
-        await runRound(this.#ports, this.#memory)
+        await runRound(this.#memory)
         if (this.#memory.due.size + this.#memory.unsent.size > 0) this.wake()
       })
       .catch(warn)

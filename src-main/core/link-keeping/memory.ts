@@ -25,32 +25,32 @@ export class Memory {
   readonly unsent = new Set<NoteId>()
   /** The note in whose properties the last key was typed. It keeps its baseline, because half of an alias is no name. */
   typing: NoteId | null = null
-  readonly #ports: KeepingPorts
-  readonly #list: StoredList<StoredItem>
+  readonly ports: KeepingPorts
+  readonly file: StoredList<StoredItem>
   /** The save that has not begun yet. */
   #nextSave: Promise<boolean> | null = null
 
   constructor(ports: KeepingPorts) {
-    this.#ports = ports
-    this.#list = new StoredList(ports, meaningsFile)
+    this.ports = ports
+    this.file = new StoredList(ports, meaningsFile)
   }
 
   async open(): Promise<void> {
-    await this.#list.open()
-    const changes = this.#list.items.flatMap((item) => {
+    await this.file.open()
+    const changes = this.file.items.flatMap((item) => {
       if (item.kind === 'pins') this.unwrittenPins.set(item.id, item.pins)
       if (item.kind === 'reported') this.reported.set(item.id, item.targets)
       return item.kind === 'note' || item.kind === 'file' ? item : []
     })
     this.begin(changes)
     this.begin()
-    const { index, state } = this.#ports.machine
+    const { index, state } = this.ports.machine
     for (const note of state.notes.values())
       if (note.index > index - recheckedEntries && hasPins(note.fields)) this.due.add(note.id)
   }
 
   begin(changes?: readonly NameChange[]): void {
-    this.baselines.push(new Baseline(this.#ports, changes))
+    this.baselines.push(new Baseline(this.ports, changes))
   }
 
   /** Call before a note changes. Only the first call after a baseline counts. Null: the note is new. Undefined: its names are not known. */
@@ -73,14 +73,14 @@ export class Memory {
       kind: 'note',
       id,
       before: names,
-      seen: this.#ports.machine.index,
+      seen: this.ports.machine.index,
     })
-    this.#ports.outbox.putAfter(this.save())
+    this.ports.outbox.putAfter(this.save())
   }
 
   /** The same for a content that gets another's name. Resolves when that is stored. */
   addFile(hash: string): Promise<unknown> {
-    const seen = this.#ports.machine.index
+    const seen = this.ports.machine.index
     this.baselines.at(-1)?.ownChanges.set(hash, { kind: 'file', hash, seen })
     return this.save()
   }
@@ -98,22 +98,22 @@ export class Memory {
   /** Gives the pins that wait for a file of the mirror the note that it has become. */
   resolveAwaited(): void {
     const resolved = ({ awaited, ...pin }: Pin): Pin => {
-      const target = awaited && mirroredAt(this.#ports, awaited)
+      const target = awaited && mirroredAt(this.ports, awaited)
       return target ? { ...pin, target } : { ...pin, awaited }
     }
     for (const [id, pins] of this.unwrittenPins)
       if (pins.some(({ awaited }) => awaited)) this.unwrittenPins.set(id, pins.map(resolved))
   }
 
-  pinsOf(id: NoteId, fields = this.#ports.notes.note(id)?.fields ?? {}): NotePins {
-    return new NotePins(fields, this.#ports.selfId, this.unwrittenPins.get(id))
+  pinsOf(id: NoteId, fields = this.ports.notes.note(id)?.fields ?? {}): NotePins {
+    return new NotePins(fields, this.ports.selfId, this.unwrittenPins.get(id))
   }
 
   /** Resolves when all so far is durable. False: the disk refuses. */
   async save(): Promise<boolean> {
-    if (this.#nextSave === null) await this.#list.settled()
-    if (this.#nextSave === null && isSameValue(this.#items(), this.#list.items)) return true
-    this.#nextSave ??= this.#list.update(() => {
+    if (this.#nextSave === null) await this.file.settled()
+    if (this.#nextSave === null && isSameValue(this.#items(), this.file.items)) return true
+    this.#nextSave ??= this.file.update(() => {
       this.#nextSave = null
       return this.#items()
     })
@@ -126,16 +126,5 @@ export class Memory {
       ...Array.from(this.unwrittenPins, ([id, pins]) => ({ kind: 'pins', id, pins }) as const),
       ...Array.from(this.reported, ([id, targets]) => ({ kind: 'reported', id, targets }) as const),
     ]
-  }
-
-  /** Resolves when no file holds what is forgotten. False: the disk refuses. */
-  async eraseForgotten(): Promise<boolean> {
-    await this.#list.removeUnfinished()
-    return this.save()
-  }
-
-  /** Resolves when no write is under way. */
-  settled(): Promise<void> {
-    return this.#list.settled()
   }
 }

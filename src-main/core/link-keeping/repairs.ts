@@ -25,12 +25,11 @@ type Verdict = 'right' | 'waiting' | 'missing' | readonly Edit[]
 
 /** `writesAllPins`: also the unwritten ones of links that are right. Resolves to false if the note has changed meanwhile. */
 export async function repairNote(
-  ports: KeepingPorts,
   memory: Memory,
   id: NoteId,
   writesAllPins: boolean,
 ): Promise<boolean> {
-  const { unwrittenPins, reported } = memory
+  const { ports, unwrittenPins, reported } = memory
   const note = ports.notes.note(id)
   if (note === null) for (const kept of [unwrittenPins, reported]) kept.delete(id)
   if (note === null || note.trashed) return true
@@ -46,7 +45,7 @@ export async function repairNote(
     ({ pin, verdict }) => unwritten.includes(pin) && (verdict !== 'right' || writesAllPins),
   )
   const result =
-    edits.length > 0 || needsPins ? await write(ports, memory, { id, markdown }, edits) : 'done'
+    edits.length > 0 || needsPins ? await write(memory, { id, markdown }, edits) : 'done'
   if (result === 'changed') return false
   const isMissing = (verdict: Verdict) =>
     typeof verdict === 'string' ? verdict === 'missing' : result === 'refused'
@@ -91,12 +90,8 @@ function judge(
 }
 
 /** `refused`: the note is full, or the new paths would be read as other Markdown. */
-async function write(
-  ports: KeepingPorts,
-  memory: Memory,
-  { id, markdown }: NoteText,
-  edits: readonly Edit[],
-) {
+async function write(memory: Memory, { id, markdown }: NoteText, edits: readonly Edit[]) {
+  const { ports } = memory
   const countLinks = (text: string): number => [...allLinksOf(text)].length
   let result = 'changed' as 'done' | 'changed' | 'refused'
   const written = await ports.write(id, (document, at) => {

@@ -6,14 +6,13 @@ import { inferPins, pinsOfAllLinks } from './inference.ts'
 import type { Memory } from './memory.ts'
 import { indexedNames, isNameChange, keysOfNotes } from './name-changes.ts'
 import { hasPins, inferred, pinnedNotesMax } from './pins.ts'
-import type { KeepingPorts } from './ports.ts'
 import { repairNote } from './repairs.ts'
 import { findSuspects } from './suspects.ts'
 
 /** The names must be current. */
-export async function runRound(ports: KeepingPorts, memory: Memory): Promise<void> {
+export async function runRound(memory: Memory): Promise<void> {
+  const { ports, baselines, due, hasOwnChanges, typing } = memory
   const { index } = ports
-  const { baselines, due, hasOwnChanges, typing } = memory
   const earlier = [...baselines]
   memory.begin()
   if (typing !== null) memory.remember(typing, earlier[0]?.view.notes.get(typing))
@@ -26,9 +25,9 @@ export async function runRound(ports: KeepingPorts, memory: Memory): Promise<voi
   memory.resolveAwaited()
   // A phone sees only a part of what is under way, so it leaves the clashes of others to its host.
   const isConcerned = hasOwnChanges || !ports.isGuest
-  for (const baseline of isConcerned ? earlier : []) await inferSince(ports, memory, baseline)
+  for (const baseline of isConcerned ? earlier : []) await inferSince(memory, baseline)
   baselines.splice(0, earlier.length)
-  await pinUnsent(ports, memory, earlier)
+  await pinUnsent(memory, earlier)
   for (const id of memory.unwrittenPins.keys()) due.add(id)
   // Entries that are not applied yet may have repaired a note, or moved it to Trash. Only a clash that was made here does not wait for them.
   const mayWrite = ports.writeBlocker() === null && (hasOwnChanges || !ports.isBehind())
@@ -37,13 +36,14 @@ export async function runRound(ports: KeepingPorts, memory: Memory): Promise<voi
   for (const id of mayWrite ? due : []) {
     await index.waitForNames()
     if (ports.isClosed()) return
-    if (await repairNote(ports, memory, id, writesAllPins)) due.delete(id)
+    if (await repairNote(memory, id, writesAllPins)) due.delete(id)
     await slice()
   }
   await memory.save()
 }
 
-async function inferSince(ports: KeepingPorts, memory: Memory, baseline: Baseline): Promise<void> {
+async function inferSince(memory: Memory, baseline: Baseline): Promise<void> {
+  const { ports } = memory
   const { view, groupView, arrived } = baseline
   const isPinned = (id: NoteId) => hasPins(ports.notes.note(id)?.fields ?? {})
   const suspects = await findSuspects(ports, view)
@@ -62,15 +62,15 @@ async function inferSince(ports: KeepingPorts, memory: Memory, baseline: Baselin
 }
 
 /** Only this device knows what the links of an unsent text open, and a kill at the reunion would lose its baseline. */
-async function pinUnsent(ports: KeepingPorts, memory: Memory, earlier: readonly Baseline[]) {
-  const { index, documents } = ports
+async function pinUnsent(memory: Memory, earlier: readonly Baseline[]) {
+  const { index, documents } = memory.ports
   // Parcels do not count: another device's import may have come without its files.
   const isUnsent = (id: NoteId) => {
     const queue = documents.pending(id)?.pending
     return queue !== undefined && unsealedOf(queue).some(writesText)
   }
   for (const id of [...memory.unsent].filter(isUnsent)) {
-    const pins = (await pinsOfAllLinks(ports, memory, id)).filter(({ rank }) => rank === inferred)
+    const pins = (await pinsOfAllLinks(memory, id)).filter(({ rank }) => rank === inferred)
     if (pins.length > 0) memory.addPins(id, pins)
   }
   memory.unsent.clear()
