@@ -8,6 +8,7 @@ import {
   eachTarget,
   type FileNames,
   fileLinkOf,
+  fileLinkOfName,
   type LinkHome,
 } from '../../../src-shared/files/links.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
@@ -45,12 +46,15 @@ export function* eachNamingLink(links: Iterable<MarkdownLink>): Generator<Markdo
     if (!link.isExternal && noteInLink(link.path) === null) yield link
 }
 
-/** A file goes before a note, unless the link has a note's ending. */
-export function meaningOf(link: MarkdownLink, place: LinkPlace): Meaning | undefined {
-  const name = linkNameOf(link)
+/** A file goes before a note, unless the link has a note's ending. The link index keeps only the name of a link. */
+export function meaningOf(link: MarkdownLink | LinkName, place: LinkPlace): Meaning | undefined {
+  const name = 'form' in link ? link : linkNameOf(link)
   const id = name === null ? undefined : place.names.resolve(place.location, name)?.note.id
-  if (id !== undefined && splitNoteEnding(link.path).ending !== '') return id
-  const file = place.files.resolve(link, place.home)
+  if (id !== undefined && splitNoteEnding(name?.name ?? '').ending !== '') return id
+  const file = place.files.find(
+    'form' in link ? fileLinkOfName(link) : fileLinkOf(link),
+    place.home,
+  )
   return file?.note ?? file ?? id
 }
 

@@ -1,23 +1,25 @@
 /** Resolves links with the present names, or with some notes and files as they were before. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { FileNames } from '../../../src-shared/files/links.ts'
-import { NameTable } from '../../../src-shared/links/name-table.ts'
+import { type LinkName, NameTable } from '../../../src-shared/links/name-table.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import type { IndexedNotes } from '../link-index/indexed-notes.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type LinkPlace, type Meaning, meaningOf } from './meanings.ts'
 import type { NamedNote } from './meanings-file.ts'
 import { indexedNames } from './name-changes.ts'
-import type { KeepingPorts } from './ports.ts'
+
+type Ports = IndexedNotes & { readonly attachments: { readonly names: FileNames } }
 
 export class NameView {
   /** The notes that are seen in another state than the link index has. Null: the note did not exist. */
   readonly notes = new Map<NoteId, NamedNote | null>()
   readonly files: FileNames
-  readonly #ports: KeepingPorts
+  readonly #ports: Ports
   readonly #names: NameTable
   readonly #trashedNames: NameTable
 
-  constructor(ports: KeepingPorts, files: FileNames = ports.attachments.names) {
+  constructor(ports: Ports, files: FileNames = ports.attachments.names) {
     this.files = files
     this.#ports = ports
     this.#names = new NameTable(ports.index.names)
@@ -40,12 +42,12 @@ export class NameView {
   }
 
   /** `id`: the note that holds the link. */
-  meaning(id: NoteId, link: MarkdownLink): Meaning | undefined {
+  meaning(id: NoteId, link: MarkdownLink | LinkName): Meaning | undefined {
     return meaningOf(link, this.place(id))
   }
 
   /** What the link opens, or else the note in Trash that it waits for. */
-  meaningWithTrash(id: NoteId, link: MarkdownLink): Meaning | undefined {
+  meaningWithTrash(id: NoteId, link: MarkdownLink | LinkName): Meaning | undefined {
     const place = this.place(id)
     return meaningOf(link, place) ?? meaningOf(link, { ...place, names: this.#trashedNames })
   }

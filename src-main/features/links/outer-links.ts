@@ -4,24 +4,18 @@
  */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
-import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
-import { FileNames, linkTo } from '../../../src-shared/files/links.ts'
-import {
-  keysOf,
-  type LinkName,
-  linkKey,
-  type NameTable,
-} from '../../../src-shared/links/name-table.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
+import { FileNames } from '../../../src-shared/files/links.ts'
+import { keysOf, linkKey } from '../../../src-shared/links/name-table.ts'
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
-import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import { decodePercents } from '../../../src-shared/markdown/destination.ts'
-import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { foldName } from '../../../src-shared/notes/scope.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { NamedNote } from '../../core/link-keeping/meanings-file.ts'
 import { namedNoteOf } from '../../core/link-keeping/name-changes.ts'
-import { homeOfNote } from '../../core/notes/note-home.ts'
+import { NameView } from '../../core/link-keeping/name-view.ts'
+import { type Target, targetOf } from '../../core/link-keeping/targets.ts'
 import type { Repair } from '../../core/notes/renaming/rename-job.ts'
 import type { NoteChange } from '../../core/notes/writes/recorder.ts'
 import type { ApiError } from '../../core/requests/errors.ts'
@@ -30,15 +24,6 @@ import { allowsNote, beyondLimit, type NotebookLimit } from '../../core/requests
 export interface OuterLinkPorts extends IndexedNotes {
   readonly attachments: Pick<Attachments, 'names' | 'records' | 'dataFiles'>
 }
-
-/** All that a link can lead to. */
-interface Vault {
-  readonly names: NameTable
-  readonly files: FileNames
-}
-
-/** A note's id, or an attachment's `fileKey`. */
-type Target = string
 
 const redirectsLink = beyondLimit(
   'Giving or taking this name would redirect a link that starts or ends',
@@ -63,7 +48,7 @@ export async function outerLinkError(
   changed: NamedNote,
   notebooks: NotebookLimit,
 ): Promise<ApiError | null> {
-  const { index, notes, attachments, slices } = ports
+  const { index, notes, slices } = ports
   const { id } = changed.names
   const dataFiles = changedDataFiles(ports, changed)
   const keys = keysInvolved(ports, changed, dataFiles)
@@ -75,24 +60,20 @@ export async function outerLinkError(
     isRestored ? !isInside(each) : each !== id,
   )
   if (linkers.length === 0) return null
-  const before = { names: index.names, files: attachments.names }
-  const withTrash = { ...before, names: index.names.with(trashedWith(ports, keys)) }
-  const after = {
-    names: index.names.with([changed.names]),
-    files: filesWith(ports, dataFiles),
-  }
-  if (changed.trashed) after.names.hide(id)
+  const before = new NameView(ports)
+  const after = new NameView(ports, filesWith(ports, dataFiles))
+  after.set(id, changed)
   const slice = slices()
   for (const linker of linkers.flatMap((each) => index.get(each) ?? [])) {
     for (const link of linker.text?.links.map(unpackLink) ?? []) {
       if (!keys.has(linkKey(link.name))) continue
-      const targetIn = (vault: Vault) => targetOf(ports, vault, linker.names, link)
-      const present = targetIn(before)
-      const isOutside = !isInside(linker.names.id)
+      const from = linker.names.id
+      const present = targetOf(before.meaning(from, link))
+      const isOutside = !isInside(from)
       // A link from outside waits for its note in Trash, so that trashing a note does not free its name.
-      const meant = present ?? (isOutside ? targetIn(withTrash) : null)
+      const meant = isOutside ? targetOf(before.meaningWithTrash(from, link)) : present
       if (meant === null || (!isOutside && isInside(meant))) continue
-      const next = targetIn(after)
+      const next = targetOf(after.meaning(from, link))
       const mayLeadNowhere = present === null || changed.trashed || linker.trashed
       if (next === null ? !mayLeadNowhere : next !== meant) return redirectsLink
     }
@@ -156,24 +137,4 @@ function keysInvolved(
   const paths = [...dataFiles].flatMap(([id, { path }]) => [path, index.dataLinks.pathOf(id)])
   const present = index.get(names.id)?.names ?? names
   return new Set([...keysOf(present), ...keysOf(names), ...paths.map(linkKey)])
-}
-
-function trashedWith({ index }: OuterLinkPorts, keys: ReadonlySet<string>): readonly NoteNames[] {
-  return [...index.all()]
-    .filter(({ trashed, names }) => trashed && [...keysOf(names)].some((key) => keys.has(key)))
-    .map(({ names }) => names)
-}
-
-/** An attachment goes before a note, unless the link has a note's ending. */
-function targetOf(
-  { notes }: OuterLinkPorts,
-  { names, files }: Vault,
-  from: NoteNames,
-  link: LinkName,
-): Target | null {
-  const id = names.resolve(from, link)?.note.id ?? null
-  if (id !== null && splitNoteEnding(link.name).ending !== '') return id
-  const home = homeOfNote(notes.note(from.id)?.origin ?? null)
-  const file = files.find(link.form === 'wiki' ? `[[${link.name}]]` : linkTo(link.name), home)
-  return file === null ? id : (file.note ?? fileKey(file))
 }

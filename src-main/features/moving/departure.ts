@@ -8,10 +8,10 @@ import { listOf, quoteName, type Text } from '../../../src-shared/i18n/fields.ts
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { CutLink, MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { namesOf } from '../../../src-shared/links/note-names.ts'
-import { linkingNotes, linkLocationOf } from '../../core/link-index/link-queries.ts'
+import { linkingNotes } from '../../core/link-index/link-queries.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
 import type { Meaning } from '../../core/link-keeping/meanings.ts'
-import { homeOfNote } from '../../core/notes/note-home.ts'
+import { NameView } from '../../core/link-keeping/name-view.ts'
 import { failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import { meaningsIn } from './links.ts'
 import type { MovingParts } from './parts.ts'
@@ -45,7 +45,7 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
   let bytes = 0
   await index.read()
   // One state of the files for all notes, so that each file has one record.
-  const fileNames = parts.attachments.names
+  const view = new NameView({ ...parts.links, attachments: parts.attachments })
   for (const id of ids) {
     const text = await notes.text(id)
     const note = notes.note(id)
@@ -55,13 +55,7 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
     if (refusal !== null) return failWith('not-now', refusal)
     const links = new Map<string, Meaning>()
     const staying = new Set<string>()
-    const place = {
-      names: index.names,
-      files: fileNames,
-      location: linkLocationOf(index, id),
-      home: homeOfNote(note.origin),
-    }
-    for (const [link, to] of meaningsIn(dataKindOf(note.fields), text, place)) {
+    for (const [link, to] of meaningsIn(dataKindOf(note.fields), text, view.place(id))) {
       if (typeof to !== 'string' && to.state !== 'active') deletedFiles.add(to)
       // A canvas or a view spec that is still an attachment stays, like one that is a note.
       else if (typeof to === 'string' ? ids.has(to) : dataKindOfPath(to.path) === null)

@@ -10,9 +10,9 @@ import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
 import {
   type FileNames,
+  fileLinkOfName,
   type LinkHome,
   linkLengthMax,
-  linkTo,
 } from '../../../src-shared/files/links.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
@@ -280,7 +280,7 @@ export class Catalog implements Vault {
     const note =
       id === undefined ? (this.#renamed.get(splitNoteEnding(name).stem) ?? null) : this.note(id)
     if (note !== null && splitNoteEnding(name).ending !== '') return note
-    const record = attachments.names.find(form === 'wiki' ? `[[${name}]]` : linkTo(name), home)
+    const record = attachments.names.find(fileLinkOfName({ form, name }), home)
     return (record && this.#attachments.get(fileKey(record))) ?? note
   }
 

@@ -257,5 +257,8 @@ test('the rename of an attachment and its undo reach a note in Trash', async (co
   )
   expect(await committedText(device, id)).toBe('![[rome.png]]')
   value(await linksOn(device).undo(undo))
-  expect([await committedText(device, id), await datesOf(device, [id])]).toEqual(['![[map.png]]', dates])
+  expect([await committedText(device, id), await datesOf(device, [id])]).toEqual([
+    '![[map.png]]',
+    dates,
+  ])
 })
