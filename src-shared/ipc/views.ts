@@ -102,6 +102,8 @@ export interface ViewRow {
   readonly image: Extract<Cell, { kind: 'image' }> | string | null
   /** Only in a calendar, whose groups are the days of `start`. */
   readonly dates?: ViewDates
+  /** Only while the view is ordered by hand: see `views/hand-order.ts`. */
+  readonly position?: string
 }
 
 /** A column's summary. `name` is as in the view: `Sum`, or one of the view spec's own. */
@@ -147,6 +149,8 @@ export interface ViewOptions {
   readonly separator: string
   /** The values that a board has columns for, first and in this order, each as its texts. No text: the notes without a value. */
   readonly groupOrder: readonly (readonly string[])[]
+  /** The name of the property with the cards' numbers. They are ordered by hand while the view sorts by it first. */
+  readonly handOrder: string | null
 }
 
 export interface ViewRequest {

@@ -269,6 +269,7 @@ export function optionsOf(entries: Entries = new Map()): ViewOptions {
     indentProperties: text('indentProperties') === 'true',
     separator: text('separator').slice(0, 20) || ', ',
     groupOrder: [],
+    handOrder: text('handOrder') || null,
   }
 }
 

@@ -128,7 +128,7 @@ export class Views {
         ? head.groups.findIndex(({ value }) => JSON.stringify(value) === group)
         : group
     const value = at === undefined ? undefined : found.selection.groups[at]?.value
-    const prefill = prefillFor(found.plan, environment, value)
+    const prefill = prefillFor(found.plan, environment, value, found.selection)
     return at === -1 ? { ...prefill, isGroupGone: true } : prefill
   }
 

@@ -2,6 +2,7 @@
 import { stringify } from 'yaml'
 import type { Prefill } from '../../../src-shared/ipc/views.ts'
 import { attempt, Fault, type Source } from '../../../src-shared/views/faults.ts'
+import { numberBetween } from '../../../src-shared/views/hand-order.ts'
 import type { Filter } from '../../../src-shared/views/view-spec.ts'
 import { writtenForm } from './cells.ts'
 import { Compiler } from './compile.ts'
@@ -13,15 +14,30 @@ import type { Plan } from './plan.ts'
 import { propertyType } from './properties.ts'
 import { Run } from './run.ts'
 import type { Environment, Scope } from './scope.ts'
+import { handPosition, type Selection } from './select.ts'
 import { textOf } from './text.ts'
 import { is, isList, linkNamed, linkPath, type Value } from './values.ts'
 
-/** `group`: the value of the group that the note is to be in. */
-export function prefillFor(plan: Plan, environment: Environment, group?: Value): Prefill {
+/** `group`: the value of the group that the note is to be in. `selection`: the view's rows, which it follows in an order by hand. */
+export function prefillFor(
+  plan: Plan,
+  environment: Environment,
+  group?: Value,
+  selection?: Selection,
+): Prefill {
   const builder = new PrefillBuilder(new Run(environment, []).scope)
   for (const filter of [plan.spec.filter, plan.view.filter]) builder.meet(filter)
   const by = plan.groupBy?.id
   if (group !== undefined && group !== null && by !== undefined) builder.set(by, group)
+  const name = selection?.handOrder ?? null
+  if (name !== null) {
+    const files = selection?.groups.find(({ value }) => value === group)?.files ?? selection?.files
+    const last = files
+      ?.map((file) => handPosition(file, name))
+      .sort()
+      .at(-1)
+    builder.set(`note.${name}`, Number(numberBetween(last, undefined)))
+  }
   return builder.result()
 }
 

@@ -14,7 +14,7 @@ import { problemOf } from './problems.ts'
 import { fewValuesOf, propertyType } from './properties.ts'
 import { Run, type Work } from './run.ts'
 import type { Environment } from './scope.ts'
-import { type Rows, type Selection, select } from './select.ts'
+import { handPosition, type Rows, type Selection, select } from './select.ts'
 import type { VaultFile } from './values.ts'
 
 /** Everything but the cells, which are evaluated for the rows that are looked at. */
@@ -104,6 +104,7 @@ export function* pageOf(view: OpenView, offset: number, limit: number): Work<Vie
   if (found === null) return head
   const { columns, image, dates } = found.plan
   const run = new Run(environment, found.faults)
+  const { handOrder } = found.selection
   const files = found.selection.files.slice(offset, offset + limit)
   try {
     const all = [...columns, ...(image === null ? [] : [image]), ...dates]
@@ -120,6 +121,7 @@ export function* pageOf(view: OpenView, offset: number, limit: number): Work<Vie
         cells,
         image: image && pictureOf(run.scope, values[columns.length] ?? null),
         ...(placed && { dates: placed }),
+        ...(handOrder !== null && { position: handPosition(file, handOrder) }),
       }
     })
     return { ...head, rows, problems: run.faults.map((fault) => problemOf(source, fault)) }

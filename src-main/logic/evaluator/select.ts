@@ -2,12 +2,13 @@
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keepBest } from '../../../src-shared/notes/list-order.ts'
 import { Fault } from '../../../src-shared/views/faults.ts'
+import { type Position, positionOf } from '../../../src-shared/views/hand-order.ts'
 import { keyOf } from './equality.ts'
 import { compareKeys, type SortKey, sortKeyOf } from './ordering.ts'
 import type { Column, Plan, SortColumn } from './plan.ts'
 import type { Run, Work } from './run.ts'
 import { labelOf } from './text.ts'
-import { is, isEmpty, isList, type Value, type VaultFile } from './values.ts'
+import { entryOf, is, isEmpty, isList, type Value, type VaultFile } from './values.ts'
 
 export interface Rows {
   readonly files: readonly VaultFile[]
@@ -23,6 +24,8 @@ export interface Selection extends Rows {
   /** The number of rows before the view's limit. */
   readonly matching: number
   readonly groups: readonly Group[]
+  /** The property by which the rows are ordered by hand, if they are. */
+  readonly handOrder: string | null
 }
 
 export function* select(plan: Plan, run: Run, search = ''): Work<Selection> {
@@ -30,7 +33,9 @@ export function* select(plan: Plan, run: Run, search = ''): Work<Selection> {
   const words = searchForm(search).split(/\s+/).filter(Boolean)
   const found: VaultFile[] = []
   const keys: SortKey[] = []
+  const handOrder = handOrderOf(plan, scope.vault.files)
   const keyMakers = plan.sort.map((column) => keyMaker(run, column))
+  if (handOrder !== null) keyMakers[0] = () => scope.file && handPosition(scope.file, handOrder)
   let failure = null as Fault | null
   let hasPassed = false
   for (const file of scope.vault.files) {
@@ -52,7 +57,20 @@ export function* select(plan: Plan, run: Run, search = ''): Work<Selection> {
     summaries: yield* summarize(plan, run, files),
     matching: found.length,
     groups,
+    handOrder,
   }
+}
+
+/** Null also while no note has a number, as after an Undo. */
+function handOrderOf({ view }: Plan, files: readonly VaultFile[]): string | null {
+  const name = view.options.handOrder
+  const [first] = view.sort
+  if (name === null || first?.id !== `note.${name}` || first.isDescending) return null
+  return files.some(({ properties }) => entryOf(properties, name) !== undefined) ? name : null
+}
+
+export function handPosition({ properties, target }: VaultFile, name: string): Position {
+  return positionOf(entryOf(properties, name), target.kind === 'note' ? target.id : target.hash)
 }
 
 /** A cell that fails counts as empty. */

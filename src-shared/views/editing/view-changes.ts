@@ -144,6 +144,11 @@ export function sortBy(id: string, direction: Direction | null): ViewChange {
   }
 }
 
+/** The other sort keys stay, and count again if the cards lose their numbers. */
+export function setHandOrder(property: string): ViewChange {
+  return (view) => ({ ...sortBy(`note.${property}`, 'ASC')(view), handOrder: property })
+}
+
 /** Another property or direction ends the order that a board's columns were given. */
 export function setGroup(key: SortKey | null): ViewChange {
   return (view) => {

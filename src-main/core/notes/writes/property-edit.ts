@@ -11,6 +11,7 @@ import { failWith, type Result } from '../../requests/errors.ts'
 import type { Wait } from '../../requests/wait.ts'
 import { pushEdit } from './based-edit.ts'
 import { notMarkdown } from './data-checks.ts'
+import { keepDate } from './metadata-edit.ts'
 import type { Edit } from './planned-edit.ts'
 import type { Written } from './write-requests.ts'
 import type { Writes } from './writes.ts'
@@ -19,12 +20,14 @@ export interface PropertyRequest {
   readonly id: NoteId
   readonly name: string
   readonly change: PropertyChange
+  /** The note keeps the time of its last edit. */
+  readonly keepsDate?: boolean | undefined
 }
 
 /** The result's `change` undoes the request. */
 export async function writeProperty(
   writes: Pick<Writes, 'changeAmended'>,
-  { id, name, change }: PropertyRequest,
+  { id, name, change, keepsDate }: PropertyRequest,
   wait: Wait,
 ): Result<Written & { readonly change: PropertyChange; readonly unchanged?: true }> {
   let undo = change
@@ -36,7 +39,9 @@ export async function writeProperty(
     undo = set.value.undo
     isUnchanged = set.value.text === document.text
     const edited = pushEdit(document, { changes: diff(document.text, set.value.text) }, at)
-    return edited.ok && edited.value !== document ? ok(requireMerge(edited.value)) : edited
+    if (!edited.ok || edited.value === document) return edited
+    const merged = ok(requireMerge(edited.value))
+    return keepsDate ? keepDate(document, merged, at) : merged
   }
   const written = await writes.changeAmended(id, edit, wait)
   if (!written.ok) return written

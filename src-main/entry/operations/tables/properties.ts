@@ -36,6 +36,7 @@ const changeOf = (one: z.ZodString, list: z.ZodArray<z.ZodString>, source: z.Zod
 const request = oneNote.extend({
   name: string.min(1).max(propertyNameLengthMax).regex(/\S/),
   change: changeOf(text, items, block),
+  keepsDate: boolean.optional(),
 })
 
 export const propertyOperations = [

@@ -24,6 +24,8 @@ export interface Write extends CellChange {
   readonly seen?: readonly string[]
   /** It follows from the write before it, as an end does from a start, so the notice does not count it. */
   readonly isImplied?: boolean
+  /** It only arranges the note, which keeps the time of its last edit. */
+  readonly keepsDate?: boolean
 }
 
 export interface Unsaved {
@@ -69,7 +71,12 @@ export interface CellWritesPorts {
   /** They hold each typed text by `cellKey`, until it is saved or discarded. */
   readonly drafts: FieldDrafts
   /** Null: the connection was lost. */
-  send(id: NoteId, name: string, change: PropertyChange): Promise<Response | null>
+  send(
+    id: NoteId,
+    name: string,
+    change: PropertyChange,
+    keepsDate?: boolean,
+  ): Promise<Response | null>
 }
 
 interface Saved {
@@ -174,13 +181,13 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
 
   /** Returns why the edit was not taken back, or null. */
   const takeBack = async ({ edit, back }: Saved): Promise<string | null> => {
-    const { id, property, change } = edit
-    const sent = await inTurn(id, property, back)
+    const { id, property, change, keepsDate } = edit
+    const sent = await inTurn(id, property, back, keepsDate)
     if (!sent.ok) return sent.error
     // Only the response tells what the value was. One that somebody has set since then is put back.
     if (sent.value === null || change.kind !== 'set') return null
     if (isSameValue(textsIn(sent.value), textsIn(change))) return null
-    const restored = await inTurn(id, property, sent.value)
+    const restored = await inTurn(id, property, sent.value, keepsDate)
     return restored.ok
       ? t('“{property}” has changed since, so it was kept.', { property })
       : restored.error
@@ -218,7 +225,7 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
         const mine: Unsaved = { shown, draft, error: null }
         const settle = (next: Unsaved | null) => store.get().get(key) === mine && put(key, next)
         put(key, mine)
-        const sending = inTurn(id, property, change)
+        const sending = inTurn(id, property, change, edit.keepsDate)
         await commit(
           edit,
           sending.then((sent) => (sent.ok ? null : sent.error)),

@@ -27,8 +27,9 @@ function writesOf(
     notices,
     connection: bridge.connection,
     drafts,
-    send: async (id, name, change) => {
-      const sent = await bridge.call('notes/set-property', { id, name, change }).catch(fail)
+    send: async (id, name, change, keepsDate) => {
+      const request = { id, name, change, ...(keepsDate && { keepsDate }) }
+      const sent = await bridge.call('notes/set-property', request).catch(fail)
       if (sent.ok) return ok(sent.value.unchanged ? null : sent.value.change)
       return sent.error instanceof LostConnection ? null : fail(errorMessage(sent.error))
     },

@@ -77,7 +77,7 @@ export function BoardLane(props: BoardLaneProps) {
                 <article
                   className="card"
                   aria-label={row?.name || t('Untitled')}
-                  aria-describedby={board.canMove(row) ? helpId : undefined}
+                  aria-describedby={board.canMove(row) || board.canPlace(row) ? helpId : undefined}
                   aria-busy={row === undefined || undefined}
                   tabIndex={index === cursor ? 0 : -1}
                   onFocus={() => board.moveCursor(position)}

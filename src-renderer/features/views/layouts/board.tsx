@@ -92,6 +92,21 @@ export function Board(props: LayoutProps) {
     const run = () => editable.edit({ within, anchor, onLeave }, true)
     return [...items, { label: t('New value…'), run }]
   }
+  const placeItems = (row: ViewRow, position: BoardPosition): MenuItem[] => {
+    const { lane, card } = position
+    if (!board.canPlace(row)) return []
+    if (row.position === undefined)
+      return [{ label: t('Order by hand'), run: () => board.orderByHand() }]
+    const isLast = card + 1 === cards[lane]?.length
+    return [
+      {
+        label: t('Move up'),
+        isDisabled: card === 0,
+        run: () => board.placeCard(position, card - 1),
+      },
+      { label: t('Move down'), isDisabled: isLast, run: () => board.placeCard(position, card + 2) },
+    ]
+  }
   const showMenu = (near: Element, position: BoardPosition, point?: MouseEvent): void => {
     const row = board.rowAt(position)
     if (row === undefined) return
@@ -99,19 +114,29 @@ export function Board(props: LayoutProps) {
     const links = linkItems(near.closest('.card') ?? near, row)
     showSections(
       near,
-      [moveItems(row, position), openingItems(ports, row), links, noteItems(row)],
+      [
+        moveItems(row, position),
+        placeItems(row, position),
+        openingItems(ports, row),
+        links,
+        noteItems(row),
+      ],
       point,
     )
   }
   const press = (event: PointerEvent<HTMLElement>, position: BoardPosition): void => {
     const row = board.rowAt(position)
-    if (!board.canMove(row) || element.current === null) return
+    const canMove = board.canMove(row)
+    const canPlace = board.canPlace(row)
+    if (row === undefined || !(canMove || canPlace) || element.current === null) return
     dragCard(event, {
       board: element.current,
       card: event.currentTarget,
       hold: view.hold,
-      accepts: (to) => accepts(position.lane, to),
-      drop: (to) => void board.moveCard(row, to),
+      accepts: (to) => (to === position.lane ? canPlace : canMove && accepts(position.lane, to)),
+      places: (to) => to === position.lane || row.position !== undefined,
+      drop: (to, gap) =>
+        to === position.lane ? board.placeCard(position, gap) : void board.moveCard(row, to, gap),
     })
   }
   /** Returns whether the key was used. */
@@ -128,6 +153,8 @@ export function Board(props: LayoutProps) {
     } else if (isMenuKey(event) || (key === ' ' && target.matches('.card')))
       showMenu(target, cursor)
     else if (altKey || ctrlKey || metaKey) return false
+    else if (shiftKey && key === 'ArrowUp') board.placeCard(cursor, cursor.card - 1)
+    else if (shiftKey && key === 'ArrowDown') board.placeCard(cursor, cursor.card + 2)
     else if (down !== undefined) board.moveCursor({ ...cursor, card: down })
     else if (step === 0) return false
     else if (shiftKey) {
@@ -152,7 +179,7 @@ export function Board(props: LayoutProps) {
         </p>
       ) : null}
       <p id={helpId} hidden>
-        {t('Shift with the left or right arrow moves the card. Space opens its menu.')}
+        {t('Shift with an arrow key moves the card. Space opens its menu.')}
       </p>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys come from its cards */}
       <div

@@ -6,6 +6,7 @@ import type {
   PropertyValue,
 } from '../../../../src-shared/properties/property-change.ts'
 import { draftOf } from '../cells/cell-draft.ts'
+import type { Write } from '../cells/cell-writes.ts'
 import { groupKey } from './lines.ts'
 
 export interface Lane extends Pick<ViewGroup, 'value' | 'offset' | 'count'> {
@@ -63,8 +64,21 @@ export function changeFor(value: Cell, written: PropertyValue): PropertyChange {
     : { kind: 'set', value: written }
 }
 
+/** The write that gives a card its number in an order by hand. An attachment can have none. */
+export function numberWrite(
+  { target }: ViewRow,
+  property: string,
+  value: number | string,
+  done: string,
+): readonly Write[] {
+  if (target?.kind !== 'note') return []
+  const change = { kind: 'set', value, isText: typeof value === 'string' } as const
+  return [{ id: target.id, property, change, shown: value, draft: null, done, keepsDate: true }]
+}
+
 /** An optimistic move of a card, kept until the view's rows reflect it. */
 export interface Move {
+  /** With its new `position`, in an order by hand. */
   readonly row: ViewRow
   /** The key of its new lane. */
   readonly to: string
@@ -79,15 +93,28 @@ export function cardsIn(
   { key, offset, count }: Lane,
   moves: readonly Pick<Move, 'row' | 'to'>[],
   indexOf: (row: ViewRow) => number,
+  rowAt: (index: number) => ViewRow | undefined = () => undefined,
 ): readonly Card[] {
   const placed = moves.map((move) => ({ ...move, index: indexOf(move.row) }))
-  const arrived = placed.filter(
-    ({ to, index }) => to === key && (index < offset || index >= offset + count),
+  const moved = placed.filter(
+    ({ row, to, index }) =>
+      to !== key || index < offset || index >= offset + count || row.position !== undefined,
   )
-  const gone = new Set(placed.filter(({ to }) => to !== key).map(({ index }) => index))
+  const gone = new Set(moved.map(({ index }) => index))
   const own = Array.from({ length: count }, (_, at) => offset + at)
-  return [...arrived.map(({ row }) => row), ...own.filter((index) => !gone.has(index))]
+  const cards: Card[] = own.filter((index) => !gone.has(index))
+  for (const { row } of moved.filter(({ to }) => to === key).reverse()) {
+    const isAbove = (card: Card): boolean => {
+      const { position } = (typeof card === 'number' ? rowAt(card) : card) ?? {}
+      return position !== undefined && position < (row.position ?? '')
+    }
+    cards.splice(cards.findLastIndex(isAbove) + 1, 0, row)
+  }
+  return cards
 }
 
 /** More lanes are drawn on request, so many at a time. */
 export const lanesShownMax = 30
+
+/** A board with more cards is not numbered for an order by hand, which writes to each. */
+export const numberedCardsMax = 2_000

@@ -14,6 +14,8 @@ export interface ViewActions {
   groupBy(columnId: string | null): void
   /** The values that a board keeps columns for, in their order. */
   orderGroups(values: readonly PropertyValue[]): void
+  /** Sorts the view at this position by the cards' numbers in that property. False if it failed, which the user is told. */
+  orderByHand(viewIndex: number, property: string): boolean
   /** Takes back the latest change to the view spec. False if there is none, or the window has a newer step to undo. */
   undo(): boolean
   summarize(columnId: string, name: string | null): void
