@@ -31,8 +31,8 @@ export function PhoneAccess() {
     <section className="devices-section">
       <h3>{t('Phone access')}</h3>
       <p>{t('A phone keeps all notes for offline use, and syncs through this device.')}</p>
-      {/* `PhoneCards` shows the listener’s own problem. */}
-      <Problem text={problem === null ? failure : null} />
+      {/* While it is on, `PhoneCards` shows its problem. */}
+      <Problem text={isOn ? null : failure} />
       <div className="phones-actions">
         {isOn || isPaused ? (
           <Button onClick={isOn ? turnOff : turnOn}>
