@@ -5,7 +5,7 @@ import { usesVimKeys } from '../editor/view-settings.ts'
 import { writingTools } from '../editor/writing-tools.ts'
 import { activityFeature } from '../features/activity/feature.ts'
 import { assistantsFeature } from '../features/assistants/feature.ts'
-import { attachmentsFeature, pictureTextFeature } from '../features/attachments/feature.tsx'
+import { attachmentSettingsFeature, attachmentsFeature } from '../features/attachments/feature.tsx'
 import { backupFeature } from '../features/backup/feature.ts'
 import { openRestore } from '../features/backup/restoring/open-restore.tsx'
 import { canvasFeature, canvasViewer } from '../features/canvas/feature.tsx'
@@ -144,7 +144,7 @@ export function createFeatures(services: Services): readonly Feature[] {
       backupFeature(services),
       encryptionFeature(services),
       assistantsFeature,
-      pictureTextFeature,
+      attachmentSettingsFeature,
       deletedDataFeature,
       lockFeature(services),
       manualFeature(services),

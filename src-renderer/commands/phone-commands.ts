@@ -29,6 +29,7 @@ export const notOnPhone: ReadonlySet<CommandId> = new Set<CommandId>([
   'encryption.open',
   'assistants.open',
   'pictures.open',
+  'files.limit',
   'deleted-data.open',
   'app.lock',
   'find.deleted',

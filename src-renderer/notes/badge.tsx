@@ -61,7 +61,7 @@ export function durabilitySentence(durability: Durability, nameOf = noNames): st
   }
   if (filesOn !== undefined) {
     return t(
-      'Attachments are still syncing. So far, the complete note is on {synced} of your {total} devices.',
+      'With its attachments, this note is on {synced} of your {total} devices. The others are still syncing them, or skip large ones.',
       { synced: filesOn, total: members },
     )
   }

@@ -12,6 +12,7 @@ export const manualSections = {
   mirror: 'mirror.md',
   encryptionAtRest: 'encryption.md',
   assistants: 'assistants.md',
+  attachmentLimit: 'attachments.md#large-files-on-a-small-disk',
   pictureText: 'search.md#text-in-pictures',
   erasing: 'security.md#deleting-for-good',
   addDevice: 'devices.md#add-a-device',

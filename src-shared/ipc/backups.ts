@@ -68,6 +68,8 @@ export const backupStatus = namedObject('BackupStatus', () => ({
   /** Present if it failed because this device’s backups are missing from this folder. */
   missingIn: string.optional(),
   isOverdue: boolean,
+  /** Present if the last verified backup lacks attachments: how many. */
+  missingFiles: int.optional(),
   /** New backups are encrypted. */
   isEncrypted: boolean,
   /** Each of these opens the next backup. */

@@ -99,6 +99,7 @@ export const commands = [
   entry('file', 'collections.rename', msg('Rename this collection…')),
   entry('file', 'collections.remove', msg('Remove this collection…')),
   entry('file', 'backups.open', msg('Backups…')),
+  entry('file', 'files.limit', msg('Large attachments…')),
   entry('file', 'backups.restore', msg('Restore a backup…')),
   entry('file', 'mirror.open', msg('Mirror to a folder…')),
   entry('file', 'encryption.open', msg('Encryption…')),

@@ -24,10 +24,19 @@ export interface FileInfo {
   readonly isChangePending?: true
   /** Its bytes are not fetched, because this device has no room for them. */
   readonly lacksRoom?: true
+  /** Its bytes are fetched only when it is opened, because it is larger than this device's limit. */
+  readonly isSkipped?: true
+  /** Somebody has opened it, and waits for its bytes. */
+  readonly isFetching?: true
   /** Only if no holder is known: the device on which the file was added. */
   readonly addedOn?: string
   /** Only for a canvas or a view spec that is a note. */
   readonly note?: NoteId
+}
+
+/** Whether its bytes can be requested: the device has them, or skips them and then fetches them first. */
+export function isAvailable({ isHere, isSkipped }: FileInfo): boolean {
+  return isHere || isSkipped === true
 }
 
 /** The picture that stands for a note in the list. */

@@ -150,6 +150,7 @@ test('each page of Settings links to its section, and stays open below the manua
     Mirror: 'Mirror',
     Encryption: 'Encryption and the lock',
     Assistants: 'Assistants',
+    Attachments: 'Large files on a small disk',
     'Text in images': 'Text in pictures',
     'Deleted data': 'Deleting for good',
   }

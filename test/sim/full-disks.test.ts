@@ -1,6 +1,7 @@
 import { test } from 'vitest'
 import { newSeeds, scaled } from '../support/volume.ts'
 import { playFullDisk } from './full-disks/run.ts'
+import { playSkipping } from './full-disks/skipping.ts'
 import { expectKinds, withCommand } from './seeds.ts'
 
 /** Together they have every kind of ending. */
@@ -23,3 +24,16 @@ test.each(newSeeds(60))(
     await play(seed)
   },
 )
+
+function playWithLimit(seed: number): Promise<Record<string, number>> {
+  return withCommand(`full-disks --skipping --seed ${seed} --runs 1`, () => playSkipping(seed))
+}
+
+test('[P23] a device that takes no large attachments counts as no holder of them, and fetches what too few others hold', async () => {
+  const runs = [await playWithLimit(3), await playWithLimit(8)]
+  expectKinds(['added', 'badgesWithoutSmall', 'exported', 'lost'], runs)
+})
+
+test.each(newSeeds(20))('new seed %i: a device takes no large attachments', async (seed) => {
+  await playWithLimit(seed)
+})

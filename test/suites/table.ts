@@ -490,6 +490,7 @@ const sweep = [
   'sim/',
   'torture/',
   // Groups of real devices, large inputs, and long property tests.
+  'core/attachments/skipping-devices.test.ts',
   'core/derived/limits.test.ts',
   'core/erasing/drafts.test.ts',
   'core/erasing/file-texts.test.ts',

@@ -192,6 +192,10 @@ export class DeviceParts {
     this.memberships = new CurrentMembership({
       ...ports,
       pictures: this.pictures,
+      sizeChoice: {
+        bytesMax: () => settings.current.attachmentBytesMax ?? null,
+        isLost: (id) => this.lost.has(id),
+      },
       contents: this.contents,
       recorder: this.assistants,
       guests: this.guests,

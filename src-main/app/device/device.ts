@@ -105,6 +105,12 @@ export class Device {
     return this.#parts.id
   }
 
+  /** Null: attachments of every size are fetched. Resolves when the choice is saved. */
+  async limitAttachments(bytesMax: number | null): Promise<void> {
+    this.#parts.settings.save({ attachmentBytesMax: bytesMax ?? undefined })
+    await this.#parts.settings.settled()
+  }
+
   /** Resolves when the notes are open. Null: they are already. */
   whenOpen(): Promise<void> | null {
     return this.#parts.memberships.opening

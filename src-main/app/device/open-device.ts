@@ -356,6 +356,7 @@ async function settingsOf(
     isCautionRead: read.value?.isCautionRead ?? false,
     isGuessedAt: read.value?.isGuessedAt ?? false,
     pictureLanguages: read.value?.pictureLanguages,
+    attachmentBytesMax: read.value?.attachmentBytesMax,
   }
   await withRoom(disk, () => writeSettings(disk, settings))
   return ok(settings)

@@ -39,6 +39,7 @@ export interface MembershipsPorts
     | 'offload'
     | 'startProcess'
     | 'pictures'
+    | 'sizeChoice'
     | 'notices'
     | 'isPresenceOn'
     | 'tickMs'

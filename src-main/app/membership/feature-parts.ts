@@ -267,6 +267,9 @@ function createAttachments(
     room: parts.room,
     shortageOf: (id) => parts.roomReports.of(id),
     prefetched: options.prefetched,
+    sizeChoice: options.sizeChoice,
+    isDistrusted: (id) =>
+      parts.replication.isLost(id) || parts.files.peerRecords.get(id)?.isFenced === true,
     isProvisional: options.isProvisional ?? false,
     isClosed: () => self.isClosed,
     writeBlocker: () => self.writeBlocker(),

@@ -8,6 +8,7 @@ import type { Log } from '../../consensus/replica/ports.ts'
 import type { SnapshotLimits } from '../../consensus/replica/snapshots.ts'
 import type { DroppedChange } from '../../core/attachments/changes/change.ts'
 import type { FetcherPorts } from '../../core/attachments/fetcher.ts'
+import type { SizeChoice } from '../../core/attachments/skipping.ts'
 import type { Removal } from '../../core/cluster/conf-state.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
@@ -33,6 +34,8 @@ export interface MemberOptions {
   /** Absent: the free space is unknown, as on a phone. */
   readonly measureSpace?: MeasureSpace | undefined
   readonly prefetched?: FetcherPorts['prefetched']
+  /** Absent: attachments of every size are fetched. */
+  readonly sizeChoice?: SizeChoice | undefined
   readonly clock: Clock
   readonly random: Random
   readonly log: Log

@@ -14,12 +14,14 @@ import type { FetcherPorts } from './fetcher.ts'
 import type { HoldersPorts } from './holders.ts'
 import type { PendingPorts } from './pending/ports.ts'
 import type { PurgesPorts } from './purges.ts'
+import type { SkippingPorts } from './skipping.ts'
 
 export interface AttachmentsPorts
   extends Omit<PendingPorts, 'state' | 'contents'>,
     Omit<PurgesPorts, 'state'>,
     Pick<FetcherPorts, 'prefetched'>,
     Pick<HoldersPorts, 'shortageOf'>,
+    Pick<SkippingPorts, 'sizeChoice' | 'isDistrusted'>,
     Omit<ExchangePorts, 'state'> {
   state(): Pick<NotesState, 'files' | 'members' | 'notes' | 'purged' | 'format'>
   readonly documents: Pick<

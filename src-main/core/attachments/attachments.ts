@@ -30,6 +30,7 @@ import type { Overlay } from './pending/overlay.ts'
 import { PendingChanges } from './pending/pending-changes.ts'
 import { Purges } from './purges.ts'
 import { type Reimported, reimport } from './reimport.ts'
+import { Skipping } from './skipping.ts'
 import { Whereabouts } from './whereabouts.ts'
 
 export class Attachments {
@@ -50,6 +51,7 @@ export class Attachments {
   readonly purges: Purges
   readonly fetcher: Fetcher
   readonly holders: Holders
+  readonly skipping: Skipping
   readonly exchange: Exchange
   readonly #scanner: LinkScanner
   readonly #writer: FileWriter
@@ -89,15 +91,30 @@ export class Attachments {
     this.#writer = new FileWriter(ports, this)
     const records = () => ports.state().files.values()
     const carrying = { ...ports, peers: ports.carriers ?? ports.peers }
-    serveContents(carrying)
+    // Only for a phone, which has no other source. Two members could wait for each other.
+    serveContents(carrying, async (hash, from) => {
+      if (ports.guests?.isAdmitted(from)) await this.fetchSkipped(hash)
+    })
     this.fetcher = new Fetcher({
       ...carrying,
       records: () => [...records(), ...this.pending.carried.records],
-      onFetched: () => ports.changed(),
+      isHeldBack: (hash) => this.skipping.isHeldBack(hash),
+      onFetched: (hash) => {
+        this.skipping.invalidate()
+        this.holders.onFetched(hash)
+        ports.changed()
+      },
       onRoomChanged: () => ports.changed(),
     })
     this.exchange = new Exchange(carrying, this)
-    this.holders = new Holders({ ...ports, records, here: () => this.here })
+    const holding = { ...ports, records, here: () => this.here }
+    this.holders = new Holders({ ...holding, choice: () => this.skipping })
+    this.skipping = new Skipping({
+      ...holding,
+      holders: this.holders,
+      carried: () => this.pending.carried.records,
+      onQueueChanged: () => this.fetcher.relist(),
+    })
     this.whereabouts = new Whereabouts(ports, this)
     this.purges = new Purges(ports, this)
   }
@@ -113,7 +130,8 @@ export class Attachments {
   }
 
   readonly #onDamage = (): void => {
-    this.holders.announceLoss()
+    this.skipping.invalidate()
+    this.holders.announceChange()
     this.fetcher.scheduleScan()
     this.#ports.changed()
   }
@@ -143,6 +161,7 @@ export class Attachments {
   /** The part of a tick that goes on while the device rests without a peer. */
   tickUpkeep(): void {
     this.purges.tick()
+    this.skipping.tick()
     this.#ticks++
     if (this.#ticks % linkScanTicks === 0) this.#scanner.scan()
     if (this.#ticks % verifiedTicks === 0) this.#ports.contents.verifyAgain()
@@ -190,6 +209,7 @@ export class Attachments {
   /** `index` is the log index of the latest change to the file table. */
   #onTableChanged(index: number): void {
     this.holders.onTableChanged(index)
+    this.skipping.invalidate()
     this.fetcher.scheduleScan()
     this.pending.scheduler.schedule(this.renames)
     this.pending.overlay.update({ kind: 'all' })
@@ -207,11 +227,11 @@ export class Attachments {
     return this.pending.overlay.names
   }
 
-  /** Resolves a note's links, in order. Missing contents go to the front of the fetch queue. */
+  /** Resolves a note's links, in order. Missing contents go to the front of the fetch queue, unless they are skipped. */
   resolveLinks(home: LinkHome, links: readonly string[]): readonly (FileInfo | null)[] {
     const found = links.map((link) => this.names.find(link, home))
     const hashes = found.flatMap((each) => (each === null || isDataFile(each) ? [] : each.hash))
-    const missing = hashes.filter((hash) => this.here?.has(hash) === false)
+    const missing = hashes.filter((hash) => this.here?.has(hash) === false && !this.isSkipped(hash))
     if (missing.length > 0) this.fetcher.prioritize(missing)
     return found.map((each) => each && this.info(each))
   }
@@ -220,6 +240,25 @@ export class Attachments {
   async fetchNow(hash: string): Promise<void> {
     if (this.here?.has(hash) === false && this.dataFiles.textWithHash(hash) === null)
       await this.fetcher.fetchNow(hash)
+  }
+
+  /** Whether the content is missing by the user's choice. */
+  isSkipped(hash: string): boolean {
+    return this.here?.has(hash) === false && this.skipping.isHeldBack(hash)
+  }
+
+  /** Call before a content is read for the user. Like `fetchNow`, but does not wait for one that is missing for another reason. */
+  async fetchSkipped(hash: string): Promise<void> {
+    if (!this.isSkipped(hash) || this.#ports.peers.online().length === 0) return
+    const fetching = this.fetchNow(hash)
+    this.#ports.changed()
+    await fetching
+    if (!this.#ports.isClosed()) this.#ports.changed()
+  }
+
+  /** Whether the file's bytes are on this device and match their hash. */
+  async isHere({ note, hash }: FileRecord): Promise<boolean> {
+    return note !== undefined || (await this.read(hash, 0, 0)) !== null
   }
 
   async read(hash: string, from: number, to: number): Promise<Uint8Array | null> {
@@ -259,8 +298,10 @@ export class Attachments {
   get forExport(): ExportedFiles {
     return {
       records: [...this.records()],
-      isHere: async ({ note, hash }) =>
-        note !== undefined || (await this.read(hash, 0, 0)) !== null,
+      isHere: async (file) => {
+        await this.fetchSkipped(file.hash)
+        return this.isHere(file)
+      },
       stream: (file) =>
         this.stream(file.hash, 0, file.size, this.dataFiles.textOf(file) ?? undefined),
     }

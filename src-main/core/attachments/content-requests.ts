@@ -1,5 +1,6 @@
 /** The requests with which peers read contents from each other, and this device's responses. */
 import { z } from 'zod'
+import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { fileBytesMax, isHash } from '../../../src-shared/files/file.ts'
 import type { PeerError } from '../../network/transport/member-messages.ts'
@@ -28,10 +29,14 @@ const rangeSchema = requestSchema.extend({ to: z.int().min(0).max(fileBytesMax) 
 
 const cannotSend: PeerError = { kind: 'not-given', message: 'This file can’t be sent this way.' }
 
-export function serveContents({ contents, peers, pipes }: ServingPorts): void {
-  peers.on(chunkRequest, requestSchema, async ({ hash, from }) =>
-    ok(await contents.read(hash, from, from + chunkBytes)),
-  )
+export function serveContents(
+  { contents, peers, pipes }: ServingPorts,
+  beforeChunk?: (hash: string, peer: DeviceId) => Promise<void>,
+): void {
+  peers.on(chunkRequest, requestSchema, async ({ hash, from }, peer) => {
+    await beforeChunk?.(hash, peer)
+    return ok(await contents.read(hash, from, from + chunkBytes))
+  })
   peers.on(rangeRequest, rangeSchema, async ({ hash, from, to }, member) => {
     const pipe = pipes.pipeTo(member)
     const into = new Uint8Array(chunkBytes)

@@ -12,13 +12,22 @@ export const noSuchFile: ApiError = userError(
   message('attachment.not-found', 'This file doesn’t exist.'),
 )
 
-export function notHere({ path, on, addedOn, lacksRoom }: FileInfo): ApiError {
+export function notHere({ path, on, addedOn, lacksRoom, isSkipped }: FileInfo): ApiError {
   if (lacksRoom && on.length > 0) {
     return notNow(
       message('attachment.no-room', 'This device has no room for “{path}”. It is on {devices}.', {
         path,
         devices: listOf(on),
       }),
+    )
+  }
+  if (isSkipped && on.length > 0) {
+    return notNow(
+      message(
+        'attachment.skipped',
+        '“{path}” is on {devices}. Try again when {count, plural, one {that device is} other {one of them is}} online.',
+        { path, devices: listOf(on), count: on.length },
+      ),
     )
   }
   return notNow(

@@ -22,6 +22,8 @@ export interface FetcherPorts extends Pick<PendingPorts, 'clock' | 'log'> {
   records(): Iterable<FileRecord>
   /** Selects and orders the files to fetch before any window requests them. By default, all are fetched, the smallest first. */
   readonly prefetched?: ((records: Iterable<FileRecord>) => Iterable<FileRecord>) | undefined
+  /** Whether the content is fetched only for `fetchNow`, and then tried once. Call `relist` when that changes. */
+  isHeldBack?(hash: string): boolean
   onFetched(hash: string): void
   /** Called when `lacksRoom` has changed for some content. */
   onRoomChanged(): void
@@ -42,6 +44,8 @@ export class Fetcher {
   #isScanning = false
   /** Whether the running scan must make another pass. */
   #isDue = false
+  /** Whether the running pass must end after its present content, because its list is out of date. */
+  #isListOld = false
   #isClosed = true
   /** Hashes that a window is waiting for, latest request first. They are fetched before all others. */
   #requested: readonly string[] = []
@@ -74,6 +78,18 @@ export class Fetcher {
     if (!this.#isClosed) this.#cancelTimer = this.#ports.clock.after(ms, () => void this.#scan())
   }
 
+  /** Like `scheduleScan`, but does not wait for a running scan to work through its list. */
+  relist(): void {
+    this.#isListOld = true
+    this.#isDue = true
+    this.scheduleScan()
+  }
+
+  /** Whether a caller of `fetchNow` waits for the content. */
+  isAwaited(hash: string): boolean {
+    return [...this.#waiting].some((waiter) => waiter.hash === hash)
+  }
+
   /** Puts these contents at the front of the queue. */
   prioritize(hashes: readonly string[]): void {
     const hasNewRequest = hashes.some((hash) => !this.#requested.includes(hash))
@@ -90,6 +106,7 @@ export class Fetcher {
     if (this.#isClosed) return Promise.resolve()
     return new Promise((resume) => {
       this.#waiting.add({ hash, resume })
+      if (this.#ports.isHeldBack?.(hash)) this.#isListOld = true
       this.prioritize([hash])
       void this.#scan() // A scan that is ending must go round again before it resumes its callers.
     })
@@ -140,6 +157,7 @@ export class Fetcher {
   /** Tries each missing content once, if it fits. Returns false if any is still missing. */
   async #fetchAll(): Promise<boolean> {
     const { peers } = this.#ports
+    this.#isListOld = false
     const { missing, queue } = await this.#listMissing()
     const nextHash = () =>
       this.#requested.find((hash) => missing.has(hash)) ?? queue.keys().next().value
@@ -162,18 +180,20 @@ export class Fetcher {
       queue.delete(next)
       if (this.#isInterrupted) break // the next round resumes it
       this.#resume(next)
+      if (this.#isListOld) break
     }
     this.#large = null
     return isComplete && nextHash() === undefined
   }
 
-  /** `missing`: the sizes of the contents that this device lacks. `queue`: those to fetch unasked, in order. */
+  /** `missing`: the sizes of the contents that this device lacks and wants. `queue`: those to fetch unasked, in order. */
   async #listMissing(): Promise<{ missing: Map<string, number>; queue: Set<string> }> {
-    const { contents, records, prefetched } = this.#ports
+    const { contents, records, prefetched, isHeldBack } = this.#ports
     const here = await contents.hashes()
     const missing = new Map<string, number>()
     for (const { hash, size, state } of records()) {
-      if (state !== 'purged' && !here.has(hash)) missing.set(hash, size)
+      if (state === 'purged' || here.has(hash)) continue
+      if (!isHeldBack?.(hash) || this.isAwaited(hash)) missing.set(hash, size)
     }
     const wanted = prefetched
       ? Array.from(prefetched(records()), ({ hash }) => hash)

@@ -19,33 +19,49 @@ export interface HoldersPorts
   here(): ReadonlySet<string> | null
   /** The disk space that a member lacks. */
   shortageOf(id: DeviceId): RoomShortage | null
+  /** This device's limit, and the contents that it leaves to others. Absent: it wants all. */
+  choice?(): { readonly bytesMax: number | null; readonly skipped: ReadonlySet<string> }
 }
 
 export const lackingRequest = 'files/lacking'
+/** Its reply also tells what the peer wants. Release 0.8.0 lacks it, and refuses more fields in the reply to `lackingRequest`. */
+export const wantingRequest = 'files/wanting'
 const lossRequest = 'files/lost'
 const requestTimeoutMs = 10_000
 /** Most hashes in one reply. A device that lacks more counts as holding nothing. */
 const lackingMax = 5_000
-/** Poll interval for a peer that lacks contents. Other peers are polled only after a file command, a new connection or a lost content. */
+/** Poll interval for a peer that wants contents. Other peers are polled only after a file command, a new connection or an announced change. */
 export const repollMs = 2_000
 /** The same while nothing changes at a peer that has no room for what it lacks, which may last for months. */
 export const noRoomRepollMs = 30_000
 
-const responseSchema = z.strictObject({
+const responseSchema = z.object({
   index: z.int().min(0),
   lacks: z.array(z.string().refine(isHash)).max(lackingMax),
   isAll: z.boolean(),
+  wanted: z.int().min(0).optional(),
+  bytesMax: z.int().min(0).nullable().default(null),
 })
 
-interface PeerReport {
+/** What a peer means to fetch. */
+interface Wish {
   /** The report covers the names up to this log index. */
   readonly index: number
+  /** How many of the contents that it lacks it does not skip by choice. */
+  readonly wanted: number
+  /** Its user's limit; null: none. */
+  readonly bytesMax: number | null
+  /** When `wanted` last fell. */
+  readonly progressAt: number | null
+}
+
+interface PeerReport extends Wish {
   readonly lacks: ReadonlySet<string>
   /** Whether `lacks` is complete. If it is not, the report proves nothing. */
   readonly isAll: boolean
 }
 
-type StoredReport = Omit<z.infer<typeof responseSchema>, 'isAll'>
+type StoredReport = Pick<z.infer<typeof responseSchema>, 'index' | 'lacks'>
 
 export class Holders {
   readonly #ports: HoldersPorts
@@ -62,7 +78,11 @@ export class Holders {
 
   constructor(ports: HoldersPorts) {
     this.#ports = ports
-    ports.peers.on(lackingRequest, z.null(), () => ok(this.#buildReport()))
+    ports.peers.on(wantingRequest, z.null(), () => ok(this.#buildReport()))
+    ports.peers.on(lackingRequest, z.null(), () => {
+      const { index, lacks, isAll } = this.#buildReport()
+      return ok({ index, lacks, isAll })
+    })
     ports.peers.on(lossRequest, z.null(), (_, from) => {
       this.#stale.add(from)
       return ok(null)
@@ -83,12 +103,23 @@ export class Holders {
 
   /** Restores a report from an earlier run. It counts until the peer can be polled again. */
   remember(id: DeviceId, { index, lacks }: StoredReport): void {
-    this.#reports.set(id, { index, lacks: new Set(lacks), isAll: true })
+    const wish = { index, wanted: lacks.length, bytesMax: null, progressAt: null }
+    this.#reports.set(id, { ...wish, lacks: new Set(lacks), isAll: true })
     this.#stale.add(id)
   }
 
-  /** Tells the peers to poll again, because this device has lost a content. */
-  announceLoss(): void {
+  /** Null: the peer has not reported. */
+  wishOf(id: DeviceId): Wish | null {
+    return this.#reports.get(id) ?? null
+  }
+
+  /** A host that had skipped the content has fetched it for its phone, and announces that only to members. */
+  onFetched(hash: string): void {
+    for (const [id, { lacks }] of this.#reports) if (lacks.has(hash)) this.#stale.add(id)
+  }
+
+  /** Tells the peers to poll again, because this device has lost a content, or skips other ones than before. */
+  announceChange(): void {
     const { peers } = this.#ports
     for (const id of peers.online()) void peers.request(id, lossRequest, null, requestTimeoutMs)
   }
@@ -111,19 +142,36 @@ export class Holders {
     return (id !== this.#ports.selfId && !isReported) || this.has(id, record)
   }
 
-  /** True if this device lacks a content, or the last report of a member that is not away does not cover all contents. */
+  /** True if this device or a member that is not away may lack a content that it wants. */
   isAnyLacking(away: readonly DeviceId[] = []): boolean {
     if (this.#ports.memberIds().some((id) => !away.includes(id) && this.isLacking(id))) return true
     return this.countMissing() > 0
   }
 
-  /** How many contents this device lacks; 0 until they have been listed. */
+  /** Whether any member, this device included, skips a content by choice. */
+  get isAnySkipping(): boolean {
+    return this.#ports.memberIds().some((id) => this.isSkipping(id))
+  }
+
+  isSkipping(id: DeviceId): boolean {
+    if (id === this.#ports.selfId) return (this.#ports.choice?.().skipped.size ?? 0) > 0
+    const report = this.#reports.get(id)
+    return report !== undefined && report.wanted < report.lacks.size
+  }
+
+  /** How many contents this device lacks and wants; 0 until they have been listed. */
   countMissing(): number {
     const here = this.#ports.here()
     if (here === null || this.#isStillComplete(here)) return 0
-    const { length } = this.#missing()
-    if (length === 0) this.#lastCompleteCheck = { newest: this.#lastChangeIndex, held: here.size }
-    return length
+    const missing = this.#missing()
+    if (missing.length === 0)
+      this.#lastCompleteCheck = { newest: this.#lastChangeIndex, held: here.size }
+    return this.#countWanted(missing)
+  }
+
+  #countWanted(missing: readonly string[]): number {
+    const skipped = this.#ports.choice?.().skipped
+    return missing.filter((hash) => !skipped?.has(hash)).length
   }
 
   /** Whether every member is known to hold every content. It does not loop over the files, but relies on the last `countMissing`. */
@@ -132,14 +180,16 @@ export class Holders {
     const held = here()
     if (held === null || !this.#isStillComplete(held)) return false
     return memberIds().every(
-      (id) => id === selfId || (this.#holdsAll(id) && this.#reports.get(id)?.isAll),
+      (id) =>
+        id === selfId ||
+        (this.#wantsNothing(id) && !this.isSkipping(id) && this.#reports.get(id)?.isAll),
     )
   }
 
-  /** Whether the peer's report is up to date, and lists nothing as missing. */
-  #holdsAll(id: DeviceId): boolean {
+  /** Whether the peer's report is up to date, and it lacks only what it skips. */
+  #wantsNothing(id: DeviceId): boolean {
     const report = this.#reports.get(id)
-    return report !== undefined && report.index >= this.#lastChangeIndex && report.lacks.size === 0
+    return report !== undefined && report.index >= this.#lastChangeIndex && report.wanted === 0
   }
 
   /** Whether there are files on which some member has never reported. */
@@ -150,11 +200,11 @@ export class Holders {
     )
   }
 
-  /** Whether the peer has reported, and its last report does not confirm every content. */
+  /** Whether the peer has reported, and its last report does not confirm every content that it may want. */
   isLacking(id: DeviceId): boolean {
     const report = this.#reports.get(id)
     if (report === undefined) return false
-    if (report.index >= this.#lastChangeIndex) return report.lacks.size > 0
+    if (report.index >= this.#lastChangeIndex) return report.wanted > 0
     for (const record of this.#ports.records()) {
       if (record.state === 'active' && !this.has(id, record)) return true
     }
@@ -174,7 +224,7 @@ export class Holders {
     if (this.#lastChangeIndex === 0) return
     const { clock, peers } = this.#ports
     for (const id of peers.online()) {
-      const isKnown = this.#holdsAll(id) && !this.#stale.has(id)
+      const isKnown = this.#wantsNothing(id) && !this.#stale.has(id)
       const requestedAt = this.#requestedAt.get(id) ?? Number.NEGATIVE_INFINITY
       if (isKnown || clock.now() - requestedAt < this.#repollMsOf(id)) continue
       this.#requestedAt.set(id, clock.now())
@@ -186,21 +236,28 @@ export class Holders {
     const files = this.#ports.shortageOf(id)?.files ?? 0
     const report = this.#reports.get(id)
     const isCurrent = !this.#stale.has(id) && (report?.index ?? 0) >= this.#lastChangeIndex
-    const hasNothingToFetch = report?.isAll === false || (report?.lacks.size ?? 0) <= files
+    const hasNothingToFetch = report?.isAll === false || (report?.wanted ?? 0) <= files
     const isStuck = files > 0 && hasNothingToFetch && this.#unchanged.get(id) === files
     return isCurrent && isStuck ? noRoomRepollMs : repollMs
   }
 
   async #poll(id: DeviceId): Promise<void> {
-    const response = await this.#ports.peers.request(id, lackingRequest, null, requestTimeoutMs)
-    const parsed = response.ok ? responseSchema.safeParse(response.value) : null
-    if (parsed?.success !== true) return
-    const { index, lacks, isAll } = parsed.data
-    const before = this.#reports.get(id)
+    const { peers, clock } = this.#ports
+    // Before the request, so that a change that is announced meanwhile is not forgotten.
     this.#stale.delete(id)
-    this.#reports.set(id, { index, lacks: new Set(lacks), isAll })
+    let response = await peers.request(id, wantingRequest, null, requestTimeoutMs)
+    if (!response.ok && response.error.kind === 'rejected')
+      response = await peers.request(id, lackingRequest, null, requestTimeoutMs)
+    const parsed = response.ok ? responseSchema.safeParse(response.value) : null
+    if (parsed?.success !== true) return void this.#stale.add(id)
+    const { index, lacks, isAll, bytesMax, wanted = lacks.length } = parsed.data
+    const before = this.#reports.get(id)
+    const progressAt = wanted < (before?.wanted ?? 0) ? clock.now() : (before?.progressAt ?? null)
+    this.#reports.set(id, { index, lacks: new Set(lacks), isAll, wanted, bytesMax, progressAt })
     const isSame =
-      before?.lacks.size === lacks.length && lacks.every((hash) => before.lacks.has(hash))
+      before?.wanted === wanted &&
+      before.lacks.size === lacks.length &&
+      lacks.every((hash) => before.lacks.has(hash))
     this.#unchanged.set(id, isSame ? (this.#ports.shortageOf(id)?.files ?? 0) : 0)
     if (!isSame || before.index < this.#lastChangeIndex) this.#ports.changed()
   }
@@ -208,7 +265,13 @@ export class Holders {
   #buildReport(): z.infer<typeof responseSchema> {
     const lacks = this.#missing()
     const isAll = this.#ports.here() !== null && lacks.length <= lackingMax
-    return { index: this.#ports.applied(), lacks: lacks.slice(0, lackingMax), isAll }
+    return {
+      index: this.#ports.applied(),
+      lacks: lacks.slice(0, lackingMax),
+      isAll,
+      wanted: this.#countWanted(lacks),
+      bytesMax: this.#ports.choice?.().bytesMax ?? null,
+    }
   }
 
   #missing(): readonly string[] {

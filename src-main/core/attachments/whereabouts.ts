@@ -13,6 +13,7 @@ import { aliasOf } from '../../logic/edits/parcels/slots.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { Exchange } from './carried/exchange.ts'
 import { isDataFile } from './data-notes/data-files.ts'
+import type { Fetcher } from './fetcher.ts'
 import type { Holders } from './holders.ts'
 import type { NoteLinks } from './note-links.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
@@ -24,7 +25,8 @@ interface Parts {
   readonly exchange: Exchange
   /** Hashes of the contents on this device; null until they have been listed. */
   readonly here: ReadonlySet<string> | null
-  readonly fetcher: { readonly backlog: { lacksRoom(hash: string): boolean } }
+  readonly fetcher: Pick<Fetcher, 'backlog' | 'isAwaited'>
+  isSkipped(hash: string): boolean
 }
 
 export class Whereabouts {
@@ -116,6 +118,8 @@ export class Whereabouts {
       ...(isDataFile(record) && { note: record.note }),
       ...(record.beforeChanges !== undefined && { isChangePending: true }),
       ...(!isHere && this.#parts.fetcher.backlog.lacksRoom(hash) && { lacksRoom: true }),
+      ...(!isHere && this.#parts.isSkipped(hash) && { isSkipped: true }),
+      ...(!isHere && this.#parts.fetcher.isAwaited(hash) && { isFetching: true }),
       holders: holders.length,
       members: members.length,
       on: holders.map(deviceName),

@@ -27,6 +27,8 @@ export interface RemovalView {
   readonly pending: number
   /** Names of files whose bytes no other device is known to have. */
   readonly filesNowhereElse: readonly string[]
+  /** Whether the member leaves large attachments to others. */
+  isSkipping?(id: string): boolean
 }
 
 /** Most file names listed in one sentence. */
@@ -75,7 +77,25 @@ export function removalConsequences(view: RemovalView): Consequences {
     others.length === 1 ? oneRemains : null,
     lostNotesLine(view.heldNowhereElse),
     lostFilesLine(view.filesNowhereElse),
+    skippingLine(view, target, others),
   ])
+}
+
+/** In a larger group, a device fetches by itself what has too few holders left. */
+function skippingLine(
+  view: RemovalView,
+  target: MemberView,
+  others: readonly MemberView[],
+): Message | null {
+  const isScarce = others.length <= 2 || view.filesNowhereElse.length > 0
+  const concerned = [...(target.isSelf ? [target] : []), ...(isScarce ? others : [])]
+  const skipping = concerned.filter(({ id }) => view.isSkipping?.(id))
+  if (skipping.length === 0) return null
+  return message(
+    'removal.skipping',
+    'Large attachments are skipped on {names}. To keep a copy there, first choose All under Settings, Attachments, and let it sync.',
+    { names: nameList(skipping) },
+  )
 }
 
 /** A move takes one of the learners first. */

@@ -48,6 +48,8 @@ export interface GroupView {
   readonly isFileReplicating?: boolean
   /** It is not known of some device which files it has. */
   readonly isFileInDoubt?: boolean
+  /** Some device leaves large attachments to the others. */
+  readonly isFileSkipped?: boolean
   /** A device that this one does not know keeps asking for a link. */
   readonly isCalledByUnknown?: boolean
   /** A sentence for each device on which changes wait for a majority. */
@@ -188,6 +190,13 @@ function safetySentence(group: GroupView): Message {
   const holding = members.filter((member) => member.holdsAll === true).length
   const isTextOnly =
     isFileReplicating || isFileInDoubt || members.some((each) => each.holdsAll && each.lacksFiles)
+  if (holding === total && group.isFileSkipped && !isTextOnly) {
+    return message(
+      'status.on-all-but-large',
+      'All notes are on {total, plural, =2 {both} other {all #}} devices, apart from some large attachments.',
+      { total },
+    )
+  }
   if (holding === total) {
     return isTextOnly
       ? message(
@@ -202,7 +211,7 @@ function safetySentence(group: GroupView): Message {
         )
   }
   if (holding >= 2) {
-    return isTextOnly
+    return isTextOnly || group.isFileSkipped
       ? message('status.text-safe', 'The text of all notes is safe ({holding} of {total}).', {
           holding,
           total,

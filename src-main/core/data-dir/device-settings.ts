@@ -38,6 +38,8 @@ const schema = z.object({
   isGuessedAt: z.boolean().default(false),
   /** The languages in which the text in pictures is read. None: it is not. */
   pictureLanguages: z.array(z.string()).readonly().optional(),
+  /** Larger attachments are left to other devices until they are opened. Absent: all are fetched. */
+  attachmentBytesMax: z.int().min(0).optional(),
 })
 
 /** Settings of the install. They survive joining another group. */
@@ -46,10 +48,10 @@ export type StoredRemoval = Readonly<z.infer<typeof removalSchema>>
 
 export const settingsFile: JsonFile<DeviceSettings> = {
   path: 'settings.json',
-  version: 3,
+  version: 4,
   schema,
-  // Version 2 adds the languages, and 3 the public address.
-  migrations: { 1: schema, 2: schema },
+  // Version 2 adds the languages, 3 the public address, and 4 the limit for attachments.
+  migrations: { 1: schema, 2: schema, 3: schema },
   stringify: formatIndented,
 }
 

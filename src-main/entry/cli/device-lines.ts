@@ -34,6 +34,9 @@ export function statusLines(status: Status): readonly string[] {
     upgrade,
     ...mirrorLines(status.mirror),
     status.backup?.error && `The last backup failed: ${printableField(status.backup.error)}`,
+    status.backup?.missingFiles
+      ? `The last backup lacks ${formatCount(status.backup.missingFiles, 'attachment')}.`
+      : null,
   ]
   return lines.filter((line) => typeof line === 'string')
 }

@@ -2,6 +2,7 @@
 
 import { activityOperations } from './tables/activity.ts'
 import { assistantOperations } from './tables/assistants.ts'
+import { attachmentLimitOperations } from './tables/attachment-limit.ts'
 import { backupOperations } from './tables/backups.ts'
 import { clipOperations } from './tables/clips.ts'
 import { dailyOperations } from './tables/daily.ts'
@@ -58,6 +59,7 @@ export const operations = [
   ...statusOperations,
   ...activityOperations,
   ...pictureOperations,
+  ...attachmentLimitOperations,
   ...assistantOperations,
   ...pairingOperations,
   ...deviceOperations,

@@ -72,12 +72,15 @@ export const fileFields = {
   holders: int,
   members: int,
   here: boolean,
+  /** Present if this device fetches the bytes only on request. */
+  skipped: z.literal(true).optional(),
   trashed: boolean,
 }
 export const file = namedObject('File', () => ({ ...fileFields, state: saved }))
 
 export function publicFile(info: FileInfo): Public<typeof file> {
-  return { ...info, here: info.isHere, trashed: info.isTrashed }
+  const { isHere, isTrashed, isSkipped } = info
+  return { ...info, here: isHere, trashed: isTrashed, ...(isSkipped && { skipped: true }) }
 }
 
 /** True: the edits that no majority has yet count as versions too. */

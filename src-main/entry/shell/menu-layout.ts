@@ -84,7 +84,7 @@ function fileMenu(isMac: boolean): Submenu {
         ['collections.open', 'collections.new', 'collections.add'],
         ['collections.move-notes', 'collections.copy-notes'],
         ['collections.rename', 'collections.remove'],
-        ['encryption.open'],
+        ['encryption.open', 'files.limit'],
       ),
     ],
     isMac ? ['tab.close', 'close-window'] : ['tab.close'],

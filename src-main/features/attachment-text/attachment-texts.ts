@@ -1,5 +1,5 @@
 import { Lock } from '../../../src-shared/basics/lock.ts'
-import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
+import { addressOf } from '../../../src-shared/files/file.ts'
 import { isPdf } from '../../../src-shared/files/media.ts'
 import {
   isReadablePicture,
@@ -26,6 +26,7 @@ export interface PictureChoice {
 export interface AttachmentTextsPorts
   extends LinkPorts,
     Pick<CachePorts, 'disk' | 'clock' | 'changed'> {
+  readonly attachments: LinkPorts['attachments'] & { isSkipped?(hash: string): boolean }
   readonly contents: Pick<Contents, 'read' | 'stream' | 'hashes'>
   readonly log: { warn(line: string): void }
   /** Undefined: no PDFs are read, as for a membership that is made ready beside the current one. */
@@ -110,7 +111,7 @@ export class AttachmentTexts {
     const cache = await this.#current()
     return files.map((file) => {
       const isRead = isPdf(file) || (withPictures && this.#all().has(file.hash))
-      if (cache === null || file.isTrashed || !isRead) return file
+      if (cache === null || file.isTrashed || file.isSkipped || !isRead) return file
       const head = cache.get(file.hash)?.head
       if (head === undefined) return { ...file, search: { state: 'pending' } }
       if (head.reason === null) return { ...file, search: { state: 'searchable' } }
@@ -141,7 +142,7 @@ export class AttachmentTexts {
   }
 
   #among(withPictures: boolean): ReadonlyMap<string, Pdf> {
-    return pdfsAmong(this.#ports.attachments.records(), withPictures)
+    return pdfsAmong(this.#ports.attachments, withPictures)
   }
 
   #choice(): PictureChoice {
@@ -200,15 +201,26 @@ export class AttachmentTexts {
   }
 }
 
-function pdfsAmong(records: Iterable<FileRecord>, withPictures: boolean): ReadonlyMap<string, Pdf> {
+function pdfsAmong(
+  attachments: AttachmentTextsPorts['attachments'],
+  withPictures: boolean,
+): ReadonlyMap<string, Pdf> {
   const pdfs = new Map<string, Pdf & { readonly paths: string[] }>()
-  for (const record of records) {
+  for (const record of attachments.records()) {
     const isPicture = withPictures && isReadablePicture(record)
     if (!isPicture && !isPdf(record)) continue
     const { hash, size, at } = record
     const { paths = [], addedAt = at } = pdfs.get(hash) ?? {}
     if (record.state === 'active') paths.push(addressOf(record))
-    pdfs.set(hash, { hash, size, isPicture, paths, addedAt: at > addedAt ? at : addedAt })
+    const isSkipped = attachments.isSkipped?.(hash) ?? false
+    pdfs.set(hash, {
+      hash,
+      size,
+      isPicture,
+      isSkipped,
+      paths,
+      addedAt: at > addedAt ? at : addedAt,
+    })
   }
   return pdfs
 }

@@ -8,7 +8,8 @@ export function progressOf(
   cache: TextCache | null,
 ): Pick<PictureTextStatus, 'total' | 'pending'> {
   const scans = [...files].filter(
-    ({ hash, paths, isPicture }) => paths.length > 0 && (isPicture || cache?.isScan(hash)),
+    ({ hash, paths, isPicture, isSkipped }) =>
+      paths.length > 0 && !isSkipped && (isPicture || cache?.isScan(hash)),
   )
   const pending = scans.filter(({ hash }) => cache?.awaitsRecognition(hash))
   return { total: scans.length, pending: pending.length }

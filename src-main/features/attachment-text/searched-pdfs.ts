@@ -21,7 +21,9 @@ export function searchedPdfs(
   const pdfs = active.filter(({ isPicture }) => !isPicture)
   return {
     unread: () =>
-      pdfs.filter(({ hash }) => cache.get(hash) === undefined && !cache.awaitsRecognition(hash))
+      pdfs
+        .filter(({ isSkipped }) => !isSkipped)
+        .filter(({ hash }) => cache.get(hash) === undefined && !cache.awaitsRecognition(hash))
         .length,
     unsearchable: () =>
       pdfs.reduce(

@@ -14,6 +14,8 @@ export interface Pdf {
   readonly hash: string
   readonly size: number
   readonly isPicture: boolean
+  /** This device fetches it only on request, so nothing waits for its text. */
+  readonly isSkipped: boolean
   /** When it was last added, in ISO 8601. */
   readonly addedAt: string
   /** Of its names outside the trash. */
@@ -218,7 +220,9 @@ export class TextCache {
     const pdfs = this.#ports.pdfs()
     return [...this.#unread.keys()]
       .flatMap((hash) => pdfs.get(hash) ?? [])
-      .filter(({ hash, paths }) => paths.length > 0 && !this.#isPaused(hash))
+      .filter(
+        ({ hash, paths, isSkipped }) => paths.length > 0 && !isSkipped && !this.#isPaused(hash),
+      )
   }
 
   #isWorthWaiting(awaited: Wanted): boolean {

@@ -129,10 +129,11 @@ function inputOf(member: BackupParts): BackupInput {
     files: [...named, ...pendingFiles],
     whole: (note) => texts.wholeIfReadable(note).catch(nullIfDiskFailed),
     history: (id) => history.frames(id),
-    content: async ({ hash, size }) =>
-      (await attachments.read(hash, 0, 0).catch(nullIfDiskFailed)) === null
-        ? null
-        : attachments.stream(hash, 0, size),
+    content: async ({ hash, size }) => {
+      await attachments.fetchSkipped(hash)
+      const isHere = (await attachments.read(hash, 0, 0).catch(nullIfDiskFailed)) !== null
+      return isHere ? attachments.stream(hash, 0, size) : null
+    },
   }
 }
 

@@ -134,7 +134,7 @@ export class Backups {
   }
 
   get status(): BackupStatus {
-    const { schedule, verifiedAt, scheduledAt, error, plainBackups } = this.#settings
+    const { schedule, verifiedAt, scheduledAt, error, plainBackups, missingFiles } = this.#settings
     const isEncrypted = this.#isEncrypted
     const isOverdue = schedule !== null && this.#msSince(scheduledAt ?? schedule.since) > overdueMs
     const untidy =
@@ -150,6 +150,7 @@ export class Backups {
       ...textField('error', error === englishOf(cause) ? cause : error),
       ...(missingIn !== undefined && { missingIn }),
       isOverdue,
+      ...(missingFiles ? { missingFiles } : {}),
       isEncrypted,
       opensWith: isEncrypted ? this.#summary.secrets : [],
       ...textField('warning', isEncrypted && plainBackups > 0 ? plainWarning(plainBackups) : null),
@@ -387,8 +388,8 @@ export class Backups {
         const scheduled = folder === this.status.folder ? { scheduledAt: info.createdAt } : {}
         const folders = [folder, ...others].slice(0, rememberedMax)
         const plainBackups = info.isEncrypted ? await countPlain([folder], this.#ports.install) : 0
-        const verifiedAt = info.createdAt
-        await this.#save({ folders, verifiedAt, plainBackups, error: null, ...scheduled })
+        const made = { verifiedAt: info.createdAt, missingFiles: info.missingFiles }
+        await this.#save({ folders, ...made, plainBackups, error: null, ...scheduled })
         this.#ports.ended?.(null)
         return info
       } catch (cause) {

@@ -1,4 +1,5 @@
 /** Makes one backup in a device's set. The backup gets its final name only after a test restore. [K1] */
+import { addAbortListener } from 'node:events'
 import { join } from 'node:path'
 import { syncDirOrFail } from '../../storage/disk/durable.ts'
 import { DamagedAttachment } from './errors.ts'
@@ -24,7 +25,7 @@ export async function makeBackup(
     const replaced = new Set<string>()
     const leftOut = new Set<string>()
     const content: BackupInput['content'] = async (file) =>
-      leftOut.has(file.hash) ? null : input.content(file)
+      leftOut.has(file.hash) ? null : unlessAborted(input.content(file), writing.signal)
     for (;;) {
       try {
         await writeBackup(disk, partial, { ...input, content }, writing)
@@ -48,4 +49,12 @@ export async function makeBackup(
     await syncDirOrFail(disk, '')
   })
   return join(set, name)
+}
+
+/** A content may have to be fetched first, and quitting must not wait for that. */
+function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const listener = addAbortListener(signal, () => reject(signal.reason))
+    void work.then(resolve, reject).finally(() => listener[Symbol.dispose]())
+  })
 }

@@ -51,7 +51,7 @@ export interface RestoreParts extends IntakeGroup {
   readonly documents: Pick<Documents, 'withPending' | 'isIdTaken' | 'bring'>
   readonly view: Pick<NotesView, 'summary'>
   readonly attachments: IntakeGroup['attachments'] &
-    Pick<Attachments, 'changes' | 'names' | 'read' | 'stream'>
+    Pick<Attachments, 'changes' | 'fetchSkipped' | 'names' | 'read' | 'stream'>
   readonly history: Pick<History, 'frames' | 'read'>
   readonly texts: Pick<TextEviction, 'wholeIfReadable' | 'note'>
   /** Fetches a note's history from the other devices. */

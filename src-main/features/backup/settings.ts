@@ -25,6 +25,8 @@ const schema = z.object({
   verifiedAt: z.string().nullable(),
   scheduledAt: z.string().nullable(),
   error: z.string().nullable(),
+  /** How many attachments the last verified backup lacks. */
+  missingFiles: z.int().min(0).optional(),
   /** Paths of the backups that failed a later verification. */
   failed: z.array(z.string()),
 })
@@ -33,10 +35,10 @@ export type BackupSettings = z.infer<typeof schema>
 
 export const settingsFile: JsonFile<BackupSettings> = {
   path: backupSettingsFile,
-  version: 2,
+  version: 3,
   schema,
-  // Version 2 adds the encryption.
-  migrations: { 1: schema },
+  // Version 2 adds the encryption, and 3 the missing attachments.
+  migrations: { 1: schema, 2: schema },
   stringify: formatIndented,
 }
 

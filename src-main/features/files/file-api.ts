@@ -336,6 +336,7 @@ async function openRecord(
   record: FileRecord,
 ): Promise<OpenedFile | null> {
   const { hash } = record
+  await attachments.fetchSkipped(hash)
   // The empty read verifies the hash before any byte is sent.
   if ((await attachments.read(hash, 0, 0)) === null) return null
   return {

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { offerRequest as filesOfferRequest } from '../../core/attachments/carried/exchange.ts'
 import { chunkRequest } from '../../core/attachments/content-requests.ts'
-import { lackingRequest } from '../../core/attachments/holders.ts'
+import { lackingRequest, wantingRequest } from '../../core/attachments/holders.ts'
 import { logRequest, snapshotRequest } from '../../core/cluster/catch-up/log-server.ts'
 import { offerRequest, putRequest } from '../../core/notes/carrying/parcel-sender.ts'
 import { unloggedRequest } from '../../core/notes/renaming/rename-feed.ts'
@@ -85,6 +85,7 @@ export const readingRequests: ReadonlySet<string> = new Set([
   logRequest,
   snapshotRequest,
   lackingRequest,
+  wantingRequest,
   'history/read',
   unloggedRequest,
 ])

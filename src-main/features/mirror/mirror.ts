@@ -27,7 +27,7 @@ import { loadRecords } from './interrupted-writes.ts'
 import { KeptFiles } from './kept-files.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { writeChanges } from './outgoing.ts'
-import { OverdueFiles } from './overdue-files.ts'
+import { OverdueFiles, unwrittenFiles } from './overdue-files.ts'
 import { Records } from './records.ts'
 import { Session } from './session.ts'
 import type { MirrorSettings } from './settings.ts'
@@ -316,7 +316,7 @@ export class Mirror {
       incoming.hasDoubts ||
       layout.dirty.size > 0 ||
       [...records.contents.keys()].some((path) => !layout.has(path)) ||
-      attachments.some(([path, { hash }]) => records.contents.get(path)?.hash !== hash)
+      unwrittenFiles(session).length > 0
     return hasMore ? 0 : Math.max(0, this.#scanAt - clock.now())
   }
 

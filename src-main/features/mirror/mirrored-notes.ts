@@ -237,7 +237,13 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     /** Whether the note is elsewhere than its original file only because its import went into a notebook. */
     isInDestination: (note: ExportedNote): boolean => typeof rootOf(note, null) === 'string',
     restore,
-    files: (): ExportedFiles => attachments.forExport,
+    /** Unlike an export, the mirror does not fetch the files that this device skips. */
+    files: (): ExportedFiles => ({
+      ...attachments.forExport,
+      isHere: (file) => attachments.isHere(file),
+    }),
+    isSkipped: ({ hash }: FileRecord): boolean => attachments.isSkipped(hash),
+    fetchSkipped: ({ hash }: FileRecord): void => void attachments.fetchSkipped(hash),
     /** [I10] Another device may have made a shared note since the file was identified. If it has had no file here, it is the result. */
     async create(file: NewFile, hadFile: (id: NoteId) => boolean): Promise<NoteId> {
       const { path, text, bom, modifiedAt, isShared } = file

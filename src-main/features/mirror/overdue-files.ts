@@ -19,10 +19,20 @@ const notHere = message(
 )
 const notWritten = message('mirror.not-written', 'Quire couldn’t update it yet, and keeps trying.')
 
+/** The paths of the attachments whose content the folder lacks. One that this device skips is not missed. */
+export function unwrittenFiles({ layout, records, notes }: Session): readonly string[] {
+  return [...layout.files].flatMap(([path, file]) => {
+    const written = records.contents.get(path)
+    const isSettled = written === undefined ? notes.isSkipped(file) : written.hash === file.hash
+    return isSettled ? [] : path
+  })
+}
+
 export class OverdueFiles {
   readonly #session: Session
   readonly #clock: Clock
   #since = new Map<string, number>()
+  #fetchAt = Number.NEGATIVE_INFINITY
   listed: readonly (readonly [string, { readonly reason: Text }])[] = []
 
   constructor(session: Session, clock: Clock) {
@@ -33,13 +43,12 @@ export class OverdueFiles {
   /** After a round that has done all that it could. */
   async update({ doubts }: Scanner): Promise<void> {
     const { layout, records, skipped } = this.#session
+    this.#fetchReplaced()
     const behind = [
       ...doubts.keys(),
       ...[...layout.dirty].flatMap((id) => layout.pathsOf(id)),
       ...[...records.contents.keys()].filter((path) => !layout.has(path)),
-      ...[...layout.files].flatMap(([path, { hash }]) =>
-        records.contents.get(path)?.hash === hash ? [] : path,
-      ),
+      ...unwrittenFiles(this.#session),
     ]
     const now = this.#clock.now()
     this.#since = new Map(behind.map((path) => [path, this.#since.get(path) ?? now]))
@@ -49,6 +58,18 @@ export class OverdueFiles {
       listed.push([path, { reason: doubts.has(path) ? changing : await this.#whyUnwritten(path) }])
     }
     this.listed = listed
+  }
+
+  /** A file that this device skips stays out of the folder, but an outdated one must not stay in it. */
+  #fetchReplaced(): void {
+    const { layout, records, notes } = this.#session
+    if (this.#clock.now() < this.#fetchAt) return
+    for (const [path, file] of layout.files) {
+      if (!notes.isSkipped(file) || (records.contents.get(path) ?? file).hash === file.hash)
+        continue
+      this.#fetchAt = this.#clock.now() + overdueMs
+      notes.fetchSkipped(file)
+    }
   }
 
   async #whyUnwritten(path: string): Promise<Text> {

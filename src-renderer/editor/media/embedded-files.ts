@@ -151,6 +151,7 @@ function openFile(file: FileInfo, ports: EmbeddedFilesPorts | undefined): void {
   const name = nameOf(file)
   if (file.isTrashed)
     ports?.notify(t('“{name}” was deleted. You can restore it in Attachments.', { name }))
+  else if (file.isSkipped) ports?.fetch(file, (fetched) => openFile(fetched, ports))
   else if (file.lacksRoom) ports?.notify(locationLabel(file))
   else if (!file.isHere) ports?.notify(t('“{name}” hasn’t synced to this device yet.', { name }))
   else if (ports?.store.opens(file)) ports.open(file)

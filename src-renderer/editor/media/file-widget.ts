@@ -30,6 +30,8 @@ export interface FilePorts {
   /** `from`: the note or canvas whose text shows the file. */
   enlarge(file: FileInfo, alt: string, from: LinkOrigin | null): void
   replace(file: FileInfo, from: LinkOrigin | null): void
+  /** Fetches a file that this device skips, or tells the user why it could not. */
+  fetch(file: FileInfo, then?: (file: FileInfo) => void): void
   save(file: FileInfo): void
   /** Opens it in another program. */
   open(file: FileInfo): void
@@ -76,6 +78,8 @@ export class FileWidget extends WidgetType {
       mine?.hash === theirs?.hash &&
       mine?.isHere === theirs?.isHere &&
       mine?.lacksRoom === theirs?.lacksRoom &&
+      mine?.isSkipped === theirs?.isSkipped &&
+      mine?.isFetching === theirs?.isFetching &&
       mine?.isTrashed === theirs?.isTrashed &&
       // Holders are shown only until the file arrives. Ignoring them afterwards avoids a redraw during resizing.
       (mine?.isHere === true || mine?.on.join() === theirs?.on.join())
@@ -139,6 +143,7 @@ export class FileWidget extends WidgetType {
     if (file === undefined) return element('span', 'file-pending')
     if (file === null) return card(nameIn(this.#found.link), t('File not found'))
     if (file.isTrashed) return card(nameOf(file), t('Deleted. You can restore it in Attachments.'))
+    if (file.isSkipped) return this.#skipped(file)
     if (!file.isHere) return card(nameOf(file), locationLabel(file))
     const mediaKind = this.#found.isEmbedded ? mediaKindOf(file.type) : null
     if (mediaKind === null) return this.#attachment(file, view)
@@ -148,6 +153,22 @@ export class FileWidget extends WidgetType {
     return mediaKind === 'picture'
       ? this.#picture(file, this.#url, view)
       : player(mediaKind, this.#url, file)
+  }
+
+  #skipped(file: FileInfo): HTMLElement {
+    const name = nameOf(file)
+    const { link, isEmbedded } = this.#found
+    const ports = this.#ports
+    const isShown = ports.viewerOf(file) !== undefined
+    const open = (event: MouseEvent): void => {
+      // Once it is here, it takes the place of this card.
+      if (isEmbedded && (isShown || mediaKindOf(file.type) !== null)) ports.fetch(file)
+      else if (isShown) ports.show(file, fragmentOf(link), event)
+      else ports.fetch(file, ports.store.opens(file) ? ports.open : ports.save)
+    }
+    const box = card(isEmbedded ? name : '', `${formatSize(file.size)} · ${locationLabel(file)}`)
+    if (!file.isFetching) box.append(button(t('Open'), open, t('Open {name}', { name })))
+    return box
   }
 
   #picture(file: FileInfo, url: string, view: EditorView): HTMLElement {
@@ -248,7 +269,7 @@ function player(kind: 'sound' | 'film', url: string, file: FileInfo): HTMLElemen
   return element('span', '', media)
 }
 
-export function locationLabel({ on, addedOn, lacksRoom }: FileInfo): string {
+export function locationLabel({ on, addedOn, lacksRoom, isSkipped, isFetching }: FileInfo): string {
   if (lacksRoom) {
     const devices = new Intl.ListFormat(currentLocale()).format(on)
     return on.length === 0
@@ -260,6 +281,8 @@ export function locationLabel({ on, addedOn, lacksRoom }: FileInfo): string {
       ? t('Waiting to sync.')
       : t('Waiting to sync. It was added on {device}.', { device: addedOn })
   }
+  if (isSkipped && !isFetching)
+    return t('On {devices}', { devices: new Intl.ListFormat(currentLocale()).format(on) })
   const devices = new Intl.ListFormat(currentLocale(), { type: 'disjunction' }).format(on)
   return t('Syncing from {devices}…', { devices })
 }

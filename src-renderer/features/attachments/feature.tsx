@@ -1,4 +1,4 @@
-import { ScanText } from 'lucide-react'
+import { Paperclip, ScanText } from 'lucide-react'
 import { createRef, lazy } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { FilePicker, type FilePickerHandle } from '../../bridge/file-picker.tsx'
@@ -17,10 +17,20 @@ const ReplaceFile = defer(async () => (await import('./replace-file.tsx')).Repla
 const Content = defer(async () => (await import('./picture-text-page.tsx')).PictureTextPage, {
   isPreloaded: false,
 })
+const LimitPage = defer(async () => (await import('./limit-page.tsx')).LimitPage, {
+  isPreloaded: false,
+})
 
-/** Not on a phone, which reads no pictures. */
-export const pictureTextFeature: Feature = {
+/** Not on a phone, which has a budget for files and reads no pictures. */
+export const attachmentSettingsFeature: Feature = {
   settings: [
+    {
+      command: 'files.limit',
+      title: t('Attachments'),
+      icon: Paperclip,
+      section: 'attachmentLimit',
+      Content: LimitPage,
+    },
     {
       command: 'pictures.open',
       title: t('Text in images'),

@@ -53,6 +53,11 @@ export function FilePage({ page, before }: FilePageProps) {
   useEffect(() => {
     if (note !== undefined) workspace.showAsNote(page, note)
   }, [workspace, page, note])
+  const skippedHash = file?.isSkipped && !file.isTrashed ? file.hash : null
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each content, also if that fails.
+  useEffect(() => {
+    if (file !== null && skippedHash !== null) files.fetch(file)
+  }, [skippedHash])
   // The content arrives after the workspace has tried to focus it.
   useEffect(() => workspace.focusIfRequested())
   if (note !== undefined || (data === null && error === null))
@@ -166,6 +171,7 @@ function Deleted({ file }: { readonly file: FileInfo }) {
 }
 
 function Absence({ file }: { readonly file: FileInfo | null }) {
+  const files = useFiles()
   if (file === null) return <p>{t('File not found')}</p>
   if (file.isTrashed) return <Deleted file={file} />
   if (file.isHere) return <p>{t('This file is damaged or its format isn’t supported.')}</p>
@@ -173,6 +179,9 @@ function Absence({ file }: { readonly file: FileInfo | null }) {
     <>
       <p>{t('Not on this device yet')}</p>
       <p>{locationLabel(file)}</p>
+      {file.isSkipped && !file.isFetching ? (
+        <Button onClick={() => files.fetch(file)}>{t('Try again')}</Button>
+      ) : null}
     </>
   )
 }

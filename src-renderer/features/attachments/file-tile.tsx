@@ -14,7 +14,12 @@ import {
 import { type MouseEvent, useState } from 'react'
 import { isPdf, mediaKindOf } from '../../../src-shared/files/media.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ListedFile, UnreadReason } from '../../../src-shared/ipc/files.ts'
+import {
+  type FileInfo,
+  isAvailable,
+  type ListedFile,
+  type UnreadReason,
+} from '../../../src-shared/ipc/files.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize, locationLabel } from '../../editor/media/file-widget.ts'
@@ -43,6 +48,8 @@ export function FileTile({ file, versions }: FileTileProps) {
   const canDelete = !isPhone
   const [isConfirming, setConfirming] = useState(false)
   const mark = (as: 'kept' | 'trashed' | 'purged') => void attachments.mark(file, as)
+  const save = () =>
+    file.isHere ? attachments.save(file) : attachments.fetch(file, attachments.save)
   // A phone does not learn which devices hold a file.
   const info = isPhone ? formatSize(file.size) : infoOf(file)
   const openMenu = (event: MouseEvent): void => {
@@ -51,10 +58,10 @@ export function FileTile({ file, versions }: FileTileProps) {
     const opening: readonly MenuItem[] = [
       {
         label: t('Open'),
-        isDisabled: !file.isHere,
+        isDisabled: !isAvailable(file),
         run: () => show(attachments, router, file, 'here'),
       },
-      { label: t('Save…'), isDisabled: !file.isHere, run: () => attachments.save(file) },
+      { label: t('Save…'), isDisabled: !isAvailable(file), run: save },
       ...attachments
         .textItems(file)
         .map(({ label, run }) => ({ label, isDisabled: !file.isHere, run })),
@@ -86,8 +93,8 @@ export function FileTile({ file, versions }: FileTileProps) {
       <p title={info}>{info}</p>
       <Uses file={file} versions={versions} />
       <div className="file-actions">
-        {file.isHere ? (
-          <IconButton label={t('Save…')} onClick={() => attachments.save(file)}>
+        {isAvailable(file) ? (
+          <IconButton label={t('Save…')} onClick={save}>
             <Download size={15} aria-hidden />
           </IconButton>
         ) : null}
@@ -157,13 +164,15 @@ function infoOf({ size, holders, members, isChangePending }: ListedFile): string
 
 const icons = { picture: Image, sound: Music, film: Film, other: File }
 
-function pictureUrl({ store }: NoteFiles, file: ListedFile): string | null {
+function pictureUrl({ store }: NoteFiles, file: FileInfo): string | null {
   return mediaKindOf(file.type) === 'picture' ? store.url(file) : null
 }
 
 /** Enlarges a picture, opens a document, and saves what is not safe to open. */
-function show(files: NoteFiles, router: Router, file: ListedFile, where: Where): void {
-  if (pictureUrl(files, file) !== null) files.enlarged.set({ file, alt: nameOf(file), from: null })
+function show(files: NoteFiles, router: Router, file: FileInfo, where: Where): void {
+  if (file.isSkipped) files.fetch(file, (fetched) => show(files, router, fetched, where))
+  else if (pictureUrl(files, file) !== null)
+    files.enlarged.set({ file, alt: nameOf(file), from: null })
   else if (files.viewerOf(file) !== undefined)
     router.openFile(file.path, { note: file.note, where })
   else if (files.store.opens(file)) files.open(file)
@@ -178,7 +187,7 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
   const kind = mediaKindOf(file.type)
   const Icon = icons[kind ?? 'other']
   const name = nameOf(file)
-  if (!file.isHere) {
+  if (!isAvailable(file)) {
     return (
       <div className="file-thumbnail">
         <Icon size={30} strokeWidth={1.4} aria-hidden />
@@ -186,7 +195,7 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
       </div>
     )
   }
-  const url = pictureUrl(files, file)
+  const url = file.isHere ? pictureUrl(files, file) : null
   return (
     <button
       type="button"
@@ -206,6 +215,7 @@ function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
           onError={() => store.reportFailure(file)}
         />
       )}
+      {file.isSkipped ? locationLabel(file) : null}
     </button>
   )
 }

@@ -4,7 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { OutsideFile } from '../../../src-shared/ipc/desktop.ts'
 import type { FileInfo, ListedFile } from '../../../src-shared/ipc/files.ts'
 import type { LinkOrigin } from '../../../src-shared/ipc/link-origin.ts'
-import { errorMessage, errorMessageOf } from '../../bridge/bridge.ts'
+import { attempt, errorMessage, errorMessageOf } from '../../bridge/bridge.ts'
 import type { NamedBytes } from '../../bridge/upload.ts'
 import { embeddedFiles } from '../../editor/media/embedded-files.ts'
 import { createFileStore, type FilesView, nameOf } from '../../editor/media/file-store.ts'
@@ -40,6 +40,7 @@ export interface NoteFiles {
   readonly replacing: Store<(Replacing & { readonly key: number }) | null>
   /** For an editor. `attach` gets the files that are pasted into it. */
   inText(attach: (files: readonly File[], at: number) => void): Extension
+  fetch: FilePorts['fetch']
   /** Saves a copy outside the app. */
   save(file: FileInfo): void
   /** Opens it in another program, or in a new tab. */
@@ -75,6 +76,10 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   const enlarged = createStore<Enlarged | null>(null)
   const replacing: NoteFiles['replacing'] = createStore(null)
   const notifyError = (error: unknown): void => notices.notify(errorMessage(error))
+  const fetch: NoteFiles['fetch'] = ({ path }, then) =>
+    void attempt(bridge.call('files/fetch', { path })).then((fetched) =>
+      fetched.ok ? then?.(fetched.value) : notices.notify(fetched.error),
+    )
   const save = (file: FileInfo): void => {
     bridge
       .saveFile(outside(file))
@@ -171,6 +176,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   }
   const embedded = embeddedFiles({
     store,
+    fetch,
     enlarge: (file, alt, from) => enlarged.set({ file, alt, from }),
     replace,
     save,
@@ -189,6 +195,7 @@ export function createNoteFiles(ports: NoteFilesPorts, viewers: readonly FileVie
   })
   return {
     store,
+    fetch,
     enlarged,
     replacing,
     inText: (attach) => [addingFiles(attach), embedded],

@@ -20,12 +20,21 @@ export interface BackupSummary {
 }
 
 export function summaryOf(
-  { isRunning, error, isOverdue, verifiedAt }: BackupStatus,
+  { isRunning, error, isOverdue, verifiedAt, missingFiles }: BackupStatus,
   now: number,
 ): BackupSummary {
   if (isRunning) return { text: t('Backing up…'), needsAttention: false }
   if (error !== null) return { text: t('The last backup failed'), needsAttention: true }
   if (isOverdue) return { text: t('Backup is overdue'), needsAttention: true }
+  if (missingFiles !== undefined) {
+    const text = t(
+      'The last backup lacks {count, plural, one {# attachment} other {# attachments}}',
+      {
+        count: missingFiles,
+      },
+    )
+    return { text, needsAttention: true }
+  }
   const text =
     verifiedAt === null
       ? t('No backup yet')

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { type FileInfo, isAvailable } from '../../../src-shared/ipc/files.ts'
 import { originOfFile } from '../../../src-shared/ipc/link-origin.ts'
 import { embeddedText } from '../../../src-shared/links/embedded-text.ts'
 import { withoutComments } from '../../../src-shared/markdown/comments.ts'
@@ -138,7 +138,7 @@ export async function notePage(
       written: string,
       link: MarkdownLink | null,
     ): Promise<Node | null> => {
-      const embedder = file.isHere && !file.isTrashed ? ports.embedderOf(file) : undefined
+      const embedder = isAvailable(file) && !file.isTrashed ? ports.embedderOf(file) : undefined
       const part = { file, fragment: fragmentOf(written), note: id }
       const printed = (await embedder?.print?.(part, pictureAt, card)) ?? null
       if (printed !== null && file.note !== undefined) comesAlong(file.note, fileNameOf(file.path))

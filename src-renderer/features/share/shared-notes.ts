@@ -3,7 +3,7 @@
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { PaperSize } from '../../../src-shared/files/paper-size.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { FileInfo } from '../../../src-shared/ipc/files.ts'
+import { type FileInfo, isAvailable } from '../../../src-shared/ipc/files.ts'
 import { element } from '../../markdown/element.ts'
 import { removeHiddenParts } from './hidden-parts.ts'
 import { type ChosenNote, type Gathering, type NotePage, notePage } from './note-page.ts'
@@ -179,6 +179,6 @@ function attachmentOf(file: FileInfo, ports: SharePorts): Attachment {
     name,
     size: file.size,
     keepsMetadata: isRefused,
-    read: file.isHere && !file.isTrashed && !isRefused ? read : null,
+    read: isAvailable(file) && !file.isTrashed && !isRefused ? read : null,
   }
 }

@@ -19,7 +19,8 @@ export function summaryOf(status: Status, now: number): Summary {
   if (offline !== null) return { state: 'offline', sentence: offline }
   const isAlone = listedMembers(status).length <= 1 && !isJoining(status)
   // Only the sentence tells whether attachments are under way.
-  const isWell = isAlone || status.steady.sentenceI18n?.code === 'status.on-all'
+  const code = status.steady.sentenceI18n?.code
+  const isWell = isAlone || code === 'status.on-all' || code === 'status.on-all-but-large'
   return { state: isWell ? 'well' : 'syncing', sentence: sentenceOf(status) }
 }
 

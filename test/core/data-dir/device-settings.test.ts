@@ -28,21 +28,24 @@ test('saved settings are read back, also after a crash', async () => {
   expect(await readSettings(after)).toEqual({ ok: true, value: settings })
 })
 
-test('the settings are written as version 3, whatever they hold', async () => {
+test('the settings are written as version 4, whatever they hold', async () => {
   const disk = new LyingDisk()
-  for (const each of [settings, { ...settings, pictureLanguages: ['eng', 'deu'] }]) {
+  for (const each of [
+    settings,
+    { ...settings, pictureLanguages: ['eng', 'deu'], attachmentBytesMax: 0 },
+  ]) {
     await writeSettings(disk, each)
-    expect(JSON.parse(String(disk.files().get(settingsFile.path)))).toEqual({ version: 3, ...each })
+    expect(JSON.parse(String(disk.files().get(settingsFile.path)))).toEqual({ version: 4, ...each })
     expect(await readSettings(disk)).toEqual({ ok: true, value: each })
   }
 })
 
 test('a newer or damaged settings file is rejected with an error that names it', async () => {
   const disk = new LyingDisk()
-  disk.tamper(settingsFile.path, bytes('{"version":4,"name":"x"}'))
+  disk.tamper(settingsFile.path, bytes('{"version":5,"name":"x"}'))
   expect(await readSettings(disk)).toEqual({
     ok: false,
-    error: { kind: 'newer', file: settingsFile.path, version: 4 },
+    error: { kind: 'newer', file: settingsFile.path, version: 5 },
   })
   for (const text of ['', '{', 'null', '{"version":1,"name":""}', '{"version":"1"}']) {
     disk.tamper(settingsFile.path, bytes(text))

@@ -63,9 +63,11 @@ test('met.json of 0.4.0 keeps its peers in version 2, which has these bytes', ()
 test.each([
   [backupsFile, { version: 1 }],
   [backupsFile, { version: 2, isEncrypted: true }],
+  [backupsFile, { version: 3, isEncrypted: true, missingFiles: 2 }],
   [settingsFile, { version: 1 }],
   [settingsFile, { version: 2, pictureLanguages: ['eng'] }],
   [settingsFile, { version: 3, pictureLanguages: ['eng'], publicAddress: 'home.example.net:4711' }],
+  [settingsFile, { version: 4, attachmentBytesMax: 5_000_000 }],
 ])('$0.path with $1 keeps its fields in the newest version', (file, added) => {
   const stored = { ...JSON.parse(Buffer.from(released[file.path], 'base64').toString()), ...added }
   const written = JSON.parse(rewritten(file, JSON.stringify(stored)))

@@ -91,3 +91,19 @@ test('[P19] a guest keeps a file that its host has no room for, and the host tak
   space.free = space.total
   await home.waitFor(() => heldBy(computer).includes('scan.txt'))
 })
+
+test('a host that skips a file fetches it for its guest, which then counts it as a holder', async () => {
+  const home = await Home.withNote('- tea\n')
+  await home.done(home.host.device.limitAttachments(10))
+  const other = await home.addComputer()
+  await home.join(home.host, other)
+  const { hash } = await add(home, await home.memberOf(other), 'lease.txt', 20)
+  await home.run(20_000)
+  const host = await home.computer()
+  expect([...host.attachments.skipping.skipped]).toEqual([hash])
+  const { current } = home.guest
+  await home.done(current.attachments.fetchNow(hash))
+  expect(heldBy(current)).toEqual(['lease.txt'])
+  const record = current.attachments.at('lease.txt')
+  await home.waitFor(() => !current.attachments.whereabouts.isUnconfirmedBy(host.selfId, record))
+})

@@ -75,6 +75,7 @@ export function createReports(member: StatusParts): Reports {
         heldNowhereElse: id === member.selfId ? member.progress.listHeldOnlyHere().length : 0,
         pending: id === member.selfId ? pending() - countCarried(member) : 0,
         filesNowhereElse: member.attachments.whereabouts.onlyOn(id),
+        isSkipping: (each) => member.attachments.holders.isSkipping(each),
       }),
     missing: () => missingLines(missingOf(member)),
   }
@@ -241,6 +242,7 @@ function groupView(input: GroupInput, pending: number): GroupView {
     leaderId: member.self.leaderId,
     isFileReplicating: member.attachments.isReplicating(away),
     isCalledByUnknown: unknownCaller !== null && input.isQueuedKey?.(unknownCaller) !== true,
+    isFileSkipped: member.attachments.holders.isAnySkipping,
     isFileInDoubt: member.attachments.holders.isAnyUnreported,
     pending,
     carried: pending > 0 ? countCarried(member) : 0,

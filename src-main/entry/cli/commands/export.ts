@@ -83,7 +83,7 @@ async function makeFolder(path: string): Promise<void> {
 async function download(api: ApiClient, path: string, progress: Progress) {
   const status = await api.call('GET /v1/status')
   const trashed = await listNotes(api, { trashed: 'true' })
-  const { files } = await api.call('GET /v1/files')
+  const before = await api.call('GET /v1/files')
   const file = await open(path, 'wx', 0o600)
   try {
     let bytes = 0
@@ -96,6 +96,10 @@ async function download(api: ApiClient, path: string, progress: Progress) {
   } finally {
     await file.close()
   }
+  // The export has fetched the files that this device skips, if it could.
+  const { files } = before.files.some((each) => each.skipped)
+    ? await api.call('GET /v1/files')
+    : before
   const missingFiles = files.filter((each) => !each.here && !each.trashed).map((each) => each.path)
   return { notes: status.notes.total - trashed.length, missingFiles }
 }

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { isNoteId } from '../../../../src-shared/basics/ids.ts'
-import { fail } from '../../../../src-shared/basics/outcome.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { canvasLengthMax } from '../../../../src-shared/canvas/canvas.ts'
 import { addressOf, fileBytesMax, filePathLengthMax } from '../../../../src-shared/files/file.ts'
 import { type FileInfo, unreadReasons } from '../../../../src-shared/ipc/files.ts'
@@ -144,6 +144,11 @@ export const fileOperations = [
   guest.call('files/info', namedFile, async ({ path }, { files }) => ({
     file: await files.infoAt(path),
   })),
+  // Responds when a file that this device skips has arrived.
+  fallible('files/fetch', namedFile, async ({ path }, { files }) => {
+    const opened = await files.open(path)
+    return opened.ok ? ok(opened.value.info) : opened
+  }),
   // The file that a canvas or a view spec is; null for any other note.
   guest.call('files/of-note', z.strictObject({ id: note }), async ({ id }, device) => {
     const { attachments } = await device.member()

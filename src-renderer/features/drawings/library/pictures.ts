@@ -9,6 +9,7 @@ import { numberIn, stringIn } from '../../../../src-shared/drawings/element.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { type Drawing, readDrawing } from '../../../../src-shared/drawings/read.ts'
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
+import { isAvailable } from '../../../../src-shared/ipc/files.ts'
 import type { WindowBridge } from '../../../bridge/bridge.ts'
 import { base64OfBytes } from '../../../bridge/upload.ts'
 import { invertSvgPhotos } from './dark-photos.ts'
@@ -89,7 +90,7 @@ async function linkedUrl(name: string, size: Size, access: PictureAccess): Promi
   if (note === null) return null
   const [file] = await bridge.call('files/look', { note, links: [`[[${name}]]`] })
   if (file) {
-    const isShown = file.isHere && !file.isTrashed && mediaKindOf(file.type) === 'picture'
+    const isShown = isAvailable(file) && !file.isTrashed && mediaKindOf(file.type) === 'picture'
     const bytes = isShown ? await bridge.readFile(file.hash) : null
     if (bytes === null) return null
     const isScaled = access.isForSvg && bytes.length > embeddedBytesMax && photoType.test(file.type)

@@ -4,6 +4,7 @@ import { useMemo, useState } from 'react'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import { isAvailable } from '../../../../src-shared/ipc/files.ts'
 import { isUnknown, type PastChange, type PastSummary } from '../../../../src-shared/ipc/past.ts'
 import { isExternalAddress } from '../../../../src-shared/markdown/destination.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
@@ -89,7 +90,7 @@ function OldText({ index, note, isRendered }: OldTextProps) {
         if (isExternalAddress(link)) return null
         const found = await bridge.call('past/file', { index, id, link })
         const file = found.ok ? found.value : null
-        const isShown = file?.isHere && mediaKindOf(file.type) === 'picture'
+        const isShown = file && isAvailable(file) && mediaKindOf(file.type) === 'picture'
         return isShown ? bridge.filesAt + file.hash : null
       },
     }),
