@@ -557,3 +557,14 @@ test('a dropped attachment becomes a card, and a dropped note or export does not
   await drop('costs.ods', '')
   await expect.poll(files).toEqual(['lease.pdf', 'costs.ods'])
 })
+
+test('a link to a day in a card makes that day’s note from its template', async ({ editor, page, device }) => {
+  await device.call('notes/create', { body: 'Daily\nLog of {{date}}', notebook: 'Templates' })
+  await editor.open('Plans\n\nSee [[Ideas.canvas]]', {
+    'Ideas.canvas': canvasText([card('a', { text: 'Due [[2027-01-14]]' })]),
+  })
+  await noteAt(device.api, 'Ideas.canvas')
+  await editor.content.getByText('Ideas.canvas').click()
+  await cardWith(page, 'Due').getByText('2027-01-14').click()
+  await expect(editor.content).toHaveText('Log of 2027-01-14')
+})

@@ -79,3 +79,13 @@ test('without a setting, a link makes the note of a day or a week from its templ
   await expect(title(page)).toHaveValue('2027-W03')
   await expect(page.locator('.cm-content')).toHaveText('Goals')
 })
+
+test('many questions scroll, above their buttons', async ({ page, device, note }) => {
+  const body = Array.from({ length: 30 }, (_, at) => `{{ask:Item ${at}}}`).join('\n')
+  await device.call('notes/create', { title: 'Stock', body, notebook: 'Templates' })
+  await note.open('Inbox\n\n')
+  await choose(page, 'Insert a template', 'Stock')
+  await expect(questions(page).getByRole('button', { name: 'Done' })).toBeInViewport()
+  await questions(page).getByLabel('Item 29').focus()
+  await expect(questions(page).getByLabel('Item 29')).toBeInViewport()
+})

@@ -35,7 +35,7 @@ beforeAll(() =>
     'People.base':
       'filters: rating > 5\nviews:\n  - {name: Names, order: [file.name]}\n  - {name: Rated, order: [rating]}\n',
     'Agenda.md': '```tasks\ndescription includes slates\n```\n',
-    'Templates/Daily.md': '## Log\n',
+    'Templates/Daily.md': '# Daily\n\n## Log{{ask:Client}}\n',
   }),
 )
 
@@ -360,7 +360,7 @@ test('a note is renamed and moved with its links, trashed and restored', async (
   expect(await refusal('restore_note', { note })).toContain('not in Trash')
 })
 
-test('a daily note is made from the template once', async () => {
+test('a daily note is made from the template once, without its name and its questions', async () => {
   const { id } = await call('daily_note', { date: '2027-05-01' })
   await call('daily_note', { date: '2027-05-01', text: 'Met Bo' })
   expect(await textOf(id)).toBe('## Log\nMet Bo\n')
