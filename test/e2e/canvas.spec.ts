@@ -558,7 +558,11 @@ test('a dropped attachment becomes a card, and a dropped note or export does not
   await expect.poll(files).toEqual(['lease.pdf', 'costs.ods'])
 })
 
-test('a link to a day in a card makes that day’s note from its template', async ({ editor, page, device }) => {
+test('a link to a day in a card makes that day’s note from its template', async ({
+  editor,
+  page,
+  device,
+}) => {
   await device.call('notes/create', { body: 'Daily\nLog of {{date}}', notebook: 'Templates' })
   await editor.open('Plans\n\nSee [[Ideas.canvas]]', {
     'Ideas.canvas': canvasText([card('a', { text: 'Due [[2027-01-14]]' })]),

@@ -227,7 +227,9 @@ test('a phone names daily notes by the setting of its host, and can change it', 
 test('without a network a phone follows a link to a day, and answers its template', async () => {
   const { host, restart } = await paired()
   const phone = await restart('offline')
-  value(await phone.call('notes/create', { body: 'Daily\nFor {{ask:Client}}', notebook: 'Templates' }))
+  value(
+    await phone.call('notes/create', { body: 'Daily\nFor {{ask:Client}}', notebook: 'Templates' }),
+  )
   const day = await phone.call('daily/linked', { name: '2027-01-14' })
   const [{ key }] = await phone.call('daily/questions', day)
   const { id } = value(await phone.call('daily/open', { ...day, answers: { [key]: 'Acme' } }))

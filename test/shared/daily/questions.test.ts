@@ -120,7 +120,7 @@ test('any answer stays text, in properties and in prose', () => {
     .map((pieces) => pieces.join('').replace(/\s+/g, ' ').trim())
   const ask = '{{ask:Client}}'
   const template = `---\na: ${ask}\nb: "${ask}"\nc: [x, ${ask}]\nd:\n  - ${ask}\n---\nFor ${ask} today`
-  fc.assert(
+  return fc.assert(
     fc.property(answers, (answer) => {
       const { text, questions, skipped } = fill(template, answer)
       const { content, end } = frontMatterOf(text)
