@@ -49,14 +49,15 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   expect(await editor.saved()).toContain('    - file.ext == "md"\n    - status == "read"\nformulas:')
 
   // The filter holds for a view that is added, and its button shows it.
+  await button(view, 'Filter 1').click()
+  await expect(filter.getByLabel('Value')).toHaveValue('read')
+  await page.keyboard.press('Escape')
   await button(view, 'Table').click()
   await button(view, 'Add view').click()
   await page.keyboard.press('Escape')
   await expect(button(view, 'Table 2')).toBeVisible()
+  await expect(button(view, 'Filter 1')).toBeVisible()
   await expect(count(view)).toHaveText('2 results')
-  await button(view, 'Filter 1').click()
-  await expect(filter.getByLabel('Value')).toHaveValue('read')
-  await page.keyboard.press('Escape')
 
   // A new note that is left untouched is not kept.
   await button(view, 'New').click()
@@ -424,7 +425,7 @@ test('views are added, renamed, duplicated and deleted, and filters nest', async
   await expect(name).toHaveValue('Old: #1 2')
   await button(view, 'Delete').click()
 
-  await button(view, 'Filter').click()
+  await button(view, 'Filter 1').click()
   await button(view, 'Add filter group').click()
   const group = view.getByRole('group', { name: 'Any of these is true' })
   await group.getByLabel('Property').selectOption('year')

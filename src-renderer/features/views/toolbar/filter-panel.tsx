@@ -21,7 +21,7 @@ import {
   type SharedFilters,
   splitFilters,
 } from '../../../../src-shared/views/editing/notes-only.ts'
-import { setFilters } from '../../../../src-shared/views/editing/view-changes.ts'
+import { setFilters, viewsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { isSameData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { IconButton } from '../../../ui/button.tsx'
 import { Segments } from '../../../ui/segments.tsx'
@@ -54,11 +54,10 @@ export function FilterPanel({ isSetUp, ...props }: PanelProps & { readonly isSet
   const { spec, view, actions } = props
   const choices = useChoices(props)
   const shared = splitFilters(spec.filters)
-  const [scope, setScope] = useState<'view' | 'spec'>(
-    isSetUp || (countFilters(view.filters) === 0 && countFilters(shared.others) > 0)
-      ? 'spec'
-      : 'view',
-  )
+  // With several views, a new filter is most likely meant for this one.
+  const hasOnlyShared =
+    viewsIn(spec).length === 1 && countFilters(view.filters) === 0 && countAllFilters(props) > 0
+  const [scope, setScope] = useState<'view' | 'spec'>(isSetUp || hasOnlyShared ? 'spec' : 'view')
   const options = {
     view: t('This view ({count, number})', { count: countFilters(view.filters) }),
     spec: t('All views ({count, number})', { count: countFilters(shared.others) }),
