@@ -187,7 +187,7 @@ test('files of a newer version are not damage, and the advice is to update', asy
     [/^wal\/reserve/, newerWal],
     [/^snap\//, newerWal],
     [/^outbox\//, newerOutbox],
-    [/^settings/, () => bytes('{"version":4,"name":"x"}')],
+    [/^settings/, () => bytes(`{"version":${settingsFile.version + 1},"name":"x"}`)],
     [/^identity/, () => bytes('{"format":"quire-device","version":9}')],
   ]
   const disk = await used()

@@ -2,10 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, test, vi } from 'vitest'
 import { readDeparture } from '../../../src-main/features/moving/departure.ts'
 import { applied, errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
 import { backupsOn, membersOn, run } from '../../app/support/operations.ts'
+import { encryptFolder } from '../../support/encrypted-folder.ts'
 
 const household = new Household()
 afterAll(() => household.close())
@@ -101,4 +102,29 @@ test('the mirror leaves a skipped file out, gets it once it is opened, and keeps
     'it is replaced',
     () => existsSync(path) && readFileSync(path).includes('the final cut'),
   )
+})
+
+test('an encrypted folder keeps the limit, and fetches a file that is opened', async () => {
+  const { desktop, laptop, dirs, add } = await pair()
+  await add('film.mp4')
+  await household.stop(laptop)
+  const { key } = await encryptFolder(dirs.laptop)
+  const again = await household.start('Laptop', dirs.laptop, { key })
+  await household.settled([desktop, again])
+  expect(await again.files.infoAt('film.mp4')).toMatchObject({ isHere: false, isSkipped: true })
+  const { stream } = value(await again.files.open('film.mp4'))
+  expect(Buffer.concat(await Array.fromAsync(stream(0, 1_001)))).toEqual(large('film.mp4'))
+})
+
+test('quitting does not wait for a file that a backup is fetching', async () => {
+  const device = await household.start('Laptop')
+  value(await device.files.put('film.mp4', [large('film')], wait))
+  const { attachments } = await device.member()
+  const fetching = vi
+    .spyOn(attachments, 'fetchSkipped')
+    .mockReturnValue(new Promise(() => undefined))
+  const backup = device.backup.backups.create(await household.newDir()).catch(String)
+  await until('it waits', () => fetching.mock.calls.length > 0)
+  await household.stop(device)
+  expect(await backup).toContain('Quire is closing.')
 })

@@ -30,6 +30,7 @@ const listed = [
   'files/lacking',
   'files/offer',
   'files/read',
+  'files/wanting',
   'history/read',
   'log/read',
   'log/snapshot',
