@@ -25,7 +25,7 @@ import {
   reveal,
   type State,
 } from './state-actions.ts'
-import { groupStatus, threeMembers } from './support/group-statuses.ts'
+import { groupStatus, groups, threeMembers } from './support/group-statuses.ts'
 import {
   addHistory,
   addLateConflict,

@@ -118,15 +118,22 @@ test('phones are listed, revoked by name or id, and turned off', async () => {
   const second = await pairPhone(device, 'Pixel')
   onTestFinished(() => first.close().then(second.close))
   const ids = [first.pairing.id, second.pairing.id]
-  expect((await run(['phones'])).lines).toEqual(ids.map((id) => `${id}\tconnected\tPixel`))
+  expect((await run(['phones'])).lines).toEqual([
+    `${ids[0]}\tconnected\tPixel`,
+    `${ids[1]}\tconnected\tPixel 2`,
+  ])
   expect((await run(['phone-revoke', 'Nokia'])).stderr).toContain('There is no phone “Nokia”')
-  expect((await run(['phone-revoke', 'Pixel'])).stderr).toContain(`Use an id: ${ids.join(', ')}`)
+  // An earlier release let two phones have one name.
+  const namesake = '9000010000000003'
+  await device.guests.admit(namesake, 'Pixel')
+  expect((await run(['phone-revoke', 'Pixel'])).stderr).toContain(`id: ${ids[0]}, ${namesake}`)
+  await run(['phone-revoke', namesake])
   expect((await run(['phone-revoke', ids[0]])).stdout).toContain('keeps the notes that it has')
   await run(['phone-off'])
   const off = await run(['phones'])
-  expect(off.stdout).toMatch(new RegExp(`^${ids[1]}\t\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d\tPixel\n$`))
+  expect(off.stdout).toMatch(new RegExp(`^${ids[1]}\t\\d{4}(-\\d\\d){2} \\d\\d:\\d\\d\tPixel 2\n$`))
   expect(off.stderr).toBe('Phone access is off.\n')
-  await run(['phone-revoke', 'Pixel'])
+  await run(['phone-revoke', 'Pixel 2'])
   expect((await state()).phones).toEqual([])
 })
 
