@@ -46,7 +46,9 @@ test('a view is made from the / menu without any YAML, and makes a note that it 
   await expect(view).toContainText('1966')
   await expect(editor.content).not.toContainText('views:')
   await expect.poll(editor.saved).toContain('      - formula.next year\n')
-  expect(await editor.saved()).toContain('    - file.ext == "md"\n    - status == "read"\nformulas:')
+  expect(await editor.saved()).toContain(
+    '    - file.ext == "md"\n    - status == "read"\nformulas:',
+  )
 
   // The filter holds for a view that is added, and its button shows it.
   await button(view, 'Filter 1').click()

@@ -10,7 +10,8 @@ import { run } from '../../app/support/operations.ts'
 import { agreed, household, importVault, noteOn, pathsOn } from '../import/vault.ts'
 
 const date = '2027-01-14'
-const body = '# Daily\n\nMood: <% tp.system.prompt("Mood", "fine") %>\n\n## Log\n\nFor {{ask:Client}}\n'
+const body =
+  '# Daily\n\nMood: <% tp.system.prompt("Mood", "fine") %>\n\n## Log\n\nFor {{ask:Client}}\n'
 const addTemplate = async (device: Device) =>
   value(await run(device, 'notes/create', { body, notebook: 'Templates' }))
 const ask = (device: Device) => run(device, 'daily/questions', { date })
@@ -30,7 +31,9 @@ test('through the API the name stays out and questions get their defaults, and a
   value(await run(device, 'POST /v1/notes/{id}/append', { id, text: 'Called.' }))
   for (const _attempt of [1, 2]) {
     expect(value(await run(device, 'daily/open', answered))).toMatchObject({ id, state: 'found' })
-    expect((await noteOn(device, date)).text).toMatch(/^Mood: glad\n\n## Log\n\nFor Acme\s+Called.\n?$/)
+    expect((await noteOn(device, date)).text).toMatch(
+      /^Mood: glad\n\n## Log\n\nFor Acme\s+Called.\n?$/,
+    )
   }
 })
 
@@ -58,7 +61,8 @@ test('two devices that answer while apart keep all answers', async (context) => 
   const devices = await startBoth()
   await agreed(...devices)
   const { text } = await noteOn(devices[0], date)
-  for (const words of ['glad', 'Acme', 'Globex', '## Log']) expect(text.split(words)).toHaveLength(2)
+  for (const words of ['glad', 'Acme', 'Globex', '## Log'])
+    expect(text.split(words)).toHaveLength(2)
 })
 
 test('an imported template with a placeholder as its title is the daily template by its file’s name', async (context) => {

@@ -150,7 +150,8 @@ test('the report counts the scripts of a vault, and not what works', async () =>
     'Books.md': '```dataview\nLIST\n```\n\nJSP writes `<%= name %>`, and dataviewjs is a word.',
     'Templates/Day.md': '<% tp.date.now("D", 1, tp.file.title, "YYYY-MM-DD") %>',
     'Templates/Week.md': '<% tp.date.now("YYYY", "P1W", tp.file.title, "gggg-[W]ww") %>',
-    'Templates/Book.md': '<%* let a = 1 %><% tp.file.title %><% tp.system.prompt("a") %><% tp.system.prompt(a) %>',
+    'Templates/Book.md':
+      '<%* let a = 1 %><% tp.file.title %><% tp.system.prompt("a") %><% tp.system.prompt(a) %>',
   }
   expect((await read('a.zip', zipOf(vault))).lines).toEqual([
     expect.stringMatching(/^warning Dataview: .* 2 dataviewjs blocks .* 1 note: “Home.md”\.$/),

@@ -117,7 +117,12 @@ test('a command beyond the limit stays', () => {
 
 test('the cursor goes to the lowest number, and the other marks vanish', () => {
   const template = '# <% tp.file.title %>\n<% tp.file.cursor(2) %>\n- <% tp.file.cursor(1) %>\n'
-  expect(fill(template)).toEqual({ text: '# 2024-02-28\n\n- \n', cursor: 16, skipped: 0, questions: [] })
+  expect(fill(template)).toEqual({
+    text: '# 2024-02-28\n\n- \n',
+    cursor: 16,
+    skipped: 0,
+    questions: [],
+  })
 })
 
 test.each([
