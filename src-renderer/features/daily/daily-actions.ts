@@ -64,7 +64,9 @@ export function openDay(
       )
     return null
   }
-  opening(notices, async () => withAnswers(ports, await bridge.call('daily/questions', day), open))
+  void opening(notices, async () =>
+    withAnswers(ports, await bridge.call('daily/questions', day), open),
+  )
 }
 
 /** Counts from the open daily or weekly note, or else from today. It creates no note. */
@@ -72,7 +74,7 @@ export function openNeighborDay(
   { bridge, layout, notices, router }: Services,
   side: 'before' | 'after',
 ): void {
-  opening(notices, async () => {
+  void opening(notices, async () => {
     const from = router.current()?.id ?? null
     const today = localTimeOf(new Date()).date
     const { id, period } = await bridge.call('daily/neighbor', { from, today, side })
@@ -163,7 +165,7 @@ function withTemplate(
   use: (filled: Filled) => Promise<ErrorMessage>,
 ): void {
   const { bridge, notices, store } = ports
-  opening(notices, async () => {
+  void opening(notices, async () => {
     const [text, { day }] = await Promise.all([
       bridge.call('links/text', { id }),
       bridge.call('daily/settings', null),
