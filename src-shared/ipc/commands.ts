@@ -63,6 +63,7 @@ export const commands = [
   entry('file', 'template.new', msg('New note from a template…')),
   entry('file', 'drawing.new', msg('New drawing')),
   entry('file', 'canvas.new', msg('New canvas…')),
+  entry('file', 'task.add', msg('Add a task…'), 'CmdOrCtrl+J'),
   entry('file', 'go.today', msg('Today’s note'), 'CmdOrCtrl+Shift+D'),
   entry('file', 'go.week', msg('This week’s note')),
   entry('file', 'go.day-before', msg('Previous daily note')),

@@ -70,6 +70,25 @@ export const tasksLimitMax = 100_000
 
 export const calendarDay = string.refine(isDate, 'expected a date as YYYY-MM-DD')
 
+/** For how many days, with today, the versions of a note say when a task was done. */
+export const doneDaysMax = 30
+
+export interface DoneTask
+  extends Pick<ListedTask, 'noteId' | 'noteTitle' | 'key' | 'offset' | 'words' | 'markdown'> {
+  /** YYYY-MM-DD. */
+  readonly doneOn: string
+}
+
+/** An empty part lets every task through. Nested notebooks and tags count. */
+export type TaskFilter = Public<typeof taskFilter>
+export const taskFilter = z.strictObject({
+  /** Each is in the task's words or in its note's title. */
+  words: string,
+  notebook: string,
+  /** The task has it, or its note does outside its tasks. */
+  tag: string,
+})
+
 export type TasksRequest = Public<typeof tasksRequest>
 export const tasksRequest = z.strictObject({
   /** `note`: newest note first. `due`: earliest date and time first, undated tasks last. */
@@ -82,6 +101,9 @@ export const tasksRequest = z.strictObject({
   days: z.strictObject({ first: calendarDay, last: calendarDay }).optional(),
   /** `by` and `days` go by the day in the agenda instead of the due date. */
   agenda: z.boolean().optional(),
+  /** With `days`, also the repeating tasks of earlier days. */
+  withRepeating: z.boolean().optional(),
+  filter: taskFilter.optional(),
   /** Only the tasks that have a `remindAt`. */
   remindsOnly: z.boolean().optional(),
 })

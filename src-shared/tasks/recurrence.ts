@@ -60,6 +60,35 @@ export function nextDay(rule: string, reference: string | null, today: string): 
   return next !== null && isDate(next) ? next : null
 }
 
+/** How many occurrences of one task the calendar follows. */
+export const laterDaysMax = 2_000
+
+type Repeating = { readonly [Part in 'rule' | 'due' | 'scheduled']: string | null }
+
+/** The calendar asks again at each edit, and each step takes the library a while. */
+const nextDays = new Map<string, string | null>()
+const nextDaysMax = 50_000
+
+/** The days up to `last` on which the task will stand after its present one, if each is checked on its day, or today if that has passed. */
+export function laterDaysOf(
+  { rule, due, scheduled }: Repeating,
+  today: string,
+  last: string,
+): string[] {
+  const days: string[] = []
+  let day = due ?? scheduled
+  while (rule !== null && day !== null && days.length < laterDaysMax) {
+    const doneOn = day > today ? day : today
+    const key = day + doneOn + rule
+    if (nextDays.size >= nextDaysMax) nextDays.clear()
+    if (!nextDays.has(key)) nextDays.set(key, nextDay(rule, day, doneOn))
+    day = nextDays.get(key) ?? null
+    if (day === null || day > last) break
+    days.push(day)
+  }
+  return days
+}
+
 /** The editor asks at each key. */
 const verdicts = new Map<string, boolean>()
 const verdictsMax = 1_000

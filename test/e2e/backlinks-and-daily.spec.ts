@@ -197,7 +197,7 @@ test('tasks are grouped, ticked in place by keys and clicks, and open at their l
     body: 'Flat\n\n- [ ] Paint\n- [ ] Sign due: 2020-05-01\n- [ ] Move 📅 2999-01-01\n',
   })
   const box = (name: string) => page.getByRole('checkbox', { name })
-  await button(page, 'Tasks').click()
+  await page.getByRole('button', { name: /^Tasks/ }).click()
   await expect(page.locator('.tasks')).toBeFocused()
   await button(page, 'By note').click()
   await expect(page.locator('.task').first()).toHaveText('Paint')

@@ -99,6 +99,7 @@ const cases: { readonly [Id in CommandId]?: Case } = {
     prepare: (page) => page.keyboard.type('\n## Tools'),
     place: /^field Heading/,
   },
+  'task.add': { place: /^field Task/ },
   'task.date': { place: /^field Date in words/ },
   'note.tags': { place: /^field New tag/ },
   'note.property': { place: /^field/ },

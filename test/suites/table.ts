@@ -526,6 +526,7 @@ const sweep = [
   'features/pairing/forwarded-port.test.ts',
   'features/pairing/waiting-versions.test.ts',
   'features/replace/any-notes.test.ts',
+  'features/tasks/agenda.test.ts',
   'features/replace/replace.test.ts',
   'features/upgrade/pending-files.test.ts',
   'features/views/hand-order.test.ts',

@@ -21,6 +21,7 @@ import { HistoryView } from '../../features/history/history-view.ts'
 import { LazyPast } from '../../features/history/past/load-past.ts'
 import { namesTag, withInlineTags } from '../../features/links/inline-tags.ts'
 import { createLinks, type Links } from '../../features/links/links.ts'
+import { TaskHistory } from '../../features/tasks/task-history.ts'
 import { lazyViews } from '../../features/views/load-views.ts'
 import { touchedAt } from '../../logic/replicated/purging.ts'
 import { textsBefore } from '../../storage/history-files/note-history.ts'
@@ -158,6 +159,12 @@ export function createFeatureParts(
     namers: (ports) =>
       createNamers(ports, { clock, view, documents, writes: () => parts.writes() }),
   })
+  const taskHistory = new TaskHistory({
+    ...links,
+    view,
+    history: async (id) => (await historyView.read(id, { pending: true }))?.history ?? null,
+    now: () => clock.wall(),
+  })
   const confirmed = createConfirmedMemory(parts, attachments)
   return {
     ...parts,
@@ -172,8 +179,10 @@ export function createFeatureParts(
     derived,
     view,
     links,
+    taskHistory,
     views: lazyViews(() => ({
       ...links,
+      doneIn: (id) => taskHistory.doneIn(id),
       attachments,
       offload,
       now: () => clock.wall(),

@@ -31,7 +31,7 @@ export interface Membership
     Pick<ReplicationParts, 'unconfirmed' | 'unmet'>,
     Omit<NoteParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
-    Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived'>,
+    Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived' | 'taskHistory'>,
     Pick<FeatureParts, 'past' | 'majority' | 'ticker'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals' | 'logFetcher'>,
     Pick<GroupParts, 'logSamples' | 'overwritten'> {

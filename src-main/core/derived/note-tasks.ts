@@ -38,6 +38,13 @@ export function openTasksOf(text: string, parse: Parse = parseOnce()): readonly 
   })
 }
 
+/** `source` is what follows the box. */
+export function wordsOf(source: string): Pick<TextTask, 'words' | 'markdown'> {
+  const markdown = wordsIn(source, fieldsIn(source)) || source
+  const words = plainWordsOf(markdown, source)
+  return { words, markdown: markdown.length > taskTextLengthMax ? words : markdown }
+}
+
 function plainWordsOf(markdown: string, fallback: string): string {
   // With its box in front, the line cannot be read as a heading or a list.
   const plain = plainTextOf(`- [ ] ${markdown}`).replace(/\s+/g, ' ').trim()

@@ -76,6 +76,7 @@ function fileMenu(isMac: boolean): Submenu {
         'new',
         t('New'),
         ['quick-note', 'template.new', 'drawing.new', 'canvas.new'],
+        ['task.add'],
         ['tab.new'],
       ),
       menu(

@@ -47,13 +47,17 @@ export class ReminderNotifications {
   }
 
   /** Returns what withdraws the notification and its question. */
-  show(task: ListedTask, chosen: (choice: ReminderChoice) => void): () => void {
-    return this.#raise((seen) => this.#showTask(task, chosen, seen))
+  show(task: ListedTask, chosen: (choice: ReminderChoice) => void, isMissed = false): () => void {
+    return this.#raise((seen) => this.#showTask(task, isMissed, chosen, seen))
   }
 
-  showSummary(tasks: readonly ListedTask[], open: () => void): void {
+  showSummary(tasks: readonly ListedTask[], open: () => void, areMissed = false): void {
+    const count = tasks.length
+    const heading = areMissed
+      ? t('{count, plural, one {# missed reminder} other {# missed reminders}}', { count })
+      : t('{count, plural, one {# reminder} other {# reminders}}', { count })
     this.#withdrawSummary()
-    this.#withdrawSummary = this.#raise((seen) => this.#showSummary(tasks, open, seen))
+    this.#withdrawSummary = this.#raise((seen) => this.#showSummary(tasks, heading, open, seen))
   }
 
   /** While Quire is locked, one notification without any words stands for all reminders. They show after unlocking. */
@@ -105,6 +109,7 @@ export class ReminderNotifications {
 
   #showTask(
     task: ListedTask,
+    isMissed: boolean,
     chosen: (choice: ReminderChoice) => void,
     seen: () => void,
   ): () => void {
@@ -113,7 +118,8 @@ export class ReminderNotifications {
       [tIn('task', 'Done'), 'done'],
       [tIn('task', 'Later'), 'later'],
     ] as const
-    const body = [ownName(), timeText(task), task.noteTitle].filter(Boolean).join(' · ')
+    const time = isMissed ? t('Missed: {time}', { time: timeText(task) }) : timeText(task)
+    const body = [ownName(), time, task.noteTitle].filter(Boolean).join(' · ')
     const withdrawn = new AbortController()
     const question: Question<ReminderChoice | 'close'> = {
       type: 'info',
@@ -151,11 +157,13 @@ export class ReminderNotifications {
     }
   }
 
-  #showSummary(tasks: readonly ListedTask[], open: () => void, seen: () => void): () => void {
-    const count = t('{count, plural, one {# reminder} other {# reminders}}', {
-      count: tasks.length,
-    })
-    const title = [ownName(), count].filter(Boolean).join(' · ')
+  #showSummary(
+    tasks: readonly ListedTask[],
+    heading: string,
+    open: () => void,
+    seen: () => void,
+  ): () => void {
+    const title = [ownName(), heading].filter(Boolean).join(' · ')
     const named = tasks.slice(0, namedTasksMax).map(titleOf)
     const body = [...named, t('{count, number} more', { count: tasks.length - named.length })].join(
       '\n',

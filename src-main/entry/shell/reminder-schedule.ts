@@ -9,8 +9,10 @@ import { addDays, localMinuteOf } from '../../../src-shared/time/local-time.ts'
 export interface ReminderState {
   /** Earlier reminders are over, as YYYY-MM-DDTHH:mm. Null: Quire has never looked for any. */
   readonly since: string | null
-  /** The recent reminders that were shown, each as its time and its note. */
+  /** The recent reminders that were shown or passed over, each as its time and its note. */
   readonly shown: readonly string[]
+  /** From this time on, `shown` is complete. Absent: from `since` on. */
+  readonly listedSince?: string | undefined
 }
 
 export interface SchedulePorts {
@@ -20,16 +22,20 @@ export interface SchedulePorts {
   isOn(): boolean
   /** The open tasks that have a reminder. */
   list(): Promise<readonly ListedTask[]>
+  /** Whether the reminder was written before its time, on whichever device. */
+  wasSetInTime(task: ListedTask): Promise<boolean>
   /** Returns what takes the reminder away again. `latest` gives the task with its present place in the note. */
-  show(latest: () => ListedTask): () => void
-  showSummary(tasks: readonly ListedTask[]): void
+  show(latest: () => ListedTask, isMissed: boolean): () => void
+  showSummary(tasks: readonly ListedTask[], areMissed: boolean): void
   failed(error: unknown): void
 }
 
 /** More reminders than this at one time become one summary. */
 export const separateRemindersMax = 3
-/** A task that arrives late, as from another device after a sleep, still reminds for this many minutes of running. */
+/** Any task that arrives late still reminds for this many minutes of running. A reminder that is later is called missed. */
 export const lateMinutesMax = 10
+/** One that was set in time, and syncs late, is shown for this many days. */
+export const missedDaysMax = 30
 /** After a start, a sleep or an edit, other devices get this long to say that a task is done. */
 export const settleMs = 3_000
 /** Time zones differ by less, so a reminder that is further away cannot come again on a journey. */
@@ -46,6 +52,7 @@ export class ReminderSchedule {
   /** The time at each of the last minutes in which Quire ran. */
   #minutes: readonly string[]
   #shown: ReadonlySet<string>
+  #listedSince: string
   #tasks: readonly ListedTask[] = []
   #isOutdated = true
   readonly #raised = new Set<Raised>()
@@ -56,9 +63,10 @@ export class ReminderSchedule {
 
   constructor(ports: SchedulePorts) {
     this.#ports = ports
-    const { since, shown } = ports.stored.get()
+    const { since, shown, listedSince } = ports.stored.get()
     this.#minutes = [since ?? this.#now()]
     this.#shown = new Set(shown)
+    this.#listedSince = listedSince ?? this.#since
     this.woke()
   }
 
@@ -112,22 +120,41 @@ export class ReminderSchedule {
 
   async #checkOnce(): Promise<void> {
     if (this.#isOutdated && !this.#isStopped) await this.#load()
-    if (this.#isStopped) return
     const now = this.#now()
     const since = this.#since
-    const due = this.#tasks
-      .filter((task) => timeOf(task) >= since && timeOf(task) <= now)
-      .filter((task) => !this.#shown.has(idOf(task)))
+    const missedSince = addDays(now.slice(0, 10), -missedDaysMax) + now.slice(10)
+    if (missedSince > this.#listedSince) this.#listedSince = missedSince
+    if (since < this.#listedSince) this.#listedSince = since
+    const recent = this.#tasks.filter(
+      (task) => timeOf(task) >= this.#listedSince && timeOf(task) <= now,
+    )
+    // If a note gets one more reminder for a minute, the new one is not known, so all of them show.
+    const unseen = [...Map.groupBy(recent, idOf).values()].filter((group) =>
+      idsOf(group).some((id) => !this.#shown.has(id)),
+    )
+    const passed = unseen.flat()
+    const due: ListedTask[] = []
+    for (const task of passed) {
+      if (this.#isStopped) return
+      if (timeOf(task) >= since || (await this.#ports.wasSetInTime(task))) due.push(task)
+    }
+    if (this.#isStopped) return
     if (now !== this.#minutes.at(-1))
       this.#minutes = [...this.#minutes, now].slice(-lateMinutesMax - 1)
-    const first = addDays(this.#since.slice(0, 10), -rememberedDays)
+    const first = addDays(this.#listedSince.slice(0, 10), -rememberedDays)
     const end = addDays(now.slice(0, 10), rememberedDays + 1)
-    this.#shown = new Set([...this.#shown, ...due.map(idOf)].filter((id) => id > first && id < end))
+    this.#shown = new Set(
+      [...this.#shown, ...unseen.flatMap(idsOf)].filter((id) => id > first && id < end),
+    )
     const isOtherHour = this.#ports.stored.get().since?.slice(0, 13) !== this.#since.slice(0, 13)
-    if (due.length > 0 || isOtherHour) this.#save()
+    if (passed.length > 0 || isOtherHour) this.#save()
     if (!this.#ports.isOn()) return
-    if (due.length > separateRemindersMax) this.#ports.showSummary(due)
-    else for (const task of due) this.#raise(task)
+    const inTime = localMinuteOf(
+      new Date(Date.parse(this.#ports.clock.wall()) - lateMinutesMax * minuteMs),
+    )
+    const isMissed = (task: ListedTask): boolean => timeOf(task) < inTime
+    if (due.length > separateRemindersMax) this.#ports.showSummary(due, due.every(isMissed))
+    else for (const task of due) this.#raise(task, isMissed(task))
   }
 
   async #load(): Promise<void> {
@@ -149,19 +176,28 @@ export class ReminderSchedule {
     }
   }
 
-  #raise(task: ListedTask): void {
+  #raise(task: ListedTask, isMissed: boolean): void {
     const raised: Raised = { task, withdraw: () => undefined }
-    raised.withdraw = this.#ports.show(() => raised.task)
+    raised.withdraw = this.#ports.show(() => raised.task, isMissed)
     this.#raised.add(raised)
   }
 
   #save(): void {
-    this.#ports.stored.change({ since: this.#since, shown: [...this.#shown] })
+    this.#ports.stored.change({
+      since: this.#since,
+      shown: [...this.#shown],
+      listedSince: this.#listedSince,
+    })
   }
 }
 
 function timeOf({ remindAt }: ListedTask): string {
   return remindAt ?? ''
+}
+
+/** For the reminders of one note and one minute. */
+function idsOf(tasks: readonly ListedTask[]): string[] {
+  return tasks.map((task, at) => (at === 0 ? idOf(task) : `${idOf(task)} ${at}`))
 }
 
 /** Without the task's words, so that rewording it does not remind again. */

@@ -65,6 +65,10 @@ export function startReminders({
   }
   const reportUnchanged = (error: unknown) =>
     showQuestion(notice(t('Couldn’t change the task'), errorText(error)), windows.front)
+  const showTasks = (): void => {
+    if (windows.all.length > 0) windows.bringToFront()
+    windows.run('go.tasks')
+  }
   const request = {
     by: 'due',
     limit: tasksLimitMax,
@@ -75,18 +79,22 @@ export function startReminders({
   // A locked device still knows when a reminder is due.
   const listTasks = handlerIgnoringLock(device, 'tasks/list')
   const list = async () => (await listTasks(request, caller)).tasks
+  const wasSetInTime = handlerIgnoringLock(device, 'tasks/set-in-time')
   const schedule = new ReminderSchedule({
     clock: { after: systemClock.after, wall: wallInPresentZone },
     stored: reminderFile(profile),
     isOn,
     list,
-    show: (latest) =>
-      notifications.show(latest(), (choice) => void act(latest(), choice).catch(reportUnchanged)),
-    showSummary: (tasks) =>
-      notifications.showSummary(tasks, () => {
-        if (windows.all.length > 0) windows.bringToFront()
-        windows.run('go.tasks')
-      }),
+    // A history that cannot be read must not hold up any reminder.
+    wasSetInTime: ({ noteId: id, remindAt }) =>
+      wasSetInTime({ id, remindAt }, caller).catch(() => true),
+    show: (latest, isMissed) =>
+      notifications.show(
+        latest(),
+        (choice) => void act(latest(), choice).catch(reportUnchanged),
+        isMissed,
+      ),
+    showSummary: (tasks, areMissed) => notifications.showSummary(tasks, showTasks, areMissed),
     failed: (error) => device.log.warn(`shell: reminders: ${String(error)}`),
   })
   device.subscribe(

@@ -16,6 +16,8 @@ export interface TaskPorts {
   /** Null: they were not derived in advance, as for a very long text. */
   tasks(id: NoteId): Promise<readonly TextTask[] | null>
   text(id: NoteId): Promise<string | null>
+  /** Which of the note's tasks the request's filter lets through. */
+  filter?(note: NoteSummary): Promise<(task: TextTask) => boolean>
   /** Lets other work run if this has taken a while. */
   pause(): Promise<void> | null
 }
@@ -45,7 +47,8 @@ export class TaskList {
         derived ??
         (known?.index === note.index ? known.tasks : openTasksOf((await ports.text(id)) ?? ''))
       if (derived === null && note.pending === 0) cache.set(id, { index: note.index, tasks })
-      groups.push({ note, tasks: tasks.filter((task) => isWanted(task, request)) })
+      const wanted = tasks.filter((task) => isWanted(task, request))
+      groups.push({ note, tasks: ports.filter ? wanted.filter(await ports.filter(note)) : wanted })
     }
     this.#cache = cache
     // Not by the time of the last edit, which a tick changes.
@@ -101,5 +104,7 @@ function isWanted(task: TextTask, request: TasksRequest): boolean {
   const { days, remindsOnly } = request
   if (remindsOnly && task.remindAt === null) return false
   const { day } = placeOf(task, request)
-  return days === undefined || (day !== null && day >= days.first && day <= days.last)
+  if (days === undefined) return true
+  const mayRecur = request.withRepeating === true && task.rule !== null
+  return day !== null && (day >= days.first || mayRecur) && day <= days.last
 }

@@ -1,22 +1,38 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
+import { someOf } from '../../../src-shared/basics/collections.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import type { ChangedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
+import type {
+  ChangedTask,
+  DoneTask,
+  TaskFilter,
+  TaskPage,
+  TasksRequest,
+} from '../../../src-shared/ipc/daily.ts'
+import { parseOnce } from '../../../src-shared/markdown/parse.ts'
+import { eachTask } from '../../../src-shared/markdown/structure.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { notesWithOpenTasks } from '../../core/link-index/link-queries.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { markdownOfDocument, withMarkdownEdits } from '../../core/notes/writes/replacements.ts'
+import { withAppended } from '../../core/notes/writes/text-edits.ts'
 import { type ApiError, notNow } from '../../core/requests/errors.ts'
 import { allowsNotebook, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import type { TaskChange } from './task-changes.ts'
+import { filterFor } from './task-filter.ts'
+import type { TaskHistory } from './task-history.ts'
 import { TaskList } from './task-list.ts'
 
 /** What tasks need of the current membership. */
 export interface TaskParts {
   readonly view: Pick<NotesView, 'summary'>
   readonly links: IndexedNotes
+  readonly taskHistory: TaskHistory
 }
 
 /** One for each membership, because log indexes start again in another group. */
@@ -28,6 +44,7 @@ export function listTasks(
   notebooks?: NotebookLimit,
 ): Promise<TaskPage> {
   const { view, links } = member
+  const { filter } = request
   const list = lists.get(member) ?? new TaskList()
   lists.set(member, list)
   const ports = {
@@ -38,10 +55,50 @@ export function listTasks(
     },
     tasks: async (id: NoteId) => (await links.notes.facts(id))?.tasks ?? null,
     text: (id: NoteId) => links.notes.markdown(id),
+    ...(filter && { filter: (note: NoteSummary) => filterFor(filter, note, links.notes) }),
     pause: links.slices(),
   }
   return list.page(ports, request)
 }
+
+/** The latest day first. As in the agenda, templates, Archive and Trash are left out. */
+export async function listDoneTasks(
+  { view, links, taskHistory }: TaskParts,
+  filter: TaskFilter,
+): Promise<readonly DoneTask[]> {
+  await links.index.read()
+  const pause = links.slices()
+  const done: DoneTask[] = []
+  for (const id of [...links.notes.ids()]) {
+    await pause()
+    const tasks = await taskHistory.doneIn(id)
+    const note = tasks.length === 0 ? null : view.summary(id)
+    if (note === null || note.trashed || note.archived || isTemplate(note)) continue
+    const passing = tasks.filter(await filterFor(filter, note, links.notes))
+    for (const task of passing) done.push({ ...task, noteId: id, noteTitle: note.title })
+  }
+  return done.sort(
+    (a, b) => compareCodeUnits(b.doneOn, a.doneOn) || compareCodeUnits(a.noteTitle, b.noteTitle),
+  )
+}
+
+/** Appends a task, unless the note ends in something that would take the line in. `line` is what follows the box. */
+export function taskAppended(line: string): Edit {
+  return (document, at) => {
+    const edited = withAppended(document, `- [ ] ${line}`, at)
+    if (!edited.ok) return edited
+    const { text } = edited.value
+    const isTask = someOf(eachTask(text, parseOnce()), ({ from }) => from > document.text.length)
+    return isTask ? edited : fail(notATask)
+  }
+}
+
+const notATask = notNow(
+  message(
+    'task.not-added',
+    'The note ends in an unclosed code block or comment, so the task wasn’t added.',
+  ),
+)
 
 /**
  * Hands `write` the edit that `plan` makes of the note's latest text, and adds the task's new keys to the result. Fails if the task was

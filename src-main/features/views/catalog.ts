@@ -31,6 +31,8 @@ import type { UncommentedNotes } from './uncommented-notes.ts'
 
 export interface CatalogPorts extends IndexedNotes {
   readonly attachments: Pick<Attachments, 'names' | 'records' | 'dataFiles'>
+  /** The tasks of a note that were done lately. */
+  doneIn(id: NoteId): Promise<readonly Record<'key' | 'uncommentedKey' | 'doneOn', string>[]>
   /** Of a text that is not in memory, in UTF-16 units. */
   storedLength(id: NoteId): number
   /** The catalog serves one request, and follows no changes. */
@@ -118,6 +120,26 @@ export class Catalog implements Vault {
       const tasks = deepCopy(allTasksOf((await this.#ports.notes.text(id)) ?? ''))
       if (file.annotations === annotations) file.annotations = { ...annotations, tasks }
       await slice()
+    }
+  }
+
+  /** Gives the tasks that were done lately their days. */
+  async readDoneDays(): Promise<void> {
+    await this.readMissingTasks()
+    const { doneIn, uncommented, slices } = this.#ports
+    const slice = slices()
+    for (const [id, file] of this.#notes) {
+      if (file.annotations.tasks?.length === 0) continue
+      await slice()
+      const done = await doneIn(id)
+      const days = new Map(
+        done.map((task) => [uncommented ? task.uncommentedKey : task.key, task.doneOn]),
+      )
+      const { tasks } = file.annotations
+      if (!tasks?.some(({ key, doneOn }) => doneOn !== days.get(key))) continue
+      const dated = tasks.map((task) => ({ ...task, doneOn: days.get(task.key) }))
+      file.annotations = { ...file.annotations, tasks: dated }
+      this.version++
     }
   }
 

@@ -192,8 +192,18 @@ export class Views {
     return cutNotes.length === 0 ? {} : { cutNotes }
   }
 
-  #update({ source }: ViewRequest): Promise<void> {
-    return this.#catalog.update(/backlinks|inlinks/i.test(source))
+  async #update(request: ViewRequest): Promise<void> {
+    await this.#catalog.update(/backlinks|inlinks/i.test(request.source))
+    if (this.#readsDoneDays(request)) await this.#catalog.readDoneDays()
+  }
+
+  /** They take the history of notes, which most queries can do without. A placeholder or a property may hold any instruction. */
+  #readsDoneDays(request: ViewRequest): boolean {
+    const { language, source } = request
+    if (language !== 'tasks') return readsTasks(request) && /completion/i.test(source)
+    const { self } = this.#environment(request)
+    const hasMore = self?.properties.entries.has('TQ_extra_instructions') === true
+    return hasMore || /(?<!not )done|\{\{query\.file\.property/i.test(source)
   }
 
   async #openView(request: ViewRequest): Promise<OpenView> {

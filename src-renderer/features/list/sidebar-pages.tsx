@@ -1,9 +1,14 @@
 import { CalendarCheck, CalendarDays, ListChecks, Paperclip, Waypoints } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { useCall } from '../../bridge/use-call.ts'
 import { useCommands } from '../../commands/commands.ts'
+import { sidebarCountsOf } from '../../notes/browse.ts'
 import { useBrowse } from '../../notes/browse-store.ts'
+import { useNoteStore } from '../../notes/notes-store.ts'
 import { SidebarRow } from '../../notes/sidebar-row.tsx'
+import { useSelected } from '../../ui/store.ts'
+import { useToday } from '../../ui/time.ts'
 import { activePage, isSamePage, type Tabs } from '../../workspace/tabs.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
 
@@ -32,6 +37,7 @@ interface SidebarPagesProps {
 export function SidebarPages({ current, hidden, onMenu }: SidebarPagesProps) {
   const { run } = useCommands()
   const shown = pageRows.filter(({ command }) => !hidden.includes(command))
+  const due = useDueCount(!hidden.includes('go.tasks'))
   return (
     <>
       {shown.map((row) => (
@@ -39,6 +45,7 @@ export function SidebarPages({ current, hidden, onMenu }: SidebarPagesProps) {
           key={row.command}
           label={row.label}
           icon={row.icon}
+          number={row.command === 'go.tasks' ? due : 0}
           isCurrent={row === current}
           onShow={() => run(row.command)}
           onMenu={(x, y) => onMenu(row.command, x, y)}
@@ -46,6 +53,22 @@ export function SidebarPages({ current, hidden, onMenu }: SidebarPagesProps) {
       ))}
     </>
   )
+}
+
+/** The count is always on screen, so it follows typing at a distance. In ms. */
+const countGapMs = 2_000
+
+/** How many tasks the agenda lists under Overdue and Today. */
+function useDueCount(enabled: boolean): number {
+  const days = { first: '0001-01-01', last: useToday() }
+  // Archiving changes no text, so no event for links tells of it.
+  const version = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
+  const { data } = useCall(
+    'tasks/list',
+    { by: 'note', limit: 1, days, agenda: true, withoutArchived: true, dataNotes: true },
+    { follows: { event: 'links', gapMs: countGapMs }, version, enabled },
+  )
+  return data?.total ?? 0
 }
 
 /** The sidebar row of the open page. None if the user has chosen a list since, because that list's row is highlighted instead. */

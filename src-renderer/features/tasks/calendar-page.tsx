@@ -1,10 +1,11 @@
-import { NotebookPen, Plus } from 'lucide-react'
+import { NotebookPen, Plus, Repeat } from 'lucide-react'
 import { type MouseEvent, type PointerEvent, type ReactNode, useRef, useState } from 'react'
-import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { tasksLimitMax } from '../../../src-shared/ipc/daily.ts'
 import type { Period } from '../../../src-shared/ipc/periodic.ts'
 import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
+import { laterDaysOf } from '../../../src-shared/tasks/recurrence.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
@@ -13,6 +14,7 @@ import { dragToDay } from '../../ui/drag-to-day.ts'
 import { dayEntriesMax, MonthGrid, MoreInDay } from '../../ui/month-grid.tsx'
 import { formatDay, formatTime } from '../../ui/time.ts'
 import { useMonth } from '../../ui/use-month.ts'
+import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { TaskRow } from './task-row.tsx'
 import type { Row } from './task-rows.ts'
@@ -28,6 +30,9 @@ export interface CalendarPageProps {
 
 type DragTask = (task: Row, press: PointerEvent<HTMLElement>) => void
 
+/** `isRepeat`: a later occurrence, which gets its line when the one before it is checked. */
+type Entry = Row & { readonly isRepeat?: true }
+
 /** How many tasks of a day are listed at first, and added by "Show more". */
 const pageSize = 100
 
@@ -38,14 +43,23 @@ export function CalendarPage({ before, openDay }: CalendarPageProps) {
   const month = useMonth('daily notes', settings?.weeks?.firstDay)
   const { days, selected, today } = month
   const noted = new Set(useCall('daily/noted', { days }, { follows }).data)
+  const last = days.at(-1) ?? today
   const tasks = useTasks({
     by: 'due',
     limit: tasksLimitMax,
     withoutArchived: true,
-    days: { first: days[0] ?? today, last: days.at(-1) ?? today },
+    days: { first: days[0] ?? today, last },
+    withRepeating: true,
   })
-  const byDay = new Map<string | null, Row[]>()
-  for (const task of tasks.rows ?? []) pushTo(byDay, agendaScheduleOf(task).day, task)
+  const entries = (tasks.rows ?? []).flatMap((task): Entry[] => {
+    const later = tasks.isDone(task) ? [] : laterDaysOf(task, today, last)
+    const dueTime = task.due === null ? agendaScheduleOf(task).time : task.dueTime
+    const repeat = { ...task, dueTime, remindAt: null, isRepeat: true } as const
+    return [task, ...later.filter((day) => days.includes(day)).map((due) => ({ ...repeat, due }))]
+  })
+  const timeOf = (task: Entry): string => agendaScheduleOf(task).time ?? '24:00'
+  entries.sort((a, b) => compareCodeUnits(timeOf(a), timeOf(b)))
+  const byDay = Map.groupBy(entries, (task) => agendaScheduleOf(task).day)
   const openOn = (day: string) => byDay.get(day)?.filter((task) => !tasks.isDone(task)) ?? []
   const labelFor = (day: string) => (noted.has(day) ? t('Open daily note') : t('Create daily note'))
   const opening = (day: string) => (event: MouseEvent) => openDay(day, whereFor(event))
@@ -129,7 +143,7 @@ function DayEntries({
   isLate,
   drag,
 }: {
-  readonly tasks: readonly Row[]
+  readonly tasks: readonly Entry[]
   readonly isLate: boolean
   readonly drag: DragTask
 }) {
@@ -138,10 +152,13 @@ function DayEntries({
     <>
       {shown.map((task) => (
         <span
-          key={task.id}
-          className={classes('month-entry task-entry', isLate && 'is-late')}
+          key={`${task.id} ${task.isRepeat}`}
+          className={classes(
+            'month-entry task-entry',
+            task.isRepeat ? 'is-repeat' : isLate && 'is-late',
+          )}
           title={escapeBidi(task.words)}
-          onPointerDown={(press) => drag(task, press)}
+          onPointerDown={(press) => task.isRepeat || drag(task, press)}
         >
           <EntryTime task={task} />
           <TaskWords task={task} />
@@ -157,8 +174,23 @@ function EntryTime({ task }: { readonly task: Row }) {
   return time === null ? null : <time>{formatTime(time)} </time>
 }
 
+function RepeatRow({ task }: { readonly task: Row }) {
+  return (
+    <li className="task">
+      <span className="task-box">
+        <Repeat size={15} role="img" aria-label={t('Later occurrence')} />
+      </span>
+      <OpenButton id={task.noteId} at={{ offset: task.offset }} className="task-text">
+        <EntryTime task={task} />
+        <TaskWords task={task} />
+        <small>{displayTitle(task.noteTitle)}</small>
+      </OpenButton>
+    </li>
+  )
+}
+
 interface DayTasksProps {
-  readonly rows: readonly Row[]
+  readonly rows: readonly Entry[]
   readonly tasks: Tasks
   readonly today: string
   readonly drag: DragTask
@@ -173,16 +205,22 @@ function DayTasks({ rows, tasks, today, drag }: DayTasksProps) {
   return (
     <>
       <ul>
-        {rows.slice(0, limit).map((task) => (
-          <TaskRow
-            key={task.id}
-            task={task}
-            tasks={tasks}
-            today={today}
-            namesNote
-            onPointerDown={(press) => drag(task, press)}
-          />
-        ))}
+        {rows
+          .slice(0, limit)
+          .map((task) =>
+            task.isRepeat ? (
+              <RepeatRow key={`${task.id} later`} task={task} />
+            ) : (
+              <TaskRow
+                key={task.id}
+                task={task}
+                tasks={tasks}
+                today={today}
+                namesNote
+                onPointerDown={(press) => drag(task, press)}
+              />
+            ),
+          )}
       </ul>
       <ShowMore count={rows.length - limit} onClick={() => setLimit(limit + pageSize)} />
     </>

@@ -14,6 +14,9 @@ import { changesWhilePicking, pickInEditor } from './dates/pick-in-editor.ts'
 import { TasksPage } from './tasks-page.tsx'
 
 const CalendarPage = defer(async () => (await import('./calendar-page.tsx')).CalendarPage)
+const AddTaskDialog = defer(async () => (await import('./add-task-dialog.tsx')).AddTaskDialog, {
+  isPreloaded: false,
+})
 
 export function tasksFeature(
   services: Pick<Services, 'dialogs' | 'notices' | 'workspace'>,
@@ -28,6 +31,7 @@ export function tasksFeature(
   }
   return {
     commands: {
+      'task.add': () => services.dialogs.open(AddTaskDialog),
       'task.date': () => {
         const { editor, session } = services.workspace.editors
         runWhen(

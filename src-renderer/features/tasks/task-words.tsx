@@ -8,7 +8,11 @@ import { element } from '../../markdown/element.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 
 /** A task's plain words, with their formulas drawn. They stand in a button, which can hold no links. */
-export function TaskWords({ task: { words, markdown } }: { readonly task: ListedTask }) {
+export function TaskWords({
+  task: { words, markdown },
+}: {
+  readonly task: Pick<ListedTask, 'words' | 'markdown'>
+}) {
   return markdown.includes('$') ? (
     <WithFormulas markdown={markdown} />
   ) : (

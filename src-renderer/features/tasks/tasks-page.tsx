@@ -1,9 +1,11 @@
+import { Plus } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react'
-import { t } from '../../../src-shared/i18n/translate.ts'
+import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { TasksRequest } from '../../../src-shared/ipc/daily.ts'
 import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
 import { addDays } from '../../../src-shared/time/local-time.ts'
-import { ShowMore } from '../../ui/button.tsx'
+import { useCommands } from '../../commands/commands.ts'
+import { IconButton, ShowMore } from '../../ui/button.tsx'
 import { useFocusIn, useHeldEntries } from '../../ui/held-entries.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { Segments } from '../../ui/segments.tsx'
@@ -12,6 +14,8 @@ import { createStoredChoice } from '../../ui/stored.ts'
 import { useToday } from '../../ui/time.ts'
 import { CutNotes } from '../../workspace/cut-notes.tsx'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
+import { DoneList } from './done-list.tsx'
+import { FilterBar, taskFilter } from './filter-bar.tsx'
 import { TaskRow } from './task-row.tsx'
 import type { Row } from './task-rows.ts'
 import { useRowFocus } from './use-row-focus.ts'
@@ -20,7 +24,7 @@ import './tasks.css'
 
 /** How many tasks are listed at first, and added by "Show more". */
 const pageSize = 300
-const grouping = createStoredChoice('quire.tasks-by', ['due', 'note'])
+const grouping = createStoredChoice('quire.tasks-by', ['due', 'note', 'done'])
 
 const periodLabels: Readonly<Record<Period, string>> = {
   overdue: t('Overdue'),
@@ -30,11 +34,15 @@ const periodLabels: Readonly<Record<Period, string>> = {
   none: t('No date'),
 }
 
-/** The open tasks of all notes that are not archived. Up and Down go from task to task, Space ticks, Enter opens the note. */
+/** The open or the done tasks of all notes that are not archived. Up and Down go from task to task, Space ticks, Enter opens the note. */
 export function TasksPage({ before }: { readonly before: ReactNode }) {
-  const by = useStore(grouping)
+  const shown = useStore(grouping)
+  const by = shown === 'note' ? 'note' : 'due'
+  const filter = useStore(taskFilter)
+  const isFiltered = Object.values(filter).some((part) => part !== '')
+  const { run } = useCommands()
   const [limit, setLimit] = useState(pageSize)
-  const tasks = useTasks({ by, limit, withoutArchived: true })
+  const tasks = useTasks({ by, limit, withoutArchived: true, ...(isFiltered && { filter }) })
   const today = useToday()
   const { rows, total, more } = tasks
   const list = useRef<HTMLDivElement>(null)
@@ -66,11 +74,15 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
         </div>
         <Segments
           label={t('Group tasks')}
-          options={{ due: t('Agenda'), note: t('By note') }}
-          value={by}
+          options={{ due: t('Agenda'), note: t('By note'), done: tIn('task', 'Done') }}
+          value={shown}
           onChange={grouping.set}
         />
+        <IconButton label={t('Add a task…')} onClick={() => run('task.add')}>
+          <Plus size={18} aria-hidden />
+        </IconButton>
       </header>
+      <FilterBar />
       <CutNotes ids={tasks.cutNotes} className="note-strip" />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys move between the checkboxes inside. */}
       <div
@@ -81,8 +93,11 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
         onKeyDown={moveByKey}
         onFocus={({ target }) => setFocused(target.closest('li')?.dataset.entry ?? null)}
       >
-        {rows !== null && entries.length === 0 ? <NoTasks /> : null}
-        {groupRows(order).map(({ key, tasks: groupedTasks }) => (
+        {shown === 'done' && <DoneList filter={filter} today={today} pageSize={pageSize} />}
+        {shown !== 'done' && rows !== null && entries.length === 0 && (
+          <NoTasks isFiltered={isFiltered} />
+        )}
+        {groupRows(shown === 'done' ? [] : order).map(({ key, tasks: groupedTasks }) => (
           <section key={key}>
             <h3>
               {by === 'due' ? (
@@ -106,7 +121,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
             </ul>
           </section>
         ))}
-        <ShowMore count={more} onClick={() => setLimit(limit + pageSize)} />
+        <ShowMore count={shown === 'done' ? 0 : more} onClick={() => setLimit(limit + pageSize)} />
       </div>
     </>
   )
@@ -123,7 +138,8 @@ function moveByKey(event: KeyboardEvent<HTMLElement>): void {
   boxes[to]?.focus()
 }
 
-function NoTasks() {
+function NoTasks({ isFiltered }: { readonly isFiltered: boolean }) {
+  if (isFiltered) return <p className="page-empty">{t('No open tasks match the filter.')}</p>
   return (
     <div className="page-empty">
       <p>{t('No open tasks.')}</p>

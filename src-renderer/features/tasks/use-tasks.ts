@@ -23,7 +23,7 @@ export interface Tasks {
   /** Open tasks beyond the limit. */
   readonly more: number
   readonly cutNotes: readonly string[] | undefined
-  /** Changes when `rows` come to show a task that was moved or repeated here. A plain tick moves no row. */
+  /** Changes when `rows` come to show another filter, or a task that was moved or repeated here. A plain tick moves no row. */
   readonly ownChanges: number
   isDone(task: Row): boolean
   tick(task: Row, done: boolean): Promise<void>
@@ -97,7 +97,7 @@ interface Pending {
 function useRows(request: TasksRequest) {
   // Archiving changes no text, so no event for links tells of it.
   const archived = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
-  const { data } = useCall(
+  const { data, isAnswered } = useCall(
     'tasks/list',
     { ...request, dataNotes: true, agenda: true },
     {
@@ -112,6 +112,13 @@ function useRows(request: TasksRequest) {
   const shown = useRef({ data: null as typeof data, pending, ownChanges: 0 })
   const [lock] = useState(() => new Lock())
   const rewrites = useRef(0)
+  // A row that was checked here may not pass another filter.
+  const filter = useRef(request.filter)
+  if (filter.current !== request.filter && isAnswered) {
+    filter.current = request.filter
+    ticked.current.clear()
+    rewrites.current += 1
+  }
   const hasWritten = shown.current.pending !== pending
   // During a write, a response may have the task's old key or its new one.
   if (pending.length === 0 && (hasWritten || shown.current.data !== data)) {

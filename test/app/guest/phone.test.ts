@@ -247,6 +247,8 @@ test('without a network a phone writes, organizes and searches, and its host get
   const today = value(await phone.call('daily/open', { date: '2026-05-04' }))
   const [{ key }] = (await phone.call('tasks/list', { by: 'note', limit: 9 })).tasks
   value(await phone.call('tasks/tick', { id, key, done: true }))
+  const done = await phone.call('tasks/done', { words: '', notebook: '', tag: '' })
+  expect(done).toMatchObject([{ noteId: id, key }])
   value(
     await phone.call('notes/set-property', {
       id: trip.id,

@@ -147,7 +147,7 @@ test('at 360 px and offline, a task gets its date from the bar, from its chip an
   await systemBack(page, 1)
 
   await button(page, 'Show the sidebar').tap()
-  await button(page, 'Tasks').tap()
+  await page.getByRole('button', { name: /^Tasks/ }).tap()
   await page.locator('.task-due').waitFor()
   await expectFitForPhone(page, 'agenda')
   await page.locator('.task-due').tap()

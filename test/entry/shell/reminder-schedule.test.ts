@@ -1,7 +1,12 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { reminderFile } from '../../../src-main/entry/shell/reminder-file.ts'
 import {
   lateMinutesMax,
+  missedDaysMax,
   ReminderSchedule,
   type ReminderState,
   separateRemindersMax,
@@ -19,11 +24,15 @@ class Desk {
   readonly shown: string[] = []
   readonly withdrawn: string[] = []
   readonly errors: unknown[] = []
+  readonly missed: string[] = []
+  /** The notes whose reminders were written before their time. */
+  readonly inTime = new Set<string>()
+  lookups = 0
   listings = 0
   isListBroken = false
   isOn = true
   #tasks: ListedTask[] = []
-  #state: ReminderState = { since: null, shown: [] }
+  state: ReminderState = { since: null, shown: [] }
   #timers = new ManualClock()
   #wallAhead = 0
   schedule: ReminderSchedule
@@ -42,9 +51,9 @@ class Desk {
         wall: () => new Date(this.#timers.now() + this.#wallAhead).toISOString(),
       },
       stored: {
-        get: () => this.#state,
+        get: () => this.state,
         change: (state) => {
-          this.#state = state
+          this.state = state
         },
       },
       isOn: () => this.isOn,
@@ -53,11 +62,19 @@ class Desk {
         this.listings++
         return this.#tasks
       },
-      show: (latest) => {
+      wasSetInTime: async ({ noteId }) => {
+        this.lookups++
+        return this.inTime.has(noteId)
+      },
+      show: (latest, isMissed) => {
+        if (isMissed) this.missed.push(latest().text)
         this.shown.push(latest().text)
         return () => this.withdrawn.push(latest().text)
       },
-      showSummary: ({ length }) => this.shown.push(`${length} reminders`),
+      showSummary: ({ length }, areMissed) => {
+        this.shown.push(`${length} reminders`)
+        if (areMissed) this.missed.push(`${length} reminders`)
+      },
       failed: (error) => this.errors.push(error),
     })
     return this.schedule
@@ -169,6 +186,66 @@ test('a task that arrives late reminds within the limit only', async () => {
   desk.write('a', { Late: before(lateMinutesMax), Over: before(lateMinutesMax + 1) })
   await desk.run(1)
   expect(desk.shown).toEqual(['Late'])
+})
+
+test('a reminder that was set in time and syncs late shows once, as missed', async () => {
+  const desk = new Desk('2027-05-01T09:00')
+  desk.inTime.add('laptop').add('phone')
+  await desk.run(60)
+  desk.write('laptop', { Synced: '2027-05-01T09:30', Soon: '2027-05-01T10:02' })
+  desk.write('import', { Imported: '2027-05-01T09:30' })
+  await desk.run(30)
+  expect(desk.shown).toEqual(['Synced', 'Soon'])
+  expect(desk.missed).toEqual(['Synced'])
+  expect(desk.lookups).toBe(2)
+
+  // These arrive before the first look after a start.
+  desk.schedule.stop()
+  desk.write('phone', Object.fromEntries([1, 2, 3, 4].map((at) => [at, `2027-05-01T09:4${at}`])))
+  for (const start of ['2027-05-09T08:00', '2027-05-20T08:00']) {
+    desk.start(start)
+    await desk.run(30)
+  }
+  expect(desk.shown).toEqual(['Synced', 'Soon', '4 reminders'])
+  expect(desk.missed).toEqual(['Synced', '4 reminders'])
+})
+
+test('a late reminder shows also if its note has had another at that minute', async () => {
+  const desk = new Desk('2027-05-01T09:00')
+  desk.inTime.add('a')
+  desk.write('a', { Own: '2027-05-01T09:30' })
+  await desk.run(60)
+  desk.write('a', { Synced: '2027-05-01T09:30', Own: '2027-05-01T09:30' })
+  await desk.run(2)
+  desk.write('a', { Synced: '2027-05-01T09:30' })
+  await desk.run(2)
+  expect(desk.shown).toEqual(['Own', 'Synced', 'Own'])
+})
+
+test('a late reminder is missed for a limited number of days', async () => {
+  const desk = new Desk('2027-05-01T09:00')
+  desk.inTime.add('a')
+  await desk.wakeAt(`2027-05-${1 + missedDaysMax}T09:00`)
+  await desk.run(29)
+  desk.write('a', { Over: '2027-05-01T09:29', Within: '2027-05-01T09:30' })
+  await desk.run(1)
+  expect(desk.shown).toEqual(['Within'])
+})
+
+test('what a file of version 1 no longer lists as shown does not come again', async () => {
+  const profile = mkdtempSync(join(tmpdir(), 'quire-reminders-'))
+  onTestFinished(() => rmSync(profile, { recursive: true }))
+  const fixture = '{"version":1,"since":"2027-05-09T08:00","shown":["2027-05-09T08:05 a"]}'
+  writeFileSync(join(profile, 'reminders.json'), fixture)
+  const desk = new Desk('2027-05-09T09:00')
+  desk.inTime.add('a')
+  desk.state = reminderFile(profile).get()
+  desk.start('2027-05-09T09:00')
+  desk.write('a', { Old: '2027-05-02T09:30', Shown: '2027-05-09T08:05', New: '2027-05-09T08:30' })
+  await desk.run(30)
+  expect(desk.shown).toEqual(['New'])
+  reminderFile(profile).change(desk.state)
+  expect(reminderFile(profile).get().listedSince).toBe('2027-05-09T08:00')
 })
 
 test.each([

@@ -13,12 +13,13 @@ afterEach(() => house.close())
 async function start() {
   const clock = steppedClock()
   const device = await house.start('Laptop', undefined, { clock })
-  const { links, attachments, machine } = await device.member()
+  const { links, attachments, machine, taskHistory } = await device.member()
+  const doneIn = (id: string) => taskHistory.doneIn(id)
   const storedLength = (id: string) => machine.state.notes.get(id).body.length
   return {
     clock,
     device,
-    newViews: () => new Views({ ...links, attachments, now: clock.wall, storedLength }),
+    newViews: () => new Views({ ...links, attachments, doneIn, now: clock.wall, storedLength }),
     create: async (body: string) => applied(await device.notes.create({ body }, wait)).id,
     put: async (id: string, body: string) =>
       value(await device.notes.putText(id, { body, baseRev: null }, wait)),
@@ -38,6 +39,7 @@ const requests = [
   dataview('TABLE mood, file.tags, file.aliases, file.inlinks, file.folder'),
   dataview('TABLE file.size WHERE mood'),
   dataview('TABLE file.tasks.line'),
+  { language: 'tasks', source: 'has done date' },
   { language: 'tasks', source: 'not done\ngroup by heading' },
 ]
 

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import {
   intervalMax,
   isRuleUnderstood,
+  laterDaysMax,
+  laterDaysOf,
   nextDay,
   ruleLengthMax,
 } from '../../../src-shared/tasks/recurrence.ts'
@@ -102,4 +104,27 @@ test('a rule may have no next day from one date, and have one from another', () 
 test.each([0, 1])('the limits of a rule, exceeded by %i', (excess) => {
   expect(isRuleUnderstood(`every ${intervalMax + excess} days`)).toBe(excess === 0)
   expect(isRuleUnderstood(`every${'day'.padStart(ruleLengthMax - 5 + excess)}`)).toBe(excess === 0)
+})
+
+test.each([
+  ['every week', '2027-01-04', ['01-11', '01-18', '01-25', '02-01']],
+  ['every 2 weeks on Monday, Thursday', '2027-01-04', ['01-07', '01-18', '01-21', '02-01']],
+  ['every month', '2026-12-31', ['01-31']],
+  ['every 10 days when done', '2027-01-02', ['01-20', '01-30']],
+  ['every 10 days when done', '2027-01-15', ['01-25']],
+  ['every full moon', '2027-01-04', []],
+  ['every day', null, []],
+])('on 10 January, a task with “%s” and the day %s comes again on %j', (rule, day, later) => {
+  const expected = later.map((each) => `2027-${each}`)
+  expect(laterDaysOf({ rule, due: day, scheduled: null }, '2027-01-10', '2027-02-01')).toEqual(
+    expected,
+  )
+  expect(laterDaysOf({ rule, due: null, scheduled: day }, '2027-01-10', '2027-02-01')).toEqual(
+    expected,
+  )
+})
+
+test('a limited number of later days is followed', () => {
+  const task = { rule: 'every day', due: '2027-01-01', scheduled: null }
+  expect(laterDaysOf(task, '2027-01-01', '9999-01-01')).toHaveLength(laterDaysMax)
 })

@@ -5,6 +5,7 @@ import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import {
   type ChangedTask,
   calendarDay,
+  taskFilter,
   taskPage,
   tasksLimitMax,
   tasksRequest,
@@ -29,8 +30,13 @@ import {
   type TaskChange,
   undoTaskChange,
 } from '../../../features/tasks/task-changes.ts'
-import { changeTask, listTasks } from '../../../features/tasks/tasks.ts'
-import { guest } from '../operation.ts'
+import {
+  changeTask,
+  listDoneTasks,
+  listTasks,
+  taskAppended,
+} from '../../../features/tasks/tasks.ts'
+import { call, guest } from '../operation.ts'
 import { flag, ignoredFlag, integer, oneOf, segment } from '../parameters.ts'
 import { isPending, oneNote, saved } from '../shared-schemas.ts'
 import { limitedWrite, within } from '../within.ts'
@@ -43,9 +49,9 @@ const tick = oneTask.extend({
   repeat: ignoredField,
   otherMarks: ignoredField,
 })
-const postponing = oneTask.extend({
-  until: string.refine(isLocalMinute, 'expected a time as YYYY-MM-DDTHH:mm'),
-})
+const minute = string.refine(isLocalMinute, 'expected a time as YYYY-MM-DDTHH:mm')
+const postponing = oneTask.extend({ until: minute })
+const adding = oneNote.extend({ line: string.regex(/^\S[^\r\n]*$/, 'expected one line of text') })
 const isRuleText = (rule: string): boolean => fieldsIn(`Task 🔁 ${rule}`).rule?.text === rule
 const rescheduling = oneTask.extend({
   day: calendarDay.nullish(),
@@ -107,6 +113,18 @@ export const taskOperations = [
         output: taskPage,
       },
     ),
+  guest.call('tasks/done', taskFilter, async (filter, device) =>
+    listDoneTasks(await device.member(), filter),
+  ),
+  call(
+    'tasks/set-in-time',
+    oneNote.extend({ remindAt: minute }),
+    async ({ id, remindAt }, device) =>
+      (await device.member()).taskHistory.wasSetInTime(id, remindAt),
+  ),
+  guest.write('tasks/add', adding, async ({ id, line }, device, { wait }) =>
+    (await device.member()).writes().change(id, taskAppended(line), wait),
+  ),
   guest
     .write(
       'tasks/tick',

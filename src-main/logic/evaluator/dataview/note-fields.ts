@@ -38,6 +38,7 @@ export function fieldsOfTask(task: QueriedTask, file: VaultFile): Fields {
   for (const [key, field] of Object.entries({ completion, created, start, scheduled })) {
     if (field !== null && !fields.has(key)) fields.set(key, readQueryDate(field.date))
   }
+  if (task.doneOn && !fields.has('completion')) fields.set('completion', readQueryDate(task.doneOn))
   // The line 0 would count as no parent.
   if (task.parent !== null) fields.set('parent', task.parent || true)
   const builtIn = {

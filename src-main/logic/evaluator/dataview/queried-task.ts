@@ -8,6 +8,8 @@ export interface QueriedTask {
   readonly text: string
   /** The day that the list of tasks has for it. */
   readonly due: string | null
+  /** The day on which it was done, if that was lately. Present only for a query that asks, and a written date goes before it. */
+  readonly doneOn?: string | undefined
   /** Counted from 0. */
   readonly line: number
   /** The line of the list item that it is in. */

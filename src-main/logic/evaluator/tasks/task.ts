@@ -40,6 +40,8 @@ export interface Task {
   /** What follows the box, on one line. */
   readonly text: string
   readonly fields: TaskFields
+  /** YYYY-MM-DD: as written, or else from the note's versions. */
+  readonly doneOn: string | null
   readonly description: string
   readonly status: Status
   /** A position in `priorities`. */
@@ -66,6 +68,7 @@ export function taskOf(row: QueryRow): Task {
     file,
     text,
     fields,
+    doneOn: fields.done?.date ?? task.doneOn ?? null,
     description: wordsIn(text, fields),
     status: statuses.get(task.status.toLowerCase()) ?? unknown,
     priority: priorities.indexOf(fields.priority?.level ?? 'none'),
@@ -80,7 +83,8 @@ export function taskOf(row: QueryRow): Task {
 }
 
 /** As YYYY-MM-DD, the earliest first. Only `happens` may have several. */
-export function daysOf({ fields }: Task, name: DateName): readonly string[] {
+export function daysOf({ fields, doneOn }: Task, name: DateName): readonly string[] {
+  if (name === 'done') return doneOn === null ? [] : [doneOn]
   const dates = name === 'happens' ? [fields.start, fields.scheduled, fields.due] : [fields[name]]
   return dates.flatMap((field) => field?.date ?? []).sort()
 }
