@@ -6,7 +6,6 @@
 import { collect, distinctOf } from '../basics/collections.ts'
 import { dataKindOfPath } from '../basics/data-kind.ts'
 import { fileNameOf } from '../basics/paths.ts'
-import type { LinkName } from '../links/name-table.ts'
 import {
   decodePercents,
   fragmentStart,
@@ -40,10 +39,6 @@ export const linkLengthMax = 2048
 export function fileLinkOf(link: MarkdownLink): string {
   if (isFileValue(link)) return `[[ ${link.path}]]`
   return link.kind === 'wiki' ? `[[${link.path}]]` : link.destination
-}
-
-export function fileLinkOfName({ form, name }: LinkName): string {
-  return form === 'wiki' ? `[[${name}]]` : linkTo(name)
 }
 
 /** The distinct links of a text, as `fileLinkOf` writes them. */

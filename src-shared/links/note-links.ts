@@ -2,6 +2,7 @@
 
 import { distinctOf } from '../basics/collections.ts'
 import type { CutList } from '../basics/cut-list.ts'
+import { linkTo } from '../files/links.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { decodePercents } from '../markdown/destination.ts'
 import { frontMatterOf, namesIn } from '../markdown/front-matter.ts'
@@ -49,6 +50,10 @@ function packLink({ form, name }: LinkName): string {
 
 export function unpackLink(packed: string): LinkName {
   return { form: packed[0] === 'w' ? 'wiki' : 'markdown', name: packed.slice(1) }
+}
+
+export function fileLinkOfName({ form, name }: LinkName): string {
+  return form === 'wiki' ? `[[${name}]]` : linkTo(name)
 }
 
 export interface TextInfo {

@@ -8,7 +8,6 @@ import {
   eachTarget,
   type FileNames,
   fileLinkOf,
-  fileLinkOfName,
   type LinkHome,
 } from '../../../src-shared/files/links.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
@@ -18,7 +17,7 @@ import {
   type LinkName,
   NameTable,
 } from '../../../src-shared/links/name-table.ts'
-import { linkNameOf } from '../../../src-shared/links/note-links.ts'
+import { fileLinkOfName, linkNameOf } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../src-shared/markdown/front-matter-links.ts'

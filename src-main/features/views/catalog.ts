@@ -8,13 +8,8 @@ import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import { fileKey } from '../../../src-shared/files/file.ts'
-import {
-  type FileNames,
-  fileLinkOfName,
-  type LinkHome,
-  linkLengthMax,
-} from '../../../src-shared/files/links.ts'
-import { deepCopy } from '../../../src-shared/links/note-links.ts'
+import { type FileNames, type LinkHome, linkLengthMax } from '../../../src-shared/files/links.ts'
+import { deepCopy, fileLinkOfName } from '../../../src-shared/links/note-links.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
