@@ -48,6 +48,8 @@ linux:
   # The menu entry is named as package.json's desktopName says: Wayland knows the app by it.
   syncDesktopName: true
   category: Office
+  # For "Open with". No mimeapps.list is written, so a default stays.
+  mimeTypes: [text/markdown]
   synopsis: Markdown notes that sync between your devices
   # Shown by software centres, and by menus below the name.
   description: Keeps your notes in sync on all your devices, with no cloud and no account.
@@ -63,6 +65,8 @@ mac:
   target: dmg
   category: public.app-category.productivity
   hardenedRuntime: true
+  # Alternate: listed under "Open With", and not made the default.
+  fileAssociations: [{ ext: [md, markdown], name: Markdown, role: Viewer, rank: Alternate }]
   extendInfo:
     # Without both, macOS refuses the local network without a word.
     NSLocalNetworkUsageDescription: Quire finds your other devices on this network and syncs your notes with them.
@@ -74,6 +78,7 @@ mac:
 win:
   target: nsis
 nsis:
+  include: src-main/entry/shell/resources/installer.nsh
   oneClick: false
   perMachine: false
   allowToChangeInstallationDirectory: true

@@ -33,7 +33,7 @@ import { createService } from '../ui/service.ts'
 import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { followLock, type LockableTransport } from './device-lock.ts'
-import { locateOnDesktop, type PickedEntry, pickOnDesktop } from './picked-files.ts'
+import { entriesOf, locateOnDesktop, type PickedEntry, pickOnDesktop } from './picked-files.ts'
 import { startHeartbeat } from './process-check.ts'
 import { shareEvents } from './shared-events.ts'
 import {
@@ -86,6 +86,8 @@ export interface WindowBridge extends Bridge {
   readonly chooseFolder: (() => Promise<string | null>) | null
   /** Shows the system's dialog, and resolves to null if it is canceled. Null in a browser; see `FilePicker`. */
   readonly pickFiles: ((request: PickRequest) => Promise<readonly PickedEntry[] | null>) | null
+  /** The one listener gets the files that the user opens with the desktop app, and that are no notes yet. */
+  onGivenFiles?(listener: (files: readonly PickedEntry[]) => void): void
   /** The full path of a note or a backup's manifest that was picked or dropped. Only the desktop app knows it. */
   locate?(file: Bytes): string | undefined
   /** Whether `openFile` supports the file: a browser opens PDFs, raster pictures, sound and film. */
@@ -165,6 +167,8 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
     print: (title, paper) => desktop.print(title, paper),
     chooseFolder: () => desktop.chooseFolder(),
     pickFiles: (request) => pickOnDesktop(desktop, request),
+    onGivenFiles: (listener) =>
+      desktop.onGivenFiles?.((files) => listener(entriesOf(desktop, files))),
     locate: (file) => locateOnDesktop(desktop, file),
     opensFile: ({ path }) => mayBeOpened(path),
     openFile: (file) => errorMessageOf(desktop.openFile(file)),

@@ -17,7 +17,11 @@ export async function pickOnDesktop(
   request: PickRequest,
 ): Promise<readonly PickedEntry[] | null> {
   const picked = await desktop.pickFiles(request)
-  return picked?.map((each) => ({ path: each.path, file: asFile(desktop, each) })) ?? null
+  return picked && entriesOf(desktop, picked)
+}
+
+export function entriesOf(desktop: DesktopBridge, picked: readonly PickedFile[]): PickedEntry[] {
+  return picked.map((each) => ({ path: each.path, file: asFile(desktop, each) }))
 }
 
 /** The full path of a note or a backup's manifest that was picked or dropped. */

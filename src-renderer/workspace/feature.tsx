@@ -97,6 +97,8 @@ interface Slots {
   readonly vaultOffer: { readonly vault: VaultSetting; readonly into: string }
   /** There too, for a folder of Markdown. `isWanted`: the user has asked to keep using it. */
   readonly folderOffer: { readonly folder: string; readonly isWanted: boolean }
+  /** There too, if the vault has a folder for new attachments. */
+  readonly attachmentFolderOffer: { readonly folder: string }
   /** The dialog that Activity opens for an assistant's changes. */
   readonly assistantChanges: {
     readonly connection: AssistantConnection

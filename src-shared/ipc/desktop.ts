@@ -215,6 +215,8 @@ export interface DesktopBridge extends Bridge {
   chooseFolder(): Promise<string | null>
   /** Shows the system's dialog, which needs no click or key in the page. Null if canceled. */
   pickFiles(request: PickRequest): Promise<readonly PickedFile[] | null>
+  /** The one listener gets the files that the user opens with Quire, and that are no notes yet. */
+  onGivenFiles?(listener: (files: readonly PickedFile[]) => void): void
   /** The `location` of a dropped file, by the rule of `PickedFile`. */
   locateDropped(file: { readonly name: string }): string | undefined
   /** Null if the file cannot be read, or has changed since it was picked. */

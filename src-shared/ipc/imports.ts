@@ -17,6 +17,8 @@ import {
 export interface ImportFormat extends Public<typeof format> {
   /** For daily and weekly notes, if the export has some. Only a window gets them. */
   readonly settings?: readonly VaultSetting[]
+  /** Its setting for new attachments, if it has one. Only a window gets it. */
+  readonly attachmentFolder?: string
 }
 const format = object(() => ({ format: string, label: string }))
 

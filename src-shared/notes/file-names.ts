@@ -49,6 +49,8 @@ export function isLeftOut(path: string): boolean {
 
 /** What an import reads of an Obsidian vault's settings. */
 export const vaultSettingsFiles = {
+  /** It also tells a vault from an export that looks alike. */
+  app: '.obsidian/app.json',
   daily: '.obsidian/daily-notes.json',
   plugIns: '.obsidian/community-plugins.json',
   periodic: '.obsidian/plugins/periodic-notes/data.json',
@@ -56,8 +58,7 @@ export const vaultSettingsFiles = {
   tasks: '.obsidian/plugins/obsidian-tasks-plugin/data.json',
 } as const
 
-/** The first tells a vault from an export that looks alike. */
-const vaultFiles = ['.obsidian/app.json', ...Object.values(vaultSettingsFiles)]
+const vaultFiles = Object.values(vaultSettingsFiles)
 
 /** Whether an import needs this file of a chosen folder, or this folder in it, whose path ends in `/`. */
 export function isReadByImport(path: string): boolean {

@@ -1,5 +1,5 @@
 /** What the window says when the mirror needs the user. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
@@ -91,4 +91,53 @@ test('a folder that a device of another group mirrors is used only after a quest
   } finally {
     await house.close()
   }
+})
+
+test('a vault gets other notes only after a question, and a deleted file’s note can go to Trash', async ({
+  page,
+  device,
+}) => {
+  const folder = join(root, 'vault')
+  mkdirSync(folder)
+  writeFileSync(join(folder, 'Home.md'), 'Welcome home\n')
+  await device.add({ body: 'Diary\n' })
+  await page.goto(device.open)
+  await page.locator('.cm-content').waitFor({ state: 'attached' })
+  await openSettings(page, 'mirror')
+  await page.getByLabel('Mirror folder').fill(folder)
+  await page.getByRole('button', { name: 'Start mirroring' }).click()
+  const question = page.getByRole('dialog', { name: 'Write all your notes to this folder?' })
+  await expect(question).toContainText('That adds 1 note that the folder')
+  expect(device.api.mirror.status).toBeNull()
+  await question.getByRole('button', { name: 'Mirror anyway' }).click()
+  await until('the mirror', () => device.api.mirror.status?.isUpToDate)
+  await page.keyboard.press('Escape')
+  for (const name of ['Home.md', 'Diary.md']) rmSync(join(folder, name))
+  await page.getByRole('button', { name: '2 deleted files are back in the mirror' }).click()
+  const rows = page.getByRole('region', { name: 'Deleted files' }).getByRole('listitem')
+  await expect(rows).toHaveCount(2)
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
+  await rows.filter({ hasText: 'Diary.md' }).getByRole('button', { name: 'Move to Trash' }).click()
+  await rows.filter({ hasText: 'Home.md' }).getByRole('button', { name: 'Keep' }).click()
+  await expect(rows).toHaveCount(0)
+  await until(
+    'the files',
+    () => existsSync(join(folder, 'Home.md')) && !existsSync(join(folder, 'Diary.md')),
+  )
+})
+
+test('the folder for new attachments is stored as it is typed, unless its name is invalid', async ({
+  page,
+  device,
+}) => {
+  await page.goto(device.open)
+  await page.locator('.cm-content').waitFor({ state: 'attached' })
+  await openSettings(page, 'editor')
+  await page.getByRole('tab', { name: 'Attachments' }).click()
+  const field = page.getByLabel('Folder for new attachments')
+  await field.fill('Attachments')
+  await expect.poll(() => device.api.files.folder.get()).toBe('Attachments')
+  await field.fill('../Out')
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('can’t have this name')
+  expect(device.api.files.folder.get()).toBe('Attachments')
 })

@@ -47,6 +47,8 @@ const quick = [
   'entry/shell/desktop-settings.test.ts',
   'entry/shell/file-dialogs.test.ts',
   'entry/shell/flushing.test.ts',
+  'entry/shell/given-files.test.ts',
+  'entry/shell/installers.test.ts',
   'entry/shell/key-ring.test.ts',
   'entry/shell/linux-waits.test.ts',
   'entry/shell/login-item.test.ts',

@@ -9,6 +9,7 @@ import { Lock } from '../../../src-shared/basics/lock.ts'
 import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
+import { parseAttachmentFolder } from '../../../src-shared/notes/attachment-folder.ts'
 import { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
 import type { DeviceSettings } from '../../core/data-dir/device-settings.ts'
 import { Activity } from '../../features/activity/activity.ts'
@@ -218,7 +219,10 @@ export class DeviceParts {
     const current = () => memberships.current
     const member = () => memberships.settled()
     const name = () => settings.current.name
-    this.files = new FileApi(member, ports.web)
+    this.files = new FileApi(member, ports.web, {
+      get: () => parseAttachmentFolder(settings.current.attachmentFolder ?? '') ?? '',
+      set: (attachmentFolder) => settings.save({ attachmentFolder }),
+    })
     this.notes = new NotesApi({
       clock,
       member,

@@ -346,6 +346,7 @@ async function settingsOf(
   const name = cleanName(requested) || 'My device'
   const { publicAddress = read.value?.publicAddress } = options
   const settings = {
+    ...read.value,
     install: read.value?.install || newEpoch(options.random ?? systemRandom),
     name,
     removals: read.value?.removals ?? [],
@@ -355,8 +356,6 @@ async function settingsOf(
     presence: read.value?.presence ?? true,
     isCautionRead: read.value?.isCautionRead ?? false,
     isGuessedAt: read.value?.isGuessedAt ?? false,
-    pictureLanguages: read.value?.pictureLanguages,
-    attachmentBytesMax: read.value?.attachmentBytesMax,
   }
   await withRoom(disk, () => writeSettings(disk, settings))
   return ok(settings)

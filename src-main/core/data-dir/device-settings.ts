@@ -36,6 +36,8 @@ const schema = z.object({
   isCautionRead: z.boolean().default(false),
   /** Wrong tries used up the last pairing code: the next one is long. */
   isGuessedAt: z.boolean().default(false),
+  /** Where new attachments go; see attachment-folder.ts. Absent: beside their note. */
+  attachmentFolder: z.string().optional(),
   /** The languages in which the text in pictures is read. None: it is not. */
   pictureLanguages: z.array(z.string()).readonly().optional(),
   /** Larger attachments are left to other devices until they are opened. Absent: all are fetched. */
@@ -50,7 +52,7 @@ export const settingsFile: JsonFile<DeviceSettings> = {
   path: 'settings.json',
   version: 4,
   schema,
-  // Version 2 adds the languages, 3 the public address, and 4 the limit for attachments.
+  // Version 2 adds the languages, 3 the public address, and 4 the limit and the folder for attachments.
   migrations: { 1: schema, 2: schema, 3: schema },
   stringify: formatIndented,
 }

@@ -1,7 +1,9 @@
 import { resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
+import { isMarkdownFile } from '../../../src-shared/basics/paths.ts'
 import { noteInLink, noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { type ServeOptions, serveFlags, serveOptionsOf } from '../serve/options.ts'
 
@@ -9,6 +11,8 @@ import { type ServeOptions, serveFlags, serveOptionsOf } from '../serve/options.
 export interface StartRequest {
   /** A link to this note was opened. */
   readonly note: NoteId | null
+  /** The full paths of the Markdown files to open. */
+  readonly files: readonly string[]
   readonly isQuickNote: boolean
   /** Started at login: opens no window if the system has a tray. */
   readonly isBackground: boolean
@@ -22,14 +26,40 @@ export const noSandboxFlag = '--no-sandbox'
 const addVerb = 'add'
 const flags = { ...serveFlags, collection: { type: 'string' } } as const
 
-/** Chromium adds and reorders arguments, so each one is searched for at any position. */
-export function parseStartRequest(argv: readonly string[]): StartRequest {
+/** Chromium adds and reorders arguments, so each one is searched for at any position. Relative paths start at `from`. */
+export function parseStartRequest(argv: readonly string[], from = workingDir()): StartRequest {
+  const positionals = positionalsOf(argv).map(({ value }) => value)
+  const isAdding = positionals.includes(addVerb)
   return {
     note: argv.map(noteInLink).find((id) => id !== null) ?? null,
+    files: isAdding ? [] : positionals.filter(isMarkdownFile).flatMap((each) => pathOf(each, from)),
     isQuickNote: argv.includes(quickNoteFlag),
     isBackground: argv.includes(backgroundFlag),
-    isAdding: positionalsOf(argv).some(({ value }) => value === addVerb),
+    isAdding,
   }
+}
+
+/** npm runs scripts in the project folder; INIT_CWD is the user's working directory. */
+export function workingDir(): string {
+  return process.env.INIT_CWD ?? process.cwd()
+}
+
+/** A Linux desktop passes addresses. None for one that names no file of this machine. */
+function pathOf(given: string, from: string): readonly string[] {
+  if (!/^[a-z][a-z\d+.-]+:\/\//i.test(given)) return [resolve(from, given)]
+  try {
+    return [fileURLToPath(given)]
+  } catch {
+    return []
+  }
+}
+
+/** Without the links and files that one start was to open. */
+function withoutTargets(args: readonly string[]): string[] {
+  const files = positionalsOf(args).filter(({ value }) => isMarkdownFile(value))
+  return args.filter(
+    (each, at) => noteInLink(each) === null && !files.some(({ index }) => index === at),
+  )
 }
 
 /** Options that hold for one start only. */
@@ -41,8 +71,9 @@ const oneTimeOptions = ['quick-note', 'background', 'restore', 'partial', 'passp
  */
 export function argumentsFor(request: StartRequest, own: readonly string[]): string[] {
   return [
-    ...withoutOptions(own, oneTimeOptions).filter((each) => noteInLink(each) === null),
+    ...withoutTargets(withoutOptions(own, oneTimeOptions)),
     ...(request.isQuickNote ? [quickNoteFlag] : []),
+    ...request.files,
     ...(request.note === null ? [] : [noteLink(request.note)]),
   ]
 }
@@ -62,10 +93,7 @@ const folderOptions = [
 /** The arguments for another collection's process, from this one's. A folder of null is the default collection. */
 export function argumentsOfSibling(own: readonly string[], dataDir: string | null): string[] {
   const shared = withoutOptions(own, [...oneTimeOptions, ...folderOptions])
-  return withCollection(
-    shared.filter((each) => noteInLink(each) === null),
-    dataDir,
-  )
+  return withCollection(withoutTargets(shared), dataDir)
 }
 
 /** Names the collection by its folder, which outlasts a rename. Null: the default collection. */

@@ -31,6 +31,7 @@ export const channels = {
   print: 'desktop/print',
   chooseFolder: 'desktop/choose-folder',
   pickFiles: 'desktop/pick-files',
+  givenFiles: 'desktop/given-files',
   readPicked: 'desktop/read-picked',
   copyText: 'desktop/copy-text',
   openFile: 'desktop/open-file',

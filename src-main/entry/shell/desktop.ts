@@ -287,6 +287,7 @@ export class DesktopApp {
     if (request.note !== null) this.#windows.showNote(request.note)
     else if (request.isQuickNote) this.#windows.openQuick()
     else this.#windows.bringToFront()
+    await this.#link?.openFiles(request.files, this.#windows)
     return true
   }
 

@@ -18,6 +18,7 @@ import { type DeviceHandlers, windowName } from './ipc.ts'
 import type { KeptStorage } from './kept-storage.ts'
 import { ownFolders } from './own-collection.ts'
 import { storagePlace } from './page-session.ts'
+import type { Windows } from './windows.ts'
 
 /** What the shell does with its device. The windows open before this code is loaded. */
 export class DeviceLink {
@@ -56,6 +57,11 @@ export class DeviceLink {
     await nextTurn()
     const { publishChannel } = await import('../serve/private-channel.ts')
     if (!this.#isClosed) this.#closeChannel = publishChannel(this.device, this.#notes)
+  }
+
+  async openFiles(paths: readonly string[], windows: Windows): Promise<void> {
+    if (paths.length > 0)
+      await (await import('./given-files.ts')).openGivenFiles(paths, this.device, windows)
   }
 
   async importInbox(): Promise<void> {

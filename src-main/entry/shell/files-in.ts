@@ -51,8 +51,20 @@ export async function pickFiles(
   if (chosen[0] === undefined) return null
   const found =
     purpose === 'import-folder' ? await filesIn(chosen[0]) : await Promise.all(chosen.map(fileAt))
+  return grant(owner.contents, found)
+}
+
+/** For the files that the user has opened with Quire. */
+export async function grantFiles(
+  contents: WebContents,
+  paths: readonly string[],
+): Promise<readonly PickedFile[]> {
+  return grant(contents, await Promise.all(paths.map(fileAt)))
+}
+
+function grant(contents: WebContents, found: readonly Found[]): readonly PickedFile[] {
   const pick = new Map(found.map((file) => [randomUUID(), file]))
-  picks.set(owner.contents, [pick, ...(picks.get(owner.contents) ?? [])].slice(0, picksMax))
+  picks.set(contents, [pick, ...(picks.get(contents) ?? [])].slice(0, picksMax))
   return [...pick].map(([key, { location, path, stats }]) => ({
     key,
     path,

@@ -130,6 +130,8 @@ function run(
   let hasFailed = false
   /** On macOS, a link that launches the app is an event and no argument. Null: the start has read them. */
   let earlyLinks: string[] | null = []
+  /** macOS tells of each file by an event of its own, also at a launch. */
+  const givenFiles: string[] = []
 
   const onFailure = async (error: unknown): Promise<void> => {
     if (hasFailed) return // report only the first error, which is the cause
@@ -191,6 +193,8 @@ function run(
       if (!(await connect(desktop, key))) return null
       await desktop.finishStart()
       isStarting = false
+      const { files } = parseStartRequest(request)
+      if (files.length > 0) void handleStart(files)
       setTimeout(() => storeCode().catch(reportUnstored), storeCodeMs).unref()
       return desktop
     } catch (error) {
@@ -207,14 +211,18 @@ function run(
   preparePlatform(settings.get().colours)
   const started = app.whenReady().then(start)
   /** A request during startup waits until the app has started. A request during shutdown relaunches the app. */
-  const handleStart = async (argv: readonly string[]): Promise<void> => {
-    const request = parseStartRequest(argv)
+  const handleStart = async (argv: readonly string[], from?: string): Promise<void> => {
+    const request = parseStartRequest(argv, from)
     if (!request.isAdding && !request.isBackground) desktop?.showLock()
     const isDone = await (await started)?.handleStartRequest(request)
     if (isDone === false) startAgain(argumentsFor(request, process.argv.slice(1)))
   }
 
-  app.on('second-instance', (_event, argv) => void handleStart(argv))
+  app.on('second-instance', (_event, argv, from) => void handleStart(argv, from))
+  app.on('open-file', (event, path) => {
+    event.preventDefault()
+    if (givenFiles.push(path) === 1) setImmediate(() => void handleStart(givenFiles.splice(0)))
+  })
   app.on('open-url', (event, address) => {
     event.preventDefault()
     if (earlyLinks === null) void handleStart([address])

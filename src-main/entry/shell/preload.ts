@@ -9,6 +9,7 @@ import type {
   DesktopBridge,
   DesktopOptions,
   LockView,
+  PickedFile,
   ReminderNotice,
   Unconfirmed,
 } from '../../../src-shared/ipc/desktop.ts'
@@ -53,6 +54,10 @@ listen(channels.reminders, (notices) => {
   reminders = notices as readonly ReminderNotice[]
 })
 
+/** These too. */
+const given: PickedFile[] = []
+listen(channels.givenFiles, (files) => given.push(...(files as readonly PickedFile[])))
+
 /** The whole API exposed to the page. It contains no Electron objects. */
 const desktop: DesktopBridge = {
   call: (name, request) => ipcRenderer.invoke(callChannel, name, request),
@@ -88,6 +93,11 @@ const desktop: DesktopBridge = {
   pickFiles: (request) => ipcRenderer.invoke(channels.pickFiles, request),
   locateDropped: (file) =>
     (isLocated(file.name) && webUtils.getPathForFile(file as File)) || undefined,
+  onGivenFiles: (listener) => {
+    const pass = (): void => listener(given.splice(0))
+    if (given.length > 0) pass()
+    listen(channels.givenFiles, pass)
+  },
   readPicked: (part) => ipcRenderer.invoke(channels.readPicked, part),
   copyText: (text) => ipcRenderer.invoke(channels.copyText, text),
   menus: {

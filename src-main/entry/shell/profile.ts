@@ -6,7 +6,13 @@ import { app } from 'electron'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { folderMeantBy, isMissing, readCollections } from '../collections/list.ts'
 import type { ServeOptions } from '../serve/options.ts'
-import { deviceOptions, optionValue, quickNoteFlag, withCollection } from './arguments.ts'
+import {
+  deviceOptions,
+  optionValue,
+  quickNoteFlag,
+  withCollection,
+  workingDir,
+} from './arguments.ts'
 
 export interface Launch {
   readonly args: readonly string[]
@@ -25,8 +31,7 @@ export interface Launch {
 
 export function prepareLaunch(): Launch {
   const args = process.argv.slice(process.defaultApp ? 2 : 1)
-  // npm runs scripts in the project folder; INIT_CWD is the user's working directory.
-  const from = process.env.INIT_CWD ?? process.cwd()
+  const from = workingDir()
   const defaultDir = app.getPath('userData')
   const dataDir = settleCollection(args, defaultDir)
   const unfound = dataDir.ok ? null : dataDir.error

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { BrowserWindow, nativeTheme, screen } from 'electron'
+import { BrowserWindow, nativeTheme, screen, type WebContents } from 'electron'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -276,6 +276,16 @@ export class Windows {
     const send = (): void => contents?.send(channels.command, id)
     if (contents?.getURL() === '') contents.once('did-finish-load', send)
     else send()
+  }
+
+  /** Calls back with the page of a lasting window, once that has its preload script. */
+  withPage(use: (contents: WebContents) => void): void {
+    if (this.#diversion) return this.#diversion(() => this.withPage(use))
+    if (this.#isOver) return
+    this.bringToFront()
+    const contents = this.#main?.webContents
+    if (contents?.getURL() === '') contents.once('did-finish-load', () => use(contents))
+    else if (contents !== undefined) use(contents)
   }
 
   /** A page that has yet to load takes only commands, so there the manual opens at its start. */

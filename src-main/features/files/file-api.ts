@@ -19,9 +19,10 @@ import {
   type Thumbnail,
 } from '../../../src-shared/ipc/files.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { nameKey, resolveInFolder } from '../../../src-shared/markdown/paths.ts'
+import { linkPrefixOf } from '../../../src-shared/notes/attachment-folder.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import { portablePath } from '../../../src-shared/notes/file-names.ts'
-import { joinPath } from '../../../src-shared/notes/file-path.ts'
 import type { Attachments } from '../../core/attachments/attachments.ts'
 import { noSuchFile, notHere } from '../../core/attachments/errors.ts'
 import { movedTextEdits } from '../../core/link-keeping/meanings.ts'
@@ -76,6 +77,14 @@ interface ReplacementChunk extends UploadChunk {
   readonly name: string
 }
 
+/** The device's setting for where new attachments go. */
+export interface AttachmentFolder {
+  get(): string
+  set(folder: string): void
+}
+
+const besideNote: AttachmentFolder = { get: () => '', set: () => undefined }
+
 const tooManyUploads = notNow(
   message('attachment.too-many', 'Too many files were added at once. Add this one again.'),
 )
@@ -85,12 +94,14 @@ const uploadsMax = 64
 
 export class FileApi {
   #web: Partial<WebOptions>
+  readonly folder: AttachmentFolder
   readonly requested = new RequestedImages()
   readonly #parts: () => Promise<FileParts>
   readonly #uploads: Uploads<AttachmentChunk, AddedFile>
   readonly replacements: Uploads<ReplacementChunk, ReplacedFile>
 
-  constructor(parts: () => Promise<FileParts>, web: Partial<WebOptions> = {}) {
+  constructor(parts: () => Promise<FileParts>, web: Partial<WebOptions> = {}, folder = besideNote) {
+    this.folder = folder
     this.#parts = parts
     this.#web = web
     this.#uploads = new Uploads({
@@ -307,7 +318,7 @@ export class FileApi {
   }
 
   /**
-   * Stores a file under a free name in the note's folder; null: of a note that is yet to be created. The caller may write the link
+   * Stores a file under a free name in the folder for new attachments; null: of a note that is yet to be created. The caller may write the link
    * only when this has resolved.
    */
   async add(note: NoteId | null, name: string, bytes: ByteChunks): Result<AddedFile> {
@@ -315,15 +326,27 @@ export class FileApi {
     const error = member.self.writeBlocker()
     if (error !== null) return fail(error)
     const { source, folder } = note === null ? homeOfNote(null) : homeIn(member, note)
-    const path = joinPath(folder, portableFileName(name))
+    const prefix = linkPrefixOf(this.folder.get())
+    const pathOf = (name: string): string => resolveInFolder(folder, prefix + name) ?? name
+    // The files of all imports share the set folder in a mirror, where a path has room for one.
+    const isOfOtherSource = (name: string): boolean => {
+      const found = member.attachments.names.find(linkTo(prefix + name), { source, folder })
+      return (
+        found !== null && found.source !== source && nameKey(found.path) === nameKey(pathOf(name))
+      )
+    }
     // A link may find a file in another folder by its bare name, and would then show this one.
-    const added = await member.attachments.put({ source, path }, bytes, (name, hash) =>
-      member.attachments.names.isNameOfOther(name, hash),
+    const added = await member.attachments.put(
+      { source, path: pathOf(portableFileName(name)) },
+      bytes,
+      (name, hash) =>
+        member.attachments.names.isNameOfOther(name, hash) ||
+        (prefix !== '' && isOfOtherSource(name)),
     )
     if (!added.ok) return added
     const written = fileNameOf(added.value.path)
     return ok({
-      link: linkTo(written),
+      link: linkTo(prefix + written),
       name: written,
       path: added.value.path,
       type: added.value.type,

@@ -132,7 +132,10 @@ async function open(
   }
   const { nameExcerpts, rejected } = unpacking
   const notices = codePageNotices(name || 'The zip', nameExcerpts, options)
-  const { settings, warnings } = await vaultSettingsIn(unpacking.settings, options.language)
+  const { settings, attachmentFolder, warnings } = await vaultSettingsIn(
+    unpacking.settings,
+    options.language,
+  )
   let byPath: ReadonlyMap<string, InputEntry> | undefined
   return {
     entryAt: (path) => {
@@ -144,6 +147,7 @@ async function open(
       format,
       label,
       ...(settings.length > 0 && { settings }),
+      ...(attachmentFolder !== null && { attachmentFolder }),
     })),
     nameExcerpts,
     decoder,

@@ -1,17 +1,49 @@
-/** Counts what in a vault needs JavaScript, which Quire never runs, so that the report can say what will not work. */
+/** Finds what in a vault needs a plug-in, so that the report can say what will not work: by note, and the scripts also in all. */
 
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { commandsIn } from '../../../src-shared/daily/templater.ts'
-import { message } from '../../../src-shared/i18n/message.ts'
+import { englishOf } from '../../../src-shared/i18n/fields.ts'
+import { type Message, message } from '../../../src-shared/i18n/message.ts'
+import { fieldsUnder, frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { viewFencesIn } from '../../../src-shared/markdown/view-fences.ts'
+import { decodeText } from '../../core/note-files/reading/encoding.ts'
 import { formatNames, warning } from '../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from './importer.ts'
 
 const scriptFence = /^[-+*>\d.) \t]*(?:`{3,}|~{3,})[ \t]*dataviewjs\s*$/gim
+const inlineScript = /(?<!`)`\$=[^`\n]+`/g
 const taskScript = /^(?![ \t]*#).*\b(?:filter|sort|group) by function\b/m
 /** Any note would do, but a weekly note's template may read its title as a date. */
 const anyNote = { title: '2000-01-01', date: '2000-01-01', time: '00:00' }
 /** No one title fits every format, so it is read without. */
 const titleFormat = /(?<=tp\.file\.title)\s*,\s*(["'])[^"'\n]*\1/g
+
+/** The queries of a longer note or base are not checked, so that no file is refused for the time that this takes. */
+export const checkedLengthMax = 256 * 1024
+
+/** A window lists the lines whose codes begin with `import.unsupported` apart from the warnings. */
+const kanbanBoard = message(
+  'import.unsupported-kanban',
+  'Quire shows this Kanban board as headings and lists. Its text is kept.',
+)
+
+function staysCode(count: number): Message {
+  return message(
+    'import.unsupported-scripts',
+    'Quire runs no JavaScript, so {count, plural, one {# script stays} other {# scripts stay}} as written.',
+    { count },
+  )
+}
+
+async function refusals(text: string, isBase: boolean): Promise<readonly Message[]> {
+  const mayHaveQuery = isBase || /`=|[`~]{3}[ \t]*(?:base|dataview|tasks)\s/i.test(text)
+  if (!mayHaveQuery || text.length > checkedLengthMax) return []
+  const { refusalsInNote, refusalsInViewSpec } = await import('../../logic/evaluator/refusals.ts')
+  const reasons = (isBase ? refusalsInViewSpec : refusalsInNote)(text)
+  return [...new Map(reasons.map((reason) => [englishOf(reason), reason])).values()].map((reason) =>
+    message('import.unsupported-query', 'A query won’t work: {reason}', { reason }),
+  )
+}
 
 export class PlugInCode {
   #scripts = 0
@@ -21,10 +53,21 @@ export class PlugInCode {
   #commands = 0
   readonly #withCommands: string[] = []
 
-  count(path: string, bytes: Uint8Array): void {
-    const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-    if (!['dataviewjs', '<%', ' by function'].some((sign) => buffer.includes(sign))) return
-    const text = buffer.toString()
+  /** Returns the report's lines for this note or base. */
+  async check(path: string, bytes: Uint8Array): Promise<readonly ImportItem[]> {
+    // The signs are ASCII, so a text that still needs its encoding shows them too.
+    const decoded = decodeText(bytes, { chosen: 'windows-1252' })
+    const text = decoded.ok ? decoded.value.text.replace(/\r\n?/g, '\n') : ''
+    const isBase = dataKindOfPath(path) === 'base'
+    const reasons = [
+      ...(isBase ? [] : this.#checkNote(path, text)),
+      ...(await refusals(text, isBase)),
+    ]
+    return reasons.map((reason) => warning(path, reason))
+  }
+
+  #checkNote(path: string, text: string): readonly Message[] {
+    if (!/dataviewjs|<%| by function|`\$=|kanban-plugin/i.test(text)) return []
     const scripts = text.match(scriptFence)?.length ?? 0
     // Other template languages use the same marks, and notes quote them.
     const commands = commandsIn(text.replace(titleFormat, ''), anyNote).filter(
@@ -39,6 +82,10 @@ export class PlugInCode {
     this.#commands += commands
     if (scripts > 0) this.#withScripts.push(path)
     if (commands > 0) this.#withCommands.push(path)
+    const count = scripts + commands + (text.match(inlineScript)?.length ?? 0)
+    const matter = frontMatterOf(text)
+    const isKanban = matter !== null && fieldsUnder(matter, 'kanban-plugin').length > 0
+    return [...(isKanban ? [kanbanBoard] : []), ...(count > 0 ? [staysCode(count)] : [])]
   }
 
   *warnings(): Generator<ImportItem> {

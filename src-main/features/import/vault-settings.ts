@@ -1,8 +1,9 @@
-/** Reads a vault's settings for daily and weekly notes. The window offers them after the import. */
+/** Reads a vault's settings for daily and weekly notes and for attachments. The window offers them after the import. */
 
 import { isFields, jsonIn } from '../../../src-shared/basics/json.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { VaultSetting } from '../../../src-shared/ipc/periodic.ts'
+import { parseAttachmentFolder } from '../../../src-shared/notes/attachment-folder.ts'
 import { vaultSettingsFiles } from '../../../src-shared/notes/file-names.ts'
 import {
   formatNames,
@@ -17,6 +18,7 @@ import { SourceDecoder } from './text/source-decoder.ts'
 
 interface VaultSettings {
   readonly settings: readonly VaultSetting[]
+  readonly attachmentFolder: string | null
   readonly warnings: readonly ImportWarning[]
 }
 
@@ -34,10 +36,21 @@ export async function vaultSettingsIn(
     const text = file.size > settingsBytesMax ? null : await quietly(readText(file, { decoder }))
     const content = jsonIn(text ?? '')
     if (file.path.endsWith(vaultSettingsFiles.tasks)) warnings.push(...taskWarnings(content))
-    else if (content === undefined) warnings.push(warning(file.path, unreadable))
+    else if (content === undefined && !file.path.endsWith(vaultSettingsFiles.app))
+      warnings.push(warning(file.path, unreadable))
+    else if (content === undefined && text?.includes('attachmentFolderPath'))
+      warnings.push(warning(file.path, unreadableApp))
     json.set(file.path.slice(root.length), content)
   }
-  return { settings: readVaultSettings(json, root, language), warnings }
+  const attachmentFolder = attachmentFolderIn(json.get(vaultSettingsFiles.app), root)
+  return { settings: readVaultSettings(json, root, language), attachmentFolder, warnings }
+}
+
+/** `root`: the vault's folder in the import's paths. Null: the vault has set none that Quire can use. */
+function attachmentFolderIn(app: unknown, root: string): string | null {
+  const path = isFields(app) ? app.attachmentFolderPath : null
+  if (typeof path !== 'string') return null
+  return parseAttachmentFolder(/^\.(?:\/|$)/.test(path) ? path : `/${root}${path}`)
 }
 
 /** Names the settings of the plug-in Tasks that change what its queries find. */
@@ -60,6 +73,11 @@ function taskWarnings(settings: unknown): readonly ImportWarning[] {
   )
   return [warning('Tasks', text)]
 }
+
+const unreadableApp = message(
+  'import.unreadable-app-settings',
+  'These settings aren’t valid JSON. You can set the folder for new attachments in Settings.',
+)
 
 const unreadable = message(
   'import.unreadable-settings',

@@ -14,6 +14,7 @@ import { readSmallFile } from '../../storage/disk/durable.ts'
 import { NewerFile, readJsonFileOrNull, removeJsonFile } from '../../storage/disk/json-file.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import { MirrorError, messageOf } from './errors.ts'
+import type { FileInMirror } from './file-notes.ts'
 import { type FileSystem, nodeFileSystem } from './file-system.ts'
 import { MirrorFolder } from './folder.ts'
 import { GroupMarks, type OwnGroup } from './group-marks.ts'
@@ -66,9 +67,9 @@ export class MirrorApi {
     return this.#failed ?? this.#mirror?.status ?? null
   }
 
-  /** Whether the note's file was in the folder before the mirror wrote one. Known until the mirror stops. */
+  /** Whether the note's file was in the folder before the mirror wrote one. Known until the mirror stops, and assumed until it has taken in its folder. */
   hasFoundFile(id: NoteId): boolean {
-    return this.#mirror?.found.has(id) ?? false
+    return this.#mirror?.mayHaveFound(id) ?? false
   }
 
   /** Resumes the stored mirror, unless another folder is `requested`. A folder that cannot be used does not stop the device. */
@@ -132,6 +133,17 @@ export class MirrorApi {
     const { mirroredNotes } = await import('./mirrored-notes.ts')
     const token = (await readJsonFileOrNull(disk, settingsFile))?.token
     return newcomersIn(this.#open(folder), mirroredNotes(await parts(), clock, install), token)
+  }
+
+  /** The note of the file at this full path. A file that the mirror is about to take in is waited for. */
+  async noteOfFile(file: string): Promise<FileInMirror> {
+    const { collectionMirroring } = await import('./other-collections.ts')
+    const dataDir = await collectionMirroring(file, this.#ports.otherCollections())
+    if (dataDir !== null) return { kind: 'other-collection', dataDir }
+    await this.#lock.settled()
+    const mirror = this.#mirror
+    if (mirror === null) return { kind: 'outside' }
+    return (await import('./file-notes.ts')).noteOfFile(mirror, file, this.#ports.clock)
   }
 
   /** The user keeps the notes of these deleted files, so they are no longer listed. */

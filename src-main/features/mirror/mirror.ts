@@ -78,7 +78,7 @@ interface Open {
 
 export class Mirror {
   /** Existing notes that were matched with a file of the folder. */
-  readonly found = new Set<NoteId>()
+  readonly #found = new Set<NoteId>()
   readonly #ports: MirrorPorts
   readonly #stopping = new AbortController()
   readonly #running: Promise<void>
@@ -169,6 +169,10 @@ export class Mirror {
   /** The user keeps the notes of these deleted files. */
   async keep(paths: ReadonlySet<string>): Promise<void> {
     await this.#lock.run(async () => this.#open?.session.deleted.drop((path) => paths.has(path)))
+  }
+
+  mayHaveFound(id: NoteId): boolean {
+    return this.#isAdopting || this.#found.has(id)
   }
 
   /** The note that the file at this path has been written from or taken into. */
@@ -370,7 +374,7 @@ export class Mirror {
       notes,
       kept,
       deleted,
-      found: this.found,
+      found: this.#found,
       clock,
       signal,
       encoding,

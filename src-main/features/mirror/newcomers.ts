@@ -48,8 +48,10 @@ export async function newcomersIn(
   }
   for (const { path, source, state, note } of notes.files().records) {
     if (state !== 'active' || note !== undefined) continue
+    const isNote = dataKindOfPath(path) !== null
+    if (isNote) count.total++
     if ((source !== '' || hasMirrored) && (await claim(path))) continue
-    count[dataKindOfPath(path) === null ? 'attachments' : 'notes']++
+    count[isNote ? 'notes' : 'attachments']++
   }
   return count
 }

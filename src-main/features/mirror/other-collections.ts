@@ -22,6 +22,16 @@ export async function refuseOverlap(folder: string, others: readonly string[]): 
   }
 }
 
+/** The data folder of the one among `others` whose mirror has this file. */
+export async function collectionMirroring(
+  file: string,
+  others: readonly string[],
+): Promise<string | null> {
+  for (const dataDir of others)
+    if ((await mirroredFolders(dataDir)).some((folder) => isWithin(file, folder))) return dataDir
+  return null
+}
+
 async function mirroredFolders(dataDir: string): Promise<readonly string[]> {
   const disk = new NodeDisk(dataDir)
   const settings = await readJsonFileOrNull(disk, settingsFile)

@@ -20,6 +20,7 @@ const Content = defer(async () => (await import('./picture-text-page.tsx')).Pict
 const LimitPage = defer(async () => (await import('./limit-page.tsx')).LimitPage, {
   isPreloaded: false,
 })
+const FolderOffer = defer(async () => (await import('./folder-setting.tsx')).AttachmentFolderOffer)
 
 /** Not on a phone, which has a budget for files and reads no pictures. */
 export const attachmentSettingsFeature: Feature = {
@@ -69,6 +70,7 @@ export function attachmentsFeature(
       'note.attach': () => picker.current?.open(),
     },
     slots: {
+      attachmentFolderOffer: FolderOffer,
       window: () => (
         <>
           <FilePicker

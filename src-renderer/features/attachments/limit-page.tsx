@@ -4,6 +4,7 @@ import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
+import { AttachmentFolderSetting } from './folder-setting.tsx'
 import './picture-text.css'
 
 const usualLimits = [1, 5, 20, 100, 500].map((megabytes) => megabytes * 1_000_000)
@@ -28,6 +29,7 @@ export function LimitPage() {
   }
   return (
     <div className="picture-text">
+      <AttachmentFolderSetting />
       <div className="setting">
         <div>
           <label htmlFor={id}>{t('Attachments on this device')}</label>

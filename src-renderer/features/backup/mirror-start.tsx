@@ -66,7 +66,7 @@ function Question({ check, ...actions }: QuestionProps) {
       {notes + attachments === 0 ? null : (
         <p>
           {t(
-            'The mirror writes the whole collection to {folder}. That adds {notes, plural, one {# note} other {# notes}} and {attachments, plural, one {# attachment} other {# attachments}} that the folder doesn’t have.',
+            'The mirror writes the whole collection to {folder}. That adds {notes, plural, one {# note} other {# notes}}{attachments, plural, =0 {} one { and # attachment} other { and # attachments}} that the folder doesn’t have.',
             { folder: escapeBidi(folder), notes, attachments },
           )}
         </p>

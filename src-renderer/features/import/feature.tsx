@@ -29,6 +29,7 @@ export function importFeature(
     imports.import(fromPicker(picked), 'chosen')
   return {
     providers: [provideImports(imports)],
+    start: () => bridge.onGivenFiles?.((given) => imports.offer(fromPicker(given))),
     commands: {
       'files.import-files': () => files.current?.open(),
       'files.import-folder': () => folder.current?.open(),

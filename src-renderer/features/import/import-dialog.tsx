@@ -9,7 +9,7 @@ import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { Slot } from '../../workspace/feature.tsx'
 import { ManualLink } from '../../workspace/manual-link.tsx'
-import { Counted, FileList } from './import-lists.tsx'
+import { Counted, FileList, Warnings } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import { type ImportState, type Imports, isUndoable, useImports } from './imports.ts'
 import '../../ui/progress.css'
@@ -156,17 +156,17 @@ const summaries = {
   refused: msg(
     '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
   ),
-  warnings: msg('{count, plural, one {# warning} other {# warnings}}'),
 }
 
 function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
-  const { files, refused, warnings } = report
+  const { files, refused, warnings = [] } = report
   // The preview counts canvases and bases apart from the attachments, by the same rule.
   const dataFiles = files.attached.filter((path) => dataKindOfPath(path) !== null)
   const attached = files.attached.filter((path) => dataKindOfPath(path) === null)
-  const lists = { ...files, dataFiles, attached, refused, warnings }
+  const lists = { ...files, dataFiles, attached, refused }
   const formats: readonly ImportFormat[] = report.isCancelled ? [] : (report.formats ?? [])
   const settings = formats.find((format) => format.settings)?.settings ?? []
+  const attachmentFolder = formats[0]?.attachmentFolder
   const folder = report.isCancelled ? null : imports.folder()
   const undo = isUndoable(report) ? (
     <Button onClick={() => void imports.undo()}>{t('Undo import')}</Button>
@@ -186,8 +186,12 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
           isOpen={kind === 'refused'}
         />
       ))}
+      <Warnings lines={warnings} />
       {folder === null ? null : (
         <Slot name="folderOffer" folder={folder} isWanted={imports.keepsFolder.get()} />
+      )}
+      {attachmentFolder === undefined ? null : (
+        <Slot name="attachmentFolderOffer" folder={attachmentFolder} />
       )}
       {settings.map((vault) => (
         <Slot key={vault.period} name="vaultOffer" vault={vault} into={imports.destination.get()} />

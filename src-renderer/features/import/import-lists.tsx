@@ -1,6 +1,6 @@
 import { fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
-import { t } from '../../../src-shared/i18n/translate.ts'
+import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { ReportLine } from '../../../src-shared/ipc/imports.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { ManualLink } from '../../workspace/manual-link.tsx'
@@ -18,6 +18,29 @@ interface FileListProps {
 /** A sentence about a number of notes, which is its parameter `count`. Nothing if there are none. */
 export function Counted({ count, text }: { readonly count: number; readonly text: string }) {
   return count > 0 ? <p>{t(text, { count })}</p> : null
+}
+
+/** The warnings, with what will not work in Quire as a list of its own, by note. */
+export function Warnings({ lines }: { readonly lines: readonly ReportLine[] }) {
+  const isUnsupported = (line: ReportLine) => line.reasonI18n?.code.startsWith('import.unsupported')
+  const byNote = Map.groupBy(lines.filter(isUnsupported), ({ path }) => path)
+  return (
+    <>
+      <FileList
+        lines={Array.from(byNote, ([path, parts]) => ({
+          path,
+          reason: parts.map((part) => fieldText(part, 'reason')).join(' '),
+        }))}
+        summary={msg(
+          '{count, plural, one {# note has} other {# notes have}} parts that won’t work in Quire',
+        )}
+      />
+      <FileList
+        lines={lines.filter((line) => !isUnsupported(line))}
+        summary={msg('{count, plural, one {# warning} other {# warnings}}')}
+      />
+    </>
+  )
 }
 
 /** A count that unfolds to its files. Nothing if there are none. */

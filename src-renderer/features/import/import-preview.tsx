@@ -9,7 +9,7 @@ import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
 import { EncodingChoice } from '../../workspace/encoding-choice.tsx'
 import { Destination } from './import-destination.tsx'
-import { Counted, FileList } from './import-lists.tsx'
+import { Counted, FileList, Warnings } from './import-lists.tsx'
 import { useImports } from './imports.ts'
 
 /** What was found. Nothing has changed yet. */
@@ -100,10 +100,7 @@ export function PreviewDialog({ preview }: { readonly preview: ImportPreview }) 
           )}
           isOpen
         />
-        <FileList
-          lines={warnings}
-          summary={msg('{count, plural, one {# warning} other {# warnings}}')}
-        />
+        <Warnings lines={warnings} />
       </div>
       <DialogActions>
         <Button {...(isEmpty ? first : {})} onClick={imports.cancel}>

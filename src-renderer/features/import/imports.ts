@@ -55,6 +55,8 @@ export interface Imports extends Readable<ImportState> {
   folder(): string | null
   /** Sends the files to the device and shows what they hold. Does nothing while another import is under way. */
   import(files: readonly ChosenFile[], how?: 'dropped' | 'chosen' | 'opened'): Promise<void>
+  /** Like `import` for chosen files, but they wait until the dialog of another import has closed. */
+  offer(files: readonly ChosenFile[]): void
   /** Reads the files again: with an encoding, or after the user has accepted their size. */
   reread(options: ReadOptions): Promise<void>
   /** `notebook`: where the new notes go. */
@@ -186,7 +188,13 @@ export function createImports(
   }
 
   const isBusy = (): boolean => ['running', 'asking', 'preview'].includes(store.get().kind)
-  return {
+  const waiting: ChosenFile[] = []
+  const offerWaiting = (): void => {
+    if (waiting.length > 0 && store.get().kind === 'idle')
+      void imports.import(waiting.splice(0), 'chosen')
+  }
+  store.subscribe(() => queueMicrotask(offerWaiting))
+  const imports: Imports = {
     get: store.get,
     subscribe: store.subscribe,
     destination,
@@ -213,6 +221,10 @@ export function createImports(
         preview.formats[0]?.format === 'markdown'
       if (isPlain && preview.refused.length + preview.warnings.length === 0) return start()
       store.set({ kind: 'preview', preview })
+    },
+    offer(files) {
+      waiting.push(...files)
+      offerWaiting()
     },
     async reread(options) {
       if (current === null) return
@@ -250,6 +262,7 @@ export function createImports(
       store.set({ kind: 'undone', undone: response.value })
     },
   }
+  return imports
 }
 
 /** The notes of another app's export are converted, so the mirror would take in their files again. A vault may hold a few web pages. */

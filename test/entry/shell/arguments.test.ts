@@ -1,7 +1,9 @@
 import { resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
 import {
   argumentsFor,
+  argumentsOfSibling,
   deviceOptions,
   parseStartRequest,
   textToAdd,
@@ -15,6 +17,7 @@ test('a note link is found among Chromium’s arguments', () => {
     parseStartRequest(['/opt/quire', '--original-process-start-time=1', noteLink(id)]),
   ).toEqual({
     note: id,
+    files: [],
     isQuickNote: false,
     isBackground: false,
     isAdding: false,
@@ -73,4 +76,25 @@ test('a relaunch keeps the lasting options, and takes only the new request', () 
   expect(after('--data-dir', '--no-sandbox', '/my notes')).toEqual(lasting)
   expect(after('--quick-note')).toEqual([...lasting, '--quick-note'])
   expect(after(noteLink(id))).toEqual([...lasting, noteLink(id)])
+})
+
+test('Markdown files are found as paths and addresses, but not as values or as the text to add', () => {
+  const from = resolve('vault')
+  const soup = resolve('Leek soup #2.MD')
+  const given = ['--no-sandbox', 'Plan.md', pathToFileURL(soup).href, 'photo.png']
+  const others = ['--mirror', 'notes.md', 'https://example.org/a.md', 'file:///a%2Fb.md']
+  expect(parseStartRequest([...given, ...others], from).files).toEqual([
+    resolve(from, 'Plan.md'),
+    soup,
+  ])
+  expect(parseStartRequest(['add', 'read', 'Plan.md']).files).toEqual([])
+})
+
+test('another process gets the files of the request, and not those of this one’s start', () => {
+  const own = ['--no-discovery', 'Old.md']
+  expect(argumentsFor(parseStartRequest(['New.md'], resolve('vault')), own)).toEqual([
+    '--no-discovery',
+    resolve('vault/New.md'),
+  ])
+  expect(argumentsOfSibling(own, null)).toEqual(['--no-discovery'])
 })

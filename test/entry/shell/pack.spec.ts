@@ -109,7 +109,7 @@ test('the deb has its menu entry, icons, licenses and nothing that only a termin
   expect(entry(desktop)).toMatchObject({
     Exec: '/opt/Quire/quire %U',
     Icon: 'quire',
-    MimeType: 'x-scheme-handler/quire-note;',
+    MimeType: 'text/markdown;x-scheme-handler/quire-note;',
     StartupWMClass: 'app.quire.Quire',
   })
   const icon = 'usr/share/icons/hicolor/512x512/apps/quire.png'

@@ -154,6 +154,9 @@ test('the report counts the scripts of a vault, and not what works', async () =>
       '<%* let a = 1 %><% tp.file.title %><% tp.system.prompt("a") %><% tp.system.prompt(a) %>',
   }
   expect((await read('a.zip', zipOf(vault))).lines).toEqual([
+    expect.stringMatching(/^warning Home.md: .* 2 scripts stay/),
+    expect.stringMatching(/^warning Due.md: A query won’t work/),
+    expect.stringMatching(/^warning Templates\/Book.md: .* scripts? stays?/),
     expect.stringMatching(/^warning Dataview: .* 2 dataviewjs blocks .* 1 note: “Home.md”\.$/),
     expect.stringMatching(/^warning Tasks: .* 1 tasks block .* 1 note: “Due.md”\.$/),
     expect.stringMatching(/^warning Templater: .* 2 scripts .* 1 note: “Templates\/Book.md”\.$/),

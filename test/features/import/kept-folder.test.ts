@@ -3,13 +3,14 @@ import * as fs from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, type TestContext, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
+import { collectionMirroring } from '../../../src-main/features/mirror/other-collections.ts'
 import { applied, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { run } from '../../app/support/operations.ts'
 import { encryptFolder, keyOf } from '../../support/encrypted-folder.ts'
-import { type Files, filesIn } from './exports.ts'
+import { type Files, filesIn, hashesOn, sha256 } from './exports.ts'
 import { vault } from './sample-vault.ts'
-import { filesOn, household, importVault, liveNotes } from './vault.ts'
+import { filesOn, household, importVault, liveNotes, noteOn } from './vault.ts'
 
 const files = { ...vault, '.NET.md': 'Generics, see [[Inbox]]\n', 'Map.canvas': '{"nodes":[]}' }
 
@@ -25,14 +26,14 @@ async function importedVault(context: TestContext, before?: (device: Device) => 
     fs.utimesSync(join(folder, path), yesterday, yesterday)
   }
   await before?.(device)
-  await importVault(device, files)
+  const report = await importVault(device, files)
   const mirror = async (): Promise<void> => {
     value(await device.mirror.choose(folder))
     clock.hurry(4)
     await until('the mirror', () => device.mirror.status.isUpToDate)
   }
   const check = (path = folder) => run(device, 'mirror/check', { folder: path })
-  return { house, device, folder, mirror, check }
+  return { house, device, folder, report, mirror, check }
 }
 
 function textsIn(folder: string): Files {
@@ -42,7 +43,7 @@ function textsIn(folder: string): Files {
 
 test.concurrent('a vault that is all of the collection needs no question, and stays as it is', async (context) => {
   const { device, folder, mirror, check } = await importedVault(context)
-  expect(await check()).toMatchObject({ notes: 0, attachments: 0, isEncrypted: false })
+  expect(await check()).toMatchObject({ notes: 0, attachments: 0, total: 5, isEncrypted: false })
   expect(fs.existsSync(join(folder, '.quire-mirror'))).toBe(false)
   await mirror()
   expect(textsIn(folder)).toEqual(files)
@@ -62,7 +63,10 @@ test.concurrent('other notes are counted, also those with the names of the vault
   // The bare name could now mean the other picture.
   const soup = files['Food/Soup.md'].replace('[[tomato', '[[../img/tomato')
   expect(textsIn(folder)).toMatchObject({ ...files, 'Food/Soup.md': soup })
-  expect(Object.keys(textsIn(folder))).toHaveLength(Object.keys(files).length + 3)
+  const added = Object.entries(textsIn(folder)).filter(([path]) => !(path in files))
+  expect(new Set(added.map(([, text]) => text))).toEqual(
+    new Set(['Inbox\n\nMy own\n', 'Leeks\n\n![[tomato.png]]\n', 'green']),
+  )
 })
 
 test.concurrent('a folder without notes counts none, and the mirror’s former folder only those since', async (context) => {
@@ -101,4 +105,84 @@ test.concurrent('a deleted attachment is listed, and goes for good when the user
   await until('its removal', () => !fs.existsSync(join(folder, 'img/tomato.png')))
   expect(device.mirror.status.deleted).toBeUndefined()
   expect(await filesOn(device)).not.toContain('Vault/img/tomato.png')
+})
+
+test.concurrent.for([
+  ['img', ['img/leek.png', 'img/plan.png', 'img/tomato-2.png']],
+  ['./Files', ['Food/Files/leek.png', 'Work/Files/plan.png', 'Work/Files/tomato.png']],
+  ['/', ['leek.png', 'plan.png', 'tomato.png']],
+] as const)('with the folder %s, new attachments lie at %j', async ([setting, paths], context) => {
+  const { device, folder, mirror } = await importedVault(context)
+  await run(device, 'files/choose-folder', { folder: setting })
+  const own = applied(await device.notes.create({ body: 'Plan\n', notebook: 'Work' }, wait))
+  const attach = async (id: string, name: string): Promise<void> => {
+    const { link } = value(await device.files.add(id, `${name}.png`, [Buffer.from(name)]))
+    const { text } = (await liveNotes(device)).find((note) => note.id === id)
+    applied(
+      await device.notes.putText(id, { body: `${text}\n![](${link})\n`, baseRev: null }, wait),
+    )
+    expect(await hashesOn(device, id)).toContain(sha256(name))
+  }
+  await attach((await noteOn(device, 'Soup')).id, 'leek')
+  await attach(own.id, 'plan')
+  await attach(own.id, 'tomato')
+  await mirror()
+  const added = Object.keys(textsIn(folder)).filter((path) => !(path in files))
+  expect(added.filter((path) => path.endsWith('.png')).sort()).toEqual(paths)
+})
+
+test.concurrent('the folder for attachments outlasts a restart, and holds only on its device', async (context) => {
+  const house = household(context)
+  const dir = await house.newDir()
+  const first = await house.start('Laptop', dir)
+  await run(first, 'files/choose-folder', { folder: ' Meta\\Files/' })
+  await house.stop(first)
+  const laptop = await house.start('Laptop', dir)
+  const desktop = await house.start('Desktop')
+  await house.pair(laptop, desktop)
+  expect(await run(desktop, 'files/folder', null)).toBe('')
+  const { link } = value(await laptop.files.add(null, 'my map.png', [Buffer.from('map')]))
+  const { id } = applied(await laptop.notes.create({ body: `![](${link})\n` }, wait))
+  await until('the link', async () => (await hashesOn(desktop, id)).length === 1)
+  expect([link, await filesOn(desktop)]).toEqual([
+    '/Meta/Files/my%20map.png',
+    ['Meta/Files/my map.png'],
+  ])
+})
+
+test.concurrent('a file’s path leads to its note, also a new file’s, and through a link', async (context) => {
+  const { house, device, folder, mirror } = await importedVault(context)
+  const find = (path: string, root = folder) => device.mirror.noteOfFile(join(root, path))
+  expect(await find('Inbox.md')).toEqual({ kind: 'outside' })
+  await mirror()
+  const elsewhere = await house.newDir()
+  fs.symlinkSync(folder, join(elsewhere, 'link'), 'junction')
+  const { id } = await noteOn(device, 'Soup')
+  expect(await find('link/Food/Soup.md', elsewhere)).toEqual({ kind: 'note', id })
+  fs.writeFileSync(join(folder, 'New.md'), 'Written just now\n')
+  expect(await find('New.md')).toEqual({ kind: 'note', id: (await noteOn(device, 'New')).id })
+  fs.writeFileSync(join(folder, 'Old.md'), Buffer.from('Café', 'latin1'))
+  expect(await find('Old.md')).toEqual({ kind: 'waiting' })
+  fs.mkdirSync(join(folder, '.trash'))
+  fs.writeFileSync(join(folder, '.trash/Soup.md'), 'Soup')
+  fs.writeFileSync(join(elsewhere, 'Inbox.md'), 'Inbox')
+  for (const found of [find('.trash/Soup.md'), find('Inbox.md', elsewhere), find('Missing.md')])
+    expect(await found).toEqual({ kind: 'outside' })
+})
+
+test.concurrent('undoing the import just after the mirror has started trashes nothing', async (context) => {
+  const { device, folder, report, mirror } = await importedVault(context)
+  value(await device.mirror.choose(folder))
+  expect(value(await run(device, 'imports/undo', { id: report.id })).trashed).toBe(0)
+  await mirror()
+  expect(textsIn(folder)).toEqual(files)
+})
+
+test.concurrent('a file is found in the mirror of another collection', async (context) => {
+  const house = household(context)
+  const work = await house.newDir()
+  const folder = await house.newDir()
+  value(await (await house.start('Work', work)).mirror.choose(folder))
+  expect(await collectionMirroring(join(folder, 'Offer.md'), [work])).toBe(work)
+  expect(await collectionMirroring(`${folder}.md`, [work])).toBeNull()
 })

@@ -59,3 +59,24 @@ test('of a chosen folder’s settings, only those for daily notes are sent', () 
     paths.slice(0, 3),
   )
 })
+
+test.for([
+  [{ attachmentFolderPath: 'Meta/Files/' }, 'Meta/Files'],
+  [{ attachmentFolderPath: '/' }, '/'],
+  [{ attachmentFolderPath: './' }, ''],
+  [{ attachmentFolderPath: './Files' }, './Files'],
+  ['\ufeff{"attachmentFolderPath": "Files"}\r\n', 'Files'],
+  [{ attachmentFolderPath: '../Files' }, null],
+  [{ attachmentFolderPath: 3 }, null],
+  [{}, null],
+  ['', null],
+] as const)('with %j as app.json, the folder for attachments is %j', async ([app, folder]) => {
+  expect(await read({ app })).toEqual({ attachmentFolder: folder, settings: [], warnings: [] })
+})
+
+test('a folder for attachments in an app.json that is no JSON gets a warning', async () => {
+  expect(await read({ app: '{"attachmentFolderPath": "Files",}' })).toMatchObject({
+    attachmentFolder: null,
+    warnings: [{ path: files.app, reason: expect.stringContaining('aren’t valid JSON') }],
+  })
+})

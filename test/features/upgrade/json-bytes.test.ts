@@ -68,6 +68,7 @@ test.each([
   [settingsFile, { version: 2, pictureLanguages: ['eng'] }],
   [settingsFile, { version: 3, pictureLanguages: ['eng'], publicAddress: 'home.example.net:4711' }],
   [settingsFile, { version: 4, attachmentBytesMax: 5_000_000 }],
+  [settingsFile, { version: 4, attachmentFolder: './Files' }],
 ])('$0.path with $1 keeps its fields in the newest version', (file, added) => {
   const stored = { ...JSON.parse(Buffer.from(released[file.path], 'base64').toString()), ...added }
   const written = JSON.parse(rewritten(file, JSON.stringify(stored)))

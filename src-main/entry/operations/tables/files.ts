@@ -13,6 +13,7 @@ import {
   noteIdSchema as note,
   someFields,
 } from '../../../../src-shared/ipc/schemas.ts'
+import { parseAttachmentFolder } from '../../../../src-shared/notes/attachment-folder.ts'
 import { mergedBodyBytesMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { noSuchFile } from '../../../core/attachments/errors.ts'
@@ -114,6 +115,11 @@ async function renameFile(device: NotesDevice, request: RenameRequest, wait: Wai
   return (await device.member()).links.fileRenames.rename(request.path, request.to, queueing)
 }
 
+const attachmentFolder = string.refine(
+  (typed) => parseAttachmentFolder(typed) !== null,
+  'expected the path of a folder',
+)
+
 export const fileOperations = [
   // The largest first.
   guest.call('files/list', dataNotesOption, async (option, device) =>
@@ -212,6 +218,15 @@ export const fileOperations = [
     const member = await device.member()
     return replaceHere(member, member.writes(window), request)
   }),
+  call('files/folder', nothing, (_, { files }) => files.folder.get()),
+  call(
+    'files/choose-folder',
+    z.strictObject({ folder: attachmentFolder }),
+    ({ folder }, { files }) => {
+      files.folder.set(parseAttachmentFolder(folder) ?? '')
+      return null
+    },
+  ),
   // New content for a file, in chunks like those of `files/add`. It needs no majority.
   fallible('files/replace', replacementChunk, (part, { files }, { window }) =>
     files.replacements.add(withBytes(part), window),

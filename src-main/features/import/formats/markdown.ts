@@ -1,3 +1,4 @@
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../../src-shared/i18n/message.ts'
 import { isNoteFile, manifestName } from '../../../../src-shared/notes/file-names.ts'
@@ -14,7 +15,7 @@ import {
   Unreadable,
 } from '../importer.ts'
 import { documentBytesMax } from '../limits.ts'
-import { PlugInCode } from '../plug-in-code.ts'
+import { checkedLengthMax, PlugInCode } from '../plug-in-code.ts'
 import { headOf } from '../text/reading.ts'
 import { unreadableAppWarnings } from '../unreadable-apps.ts'
 
@@ -35,8 +36,11 @@ export const markdown: Importer = {
       const { path } = entry
       const reason = unrecognizedExport(path)
       const item = reason === null ? await asItIs(entry) : rejectedEntry(entry, reason)
-      if (item.kind === 'file') code.count(path, item.file.bytes)
+      const isBase = dataKindOfPath(path) === 'base' && entry.size <= checkedLengthMax
+      const checked = isBase ? await wholeFile(entry) : item
+      const lines = checked.kind === 'file' ? await code.check(path, checked.file.bytes) : []
       yield item
+      yield* lines
       if (isArchiveName(path))
         yield warning(
           path,

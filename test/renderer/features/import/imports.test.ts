@@ -211,3 +211,13 @@ test.for([
   await imports.import([...note, ...toChosenFiles('Other/b.md', new Blob(['b']))])
   expect([imports.folder(), imports.keepsFolder.get()]).toEqual([null, false])
 })
+
+test('files that Quire is given wait for the open import, and are never imported unasked', async () => {
+  const { imports, names } = importsWith()
+  await imports.import([file('a.md'), file('b.md')])
+  imports.offer([file('c.md')])
+  expect(names()).toEqual(['imports/add', 'imports/preview'])
+  imports.cancel()
+  await expect.poll(() => imports.get().kind).toBe('preview')
+  expect(names().slice(2)).toEqual(['imports/cancel', 'imports/add', 'imports/preview'])
+})
