@@ -1,14 +1,18 @@
+import { Plus } from 'lucide-react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { TaskFilter } from '../../../src-shared/ipc/daily.ts'
+import { useCommands } from '../../commands/commands.ts'
 import { notebookRows, sidebarCountsOf, tagRowsOf } from '../../notes/browse.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
+import { IconButton } from '../../ui/button.tsx'
 import { createStore, useSelected, useStore } from '../../ui/store.ts'
 
 /** It outlasts a visit to a task's note, but not the window. */
 export const taskFilter = createStore<TaskFilter>({ words: '', notebook: '', tag: '' })
 
 export function FilterBar() {
+  const { run } = useCommands()
   const filter = useStore(taskFilter)
   const counts = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId))
   const choices = [
@@ -22,6 +26,9 @@ export function FilterBar() {
   ] as const
   return (
     <div className="task-filters">
+      <IconButton label={t('Add a task…')} onClick={() => run('task.add')}>
+        <Plus size={18} aria-hidden />
+      </IconButton>
       <input
         type="search"
         aria-label={t('Filter tasks')}

@@ -1,11 +1,9 @@
-import { Plus } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react'
 import { t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { TasksRequest } from '../../../src-shared/ipc/daily.ts'
 import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
 import { addDays } from '../../../src-shared/time/local-time.ts'
-import { useCommands } from '../../commands/commands.ts'
-import { IconButton, ShowMore } from '../../ui/button.tsx'
+import { ShowMore } from '../../ui/button.tsx'
 import { useFocusIn, useHeldEntries } from '../../ui/held-entries.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { Segments } from '../../ui/segments.tsx'
@@ -40,7 +38,6 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
   const by = shown === 'note' ? 'note' : 'due'
   const filter = useStore(taskFilter)
   const isFiltered = Object.values(filter).some((part) => part !== '')
-  const { run } = useCommands()
   const [limit, setLimit] = useState(pageSize)
   const tasks = useTasks({ by, limit, withoutArchived: true, ...(isFiltered && { filter }) })
   const today = useToday()
@@ -78,9 +75,6 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
           value={shown}
           onChange={grouping.set}
         />
-        <IconButton label={t('Add a task…')} onClick={() => run('task.add')}>
-          <Plus size={18} aria-hidden />
-        </IconButton>
       </header>
       <FilterBar />
       <CutNotes ids={tasks.cutNotes} className="note-strip" />
