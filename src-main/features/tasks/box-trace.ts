@@ -69,15 +69,12 @@ export function traceVersion(
     if (!box.isChecked || was === undefined) return box
     if (was.isChecked) return { ...box, checkedAt: was.checkedAt }
     // Without a word in common, another task has taken its place.
-    const isSame = box.words !== '' && !wordSet(box).isDisjointFrom(wordSet(was))
+    const old = new Set(was.words.split(' '))
+    const isSame = box.words.split(' ').some((word) => word !== '' && old.has(word))
     return isSame ? { ...box, checkedAt: at } : box
   })
   const removed = [...before, ...trace.removed].filter((box) => box.checkedAt && !taken.has(box))
   return { boxes, removed: removed.slice(0, removedBoxesMax) }
-}
-
-function wordSet({ words }: Box): ReadonlySet<string> {
-  return new Set(words.split(' '))
 }
 
 /** A box whose bracket was replaced is at -1. */

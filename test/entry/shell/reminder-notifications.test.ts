@@ -60,6 +60,14 @@ function remind(platform: string, isPackaged = true) {
   }
 }
 
+test('a missed reminder says so', () => {
+  const { notifications } = remind('darwin')
+  notifications.show(task, vi.fn(), true)
+  expect(system.shown.pop()?.options.body).toBe('Missed: 1 May 2021 09:30 · R&D')
+  notifications.showSummary([task, task, task, task], vi.fn(), true)
+  expect(system.shown.pop()?.options.title).toBe('4 missed reminders')
+})
+
 test.each(['darwin', 'win32'])('on %s the notification has the three buttons', (platform) => {
   const { chosen, notification } = remind(platform)
   expect(notification?.options).toMatchObject({
