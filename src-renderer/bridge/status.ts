@@ -49,7 +49,7 @@ export function createStatus(bridge: WindowBridge): StatusStore {
 }
 
 /** A removed member keeps its name: mostly it is the former id of a present one. */
-export function withDistinctNames(status: Status): Status {
+function withDistinctNames(status: Status): Status {
   const present = status.members.filter(({ removed }) => !removed)
   const members = status.members.map((member) => {
     const name = member.removed ? member.name : distinctName(member, present)

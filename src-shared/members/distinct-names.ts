@@ -6,7 +6,7 @@ export interface NamedDevice {
 }
 
 /** The end of an id is used, because all phones' ids begin alike. */
-export const idDigitsMin = 4
+const idDigitsMin = 4
 
 /** People read these as one name. */
 export function isSameName(one: string, other: string): boolean {
