@@ -27,9 +27,12 @@ export async function newcomersIn(
   const outlines: ExportedNote[] = []
   for (const id of notes.ids()) {
     const note = await notes.read(id)
-    if (note !== null) outlines.push(outlineOf(note, false))
+    if (note !== null && note.dataKind === undefined) outlines.push(outlineOf(note, false))
   }
-  const count = { notes: 0, attachments: 0, total: outlines.length }
+  // Canvases and view specs count as files, because one may be becoming a note just now.
+  const files = [...notes.files().records].filter(({ state }) => state === 'active')
+  const total = outlines.length + files.filter(({ path }) => dataKindOfPath(path) !== null).length
+  const count = { notes: 0, attachments: 0, total }
   // Choosing the folder says why it cannot be used.
   const listed = await pathsIn(folder).catch((): string[] => [])
   if (!listed.some(isNoteFile)) return count
@@ -46,10 +49,8 @@ export async function newcomersIn(
   for (const { path, note } of exportPaths(outlines)) {
     if (!(await claim(note.origin?.path)) && !(hasMirrored && (await claim(path)))) count.notes++
   }
-  for (const { path, source, state, note } of notes.files().records) {
-    if (state !== 'active' || note !== undefined) continue
+  for (const { path, source } of files) {
     const isNote = dataKindOfPath(path) !== null
-    if (isNote) count.total++
     if ((source !== '' || hasMirrored) && (await claim(path))) continue
     count[isNote ? 'notes' : 'attachments']++
   }
