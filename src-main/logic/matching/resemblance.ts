@@ -33,6 +33,11 @@ export function resembles(before: string, after: string): boolean {
   return shared >= sharedMin * Math.min(one.size, other.size)
 }
 
+/** Such a text resembles every other, which shows nothing. */
+export function isWordless(text: string): boolean {
+  return longWordsOf(text).size === 0
+}
+
 /** For a file with a name that the note has or had. */
 export function isVersion(before: WordCounts, after: WordCounts): boolean {
   const total = totalOf(before)

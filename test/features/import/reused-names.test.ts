@@ -176,6 +176,20 @@ const kinds = {
   },
 }
 
+test.for(['', '\n', '---\ncreated: today\n---\n', '- [ ] \n'])(
+  'a renamed file keeps its note when a new one with the text %j gets its name',
+  async (blank, context) => {
+    const device = await household(context).start('Laptop')
+    const text = 'Book the ferry\n\nPack the tent\n'
+    await importVault(device, { 'Soup.md': 'Tomatoes', 'Untitled.md': text })
+    const { id } = await noteOn(device, 'Untitled')
+    applied(await device.notes.putText(id, { body: `${text}\nIn Quire\n`, baseRev: null }, wait))
+    await importVault(device, { 'Soup.md': 'Tomatoes', 'Untitled.md': blank, 'Trip.md': text })
+    expect(await noteOn(device, 'Trip')).toMatchObject({ id, text: `${text}\nIn Quire\n` })
+    expect(await noteOn(device, 'Untitled')).toMatchObject({ text: blank })
+  },
+)
+
 /** A file in the vault. Its words are like `f1w2`. */
 interface VaultFile {
   name: string

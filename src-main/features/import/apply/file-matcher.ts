@@ -14,7 +14,7 @@ import {
   matchFiles,
   type NoteToMatch,
 } from '../../../logic/matching/match-files.ts'
-import { comparedWords, isVersion } from '../../../logic/matching/resemblance.ts'
+import { comparedWords, isVersion, isWordless } from '../../../logic/matching/resemblance.ts'
 import type { WordCounts } from '../../../logic/matching/words.ts'
 import { type FileName, type KnownFile, type KnownFiles, sharesOrigin } from './known-files.ts'
 import { NumberedFiles } from './numbered-files.ts'
@@ -225,7 +225,7 @@ export class FileMatcher {
 
 /**
  * The matcher may give a note a moved file and one at its path, which may be a late save. An import has no late saves: the file at
- * the path is the original, and the other is a copy or another note's file.
+ * the path is the original, and the other is a copy or another note's file. Only if it has no words is it a new file under the old name.
  */
 async function matchOneEach<F extends FileToMatch>(
   files: readonly F[],
@@ -234,12 +234,18 @@ async function matchOneEach<F extends FileToMatch>(
   const pairs: [F, Candidate][] = []
   for (const [file, note] of await matchFiles(files, notes))
     if (!(await sharesOnlyPictureNames(file, note))) pairs.push([file, note])
-  const isMoved = ([{ path }, { paths, originPath }]: (typeof pairs)[number]) =>
-    Number(![...paths, originPath?.normalize()].includes(path.normalize()))
+  const counts = countsOf(pairs.map(([, note]) => note))
+  const ranks = new Map<F, number>()
+  for (const [file, note] of pairs) {
+    const isMoved = ![...note.paths, note.originPath?.normalize()].includes(file.path.normalize())
+    if (isMoved) ranks.set(file, 1)
+    else if (counts.get(note) !== 1 && isWordless(await file.text())) ranks.set(file, 2)
+  }
+  const rankOf = ([file]: (typeof pairs)[number]): number => ranks.get(file) ?? 0
   const matches = new Map<F, Candidate>()
   const left = new Set(notes)
   const seconds: F[] = []
-  for (const [file, note] of pairs.sort((a, b) => isMoved(a) - isMoved(b))) {
+  for (const [file, note] of pairs.sort((a, b) => rankOf(a) - rankOf(b))) {
     if (left.delete(note)) matches.set(file, note)
     else seconds.push(file)
   }
