@@ -1,5 +1,7 @@
 /** [E39] [H14] After Go back in time a link opens what it opened then, and after its undo what it opened before. */
 import { expect, test } from 'vitest'
+// Loaded beforehand, because virtual time does not wait for a module.
+import '../../../src-main/features/history/past/past.ts'
 import { create, openedBy, reportsOn, rest, revOf, withGroup } from './support.ts'
 
 async function goBack(on, index: number, scope: object) {

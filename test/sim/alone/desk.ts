@@ -7,7 +7,9 @@ import type { Machine } from '../joining/machine.ts'
 // The device loads these on demand. That takes real time, in which any simulated deadline could pass.
 import '../../../src-main/features/import/apply/import.ts'
 import '../../../src-main/features/links/composing/composer.ts'
+import '../../../src-main/logic/evaluator/refusals.ts'
 import '../../../src-main/logic/evaluator/renamed-names.ts'
+import '../../../src-main/logic/evaluator/renamed-queries.ts'
 
 const answerMsMax = 60_000
 

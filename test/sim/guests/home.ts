@@ -10,6 +10,7 @@ import { type Member, screensOf } from './writing.ts'
 // The device loads these on demand. That takes real time, in which any simulated deadline could pass.
 import '../../../src-main/features/links/composing/composer.ts'
 import '../../../src-main/logic/evaluator/renamed-names.ts'
+import '../../../src-main/logic/evaluator/renamed-queries.ts'
 
 export const id = 'a'.repeat(32)
 export const now = { ms: 0 }
