@@ -3,6 +3,7 @@ import { samplePdf } from '../support/sample-pdfs.ts'
 import { command } from './state-actions.ts'
 import { test } from './support/page-errors.ts'
 import { type Device, Devices } from './support/real-members.ts'
+import { saveAsHtml } from './support/share-dialog.ts'
 
 const devices = new Devices()
 test.afterAll(() => devices.end())
@@ -27,7 +28,7 @@ const large = (start: string | Buffer) =>
 const picture = (color: string) =>
   `<svg xmlns="http://www.w3.org/2000/svg" width="320" height="180"><rect width="320" height="180" fill="${color}"/></svg>`
 
-test('a large file says where it is, arrives when it is opened, and is missed by a backup', async ({
+test('a large file says where it is, arrives when it is opened or shared, and is missed by a backup', async ({
   page,
 }, info) => {
   const slow = { timeout: 120_000 }
@@ -67,6 +68,18 @@ test('a large file says where it is, arrives when it is opened, and is missed by
   await expect
     .poll(async () => (await callApi(laptop, 'GET', '/v1/attachment-limit')).skipped, slow)
     .toBe(1)
+
+  await callApi(desktop, 'PUT', '/v1/files/view.svg?wait=60000', large(picture('navy')))
+  await callApi(desktop, 'POST', '/v1/notes?wait=60000', {
+    title: 'Sea',
+    body: '![View](view.svg)',
+  })
+  await page.getByRole('option', { name: /Sea/ }).click()
+  await expect(page.locator('.file-card', { hasText: 'view.svg' })).toContainText(
+    'On Desktop',
+    slow,
+  )
+  expect(await saveAsHtml(page)).toMatch(/<img [^>]*src="data:image\//)
 
   await desktop.kill()
   await page

@@ -64,6 +64,15 @@ test('a file is fetched when it is opened or moved or exported, but not for its 
   expect(await run(laptop, 'files/limit', null)).toEqual({ bytesMax: 1_000, skipped: 0 })
 })
 
+test('all skipped files arrive when the limit is taken back', async () => {
+  const { laptop, add } = await pair()
+  const paths = Array.from({ length: 5 }, (_, at) => `scan ${at}.bin`)
+  for (const path of paths) await add(path)
+  await run(laptop, 'files/set-limit', { bytesMax: null })
+  for (const path of paths) await until(path, async () => (await laptop.files.infoAt(path))?.isHere)
+  expect(await run(laptop, 'files/limit', null)).toEqual({ bytesMax: null, skipped: 0 })
+})
+
 test('a backup says what it lacks, also after a restart, until one has fetched it', async () => {
   const { desktop, laptop, dirs, add } = await pair()
   const folder = await household.newDir()
