@@ -103,7 +103,7 @@ async function awaitsImport(
 ): Promise<boolean> {
   const { index, notes } = ports
   const source = index.get(id)?.names.source ?? ''
-  if (source === '' || source === mirrorSource) return false
+  if (source === mirrorSource || (source === '' && !hasOneImporter(ports, id, now))) return false
   if (earlier !== baseline.view) return destinationOf(ports, target)?.source !== source
   const isAdded =
     typeof now === 'string'
@@ -112,4 +112,14 @@ async function awaitsImport(
   if (!isAdded || baseline.ownChanges.size === 0) return isAdded
   // A repeated import must not take a link that was written here.
   return notes.note(id)?.origin?.imported.text === textHash((await notes.text(id)) ?? '')
+}
+
+/** Tells an import without a name from other writes. The other device has had both, so it sees to any real clash. */
+function hasOneImporter({ machine, selfId }: KeepingPorts, id: NoteId, now?: Meaning): boolean {
+  const importersOf = (each: NoteId): readonly string[] => {
+    const note = machine.state.notes.get(each)
+    return note?.origin ? Object.keys(note.seqs) : []
+  }
+  const authors = typeof now === 'string' ? importersOf(now) : [now?.client]
+  return importersOf(id).some((client) => client !== selfId && authors.includes(client))
 }

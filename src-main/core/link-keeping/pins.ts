@@ -53,12 +53,6 @@ export function hasPins(fields: FieldMap): boolean {
   return Object.keys(fields).some((field) => field.startsWith(prefix))
 }
 
-/** Each device has fields of its own, so that no pin is lost when two write at once. */
-function fieldsOf(device: DeviceId): readonly string[] {
-  const start = deviceField(prefix, device)
-  return fieldLetters.map((letter) => start + letter)
-}
-
 /** The pins of one note. */
 export class NotePins {
   readonly all: readonly Pin[]
@@ -72,7 +66,8 @@ export class NotePins {
   /** `unwritten`: this device's pins that are not in the note yet. */
   constructor(fields: FieldMap, selfId: DeviceId, unwritten: readonly Pin[] = []) {
     const graph = new RewriteGraph(rewritesIn(fields))
-    const ownFields = fieldsOf(selfId)
+    // Each device has fields of its own, so that no pin is lost when two write at once.
+    const ownFields = fieldLetters.map((letter) => deviceField(prefix, selfId) + letter)
     const pinsIn = (names: readonly string[]) => names.flatMap((name) => decodePins(fields[name]))
     const pinFields = Object.keys(fields).filter((name) => name.startsWith(prefix))
     this.own = [...unwritten, ...pinsIn(ownFields)]
