@@ -92,9 +92,7 @@ async function open(): Promise<Backups> {
       pendingFiles: [],
       files: [file],
       state: freeze(newState()),
-      async *content() {
-        yield picture
-      },
+      content: async () => ReadableStream.from([picture]),
     }),
   })
   onTestFinished(() => backups.close())
