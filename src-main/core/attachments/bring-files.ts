@@ -51,6 +51,8 @@ interface Divergence {
   readonly notes: Parameters<typeof filesLinkedFrom>[0]
   /** The `notes` that the new group lacks; absent if that is unknown. */
   readonly newNotes?: Parameters<typeof filesLinkedFrom>[0]
+  /** For an import source of the `notes`: the sources under which the new group has some of them. */
+  readonly groupSources?: ReadonlyMap<string, ReadonlySet<string>>
 }
 
 /** A file whose name is taken gets its fallback name. Resolves to the files that have another address now, by their former one. */
@@ -145,20 +147,27 @@ async function bringCarried(from: FilesFrom, to: FilesTo, since: Divergence): Pr
 }
 
 /**
- * Returns a test for whether the group has a file under another source, because one side has mirrored a vault that the other has imported.
+ * Returns a test for whether the group has a file under another source, because one side has mirrored a vault that the other has imported,
+ * or both have imported it from folders with different names.
  */
 function createCounterpartTest(
   from: FilesFrom,
   to: FilesTo,
-  { newNotes }: Divergence,
+  { newNotes, groupSources }: Divergence,
 ): (file: NamedFile) => boolean {
   const counterparts = new MirrorCounterparts(to.attachments.records())
   let linked: ReadonlySet<string> | undefined
+  const isInSameVault = (file: NamedFile): boolean =>
+    [...(groupSources?.get(file.source) ?? [])].some((source) => {
+      const theirs = to.machine.state.files.get(fileKey({ ...file, source }))
+      return theirs?.state === 'active' && theirs.hash === file.hash
+    })
   return (file) => {
     if (counterparts.has(file)) return true
-    // One side's paths may begin with the top folder of a zip. Links in new notes would not find such a file, so the files that they link
-    // to are brought anyway.
-    if (newNotes === undefined || !counterparts.hasApartFromTop(file)) return false
+    if (newNotes === undefined) return false
+    // One side's paths may begin with the top folder of a zip, or its vault has another name. Links in new notes might not find such a
+    // file, so the files that they link to are brought anyway.
+    if (!counterparts.hasApartFromTop(file) && !isInSameVault(file)) return false
     const pending = from.pendingFiles.map((each) => ({ ...each, ...placeholderMetadata }))
     linked ??= new Set(
       filesLinkedFrom(newNotes, [...shownFiles(from.state.files), ...pending]).map(fileKey),

@@ -90,6 +90,29 @@ test.concurrent.for(scaledList(orders))(
   },
 )
 
+test('a vault that two devices keep under different names has each attachment once after pairing', async (context) => {
+  const house = household(context)
+  const member = await house.start('Laptop')
+  const joiner = await house.start('Desktop')
+  await importVault(member, vault, { source: 'Vault' })
+  await importVault(joiner, vault, { source: 'Vault copy' })
+  const folders = [await mirror(house, member), await mirror(house, joiner)]
+  const files = await filesOn(member)
+  await house.pair(member, joiner, true)
+  await house.settled([member, joiner])
+  await agreed(member, joiner)
+  const edited = soup.replace('four', 'six')
+  const { id } = await noteOn(member, 'Soup')
+  applied(await member.notes.putText(id, { body: edited, baseRev: null }, wait))
+  for (const [at, device] of [member, joiner].entries()) {
+    await until('the edit', () => textsIn(folders[at])['Food/Soup.md'] === edited)
+    await upToDate(device)
+    expect(textsIn(folders[at])).toEqual({ ...vault, 'Food/Soup.md': edited })
+    expect(await filesOn(device)).toEqual(files)
+    expect(await hashesOn(device, (await noteOn(device, 'Rome')).id)).toEqual([sha256('forum')])
+  }
+})
+
 test.concurrent.for([
   ['with its top folder and no source', below('Top', vault), { source: '' }],
   ['into a notebook', vault, { notebook: 'Old/Archive' }],

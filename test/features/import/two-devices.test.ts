@@ -48,6 +48,16 @@ test('before pairing: each file has one note, with the edits of both, also after
   })
 })
 
+test('a vault under another name brings the attachments that differ, or that its own notes show', async () => {
+  const [laptop, desktop] = await strangers()
+  await importVault(laptop, { ...vault, 'same.png': 'same', 'map.png': 'old', 'logo.png': 'logo' })
+  const own = { 'same.png': 'same', 'map.png': 'new', 'logo.png': 'logo', 'Ad.md': '![[logo.png]]' }
+  await importVault(desktop, { ...vault, ...own }, { source: 'Copy' })
+  await pair(laptop, desktop)
+  const brought = async () => (await filesOn(laptop)).filter((path) => path.startsWith('Copy/'))
+  await expect.poll(brought, { timeout: 30_000 }).toEqual(['Copy/logo.png', 'Copy/map.png'])
+})
+
 test('imports into different notebooks are different notes', async () => {
   const [laptop, desktop] = await strangers()
   await importVault(laptop, vault)

@@ -48,7 +48,7 @@ export async function bringNotes(
     .map(({ id, text, origin, fields }) => ({ id, body: text, origin, ...dataKindIn(fields) }))
   const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
   const data = new DataNotes(join, all)
-  const since = { ...split, notes, newNotes }
+  const since = { ...split, notes, newNotes, groupSources: groupSourcesOf(notes, to) }
   await bringFiles(from, to, since, (lacking) => data.bring(lacking))
 
   const idOf = (id: NoteId): NoteId =>
@@ -125,4 +125,19 @@ function oldNotesOf({ state, pending }: LastState): readonly OldNote[] {
     const shown = withPendingCommands(loadedNote(state, id) ?? null, pending.get(id) ?? null)
     return shown === null ? [] : { id, ...shown }
   })
+}
+
+/** For each import source of these notes: the sources under which the group has some of them. */
+function groupSourcesOf(
+  notes: readonly Pick<OldNote, 'id' | 'origin'>[],
+  to: NewGroup,
+): ReadonlyMap<string, ReadonlySet<string>> {
+  const sources = new Map<string, Set<string>>()
+  for (const { id, origin } of notes) {
+    const theirs = to.machine.state.notes.get(id)?.origin
+    if (!origin || !theirs) continue
+    const known = sources.get(origin.imported.source) ?? new Set<string>()
+    sources.set(origin.imported.source, known.add(theirs.imported.source))
+  }
+  return sources
 }
