@@ -17,6 +17,8 @@ export interface Following {
   readonly ignoring?: NoteId
   /** Only edits of this note can. */
   readonly only?: NoteId
+  /** Of all edits, only those can that change the day of an open task. */
+  readonly onlyDays?: boolean
   /** The least time between two refreshes, in ms. */
   readonly gapMs?: number
 }
@@ -86,9 +88,10 @@ function createQueries(bridge: Device) {
   bridge.subscribe('files', () => outdate(({ event }) => event === 'files'))
   bridge.subscribe('activity', () => outdate(({ event }) => event === 'activity'))
   bridge.subscribe('phones', () => outdate(({ event }) => event === 'phones'))
-  bridge.subscribe('links', ({ names, notes }) =>
-    outdate(({ event, only, ignoring }) => {
+  bridge.subscribe('links', ({ names, days, notes }) =>
+    outdate(({ event, only, onlyDays, ignoring }) => {
       if (event !== 'links') return false
+      if (onlyDays) return names || days
       return only === undefined
         ? names || notes.some((id) => id !== ignoring)
         : notes.includes(only)

@@ -92,6 +92,8 @@ export const inlineTagsUndo = 'inline-tags'
 export interface LinksChanged {
   /** A note came, went or got another name or alias, so any link may lead elsewhere now. */
   readonly names: boolean
+  /** An open task has got, lost or changed its day in the agenda. */
+  readonly days: boolean
   /** Notes whose text changed. */
   readonly notes: readonly NoteId[]
 }

@@ -14,7 +14,9 @@ import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts
 import { noTextNames, type TextNames } from '../../../src-shared/links/text-names.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
+import type { TextFacts } from '../derived/derive-text.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
+import { AgendaDays } from './agenda-days.ts'
 import { infoIn } from './compact-info.ts'
 import { DataLinks, type DataLinksPorts } from './data-links.ts'
 import { Linkers } from './linkers.ts'
@@ -62,6 +64,7 @@ export class LinkIndex implements NoteObserver {
   readonly #ports: LinkIndexPorts
   readonly #notes = new Map<NoteId, IndexedNote>()
   readonly #linkers = new Linkers()
+  readonly #agendaDays = new AgendaDays()
   readonly #unnamed = new WorkQueue((id) => this.#name(id))
   readonly #unread = new WorkQueue((id) => this.#read(id))
   readonly #unreadLinks: UnreadLinks
@@ -242,7 +245,8 @@ export class LinkIndex implements NoteObserver {
     await this.#drain([this.#unnamed, this.#unread], pause).catch(this.#ports.failed)
     const { names } = this.#event
     this.#event.names = false
-    if (names || notes.size > 0) this.#emit?.({ names, notes: [...notes] })
+    const days = this.#agendaDays.takeChange()
+    if (names || days || notes.size > 0) this.#emit?.({ names, days, notes: [...notes] })
   }
 
   #name(id: NoteId): Promise<void> | null {
@@ -310,17 +314,19 @@ export class LinkIndex implements NoteObserver {
     const stamp = notes.note(id)?.stamp
     if (stamp === undefined || this.#notes.get(id)?.textStamp === stamp) return null
     const facts = notes.facts(id)
-    if (!(facts instanceof Promise)) return this.#setText(id, infoIn(facts), stamp)
+    if (!(facts instanceof Promise)) return this.#setText(id, facts, stamp)
     const resets = this.#resets
     return facts.then(
-      (read) => void this.#setText(id, infoIn(read), resets === this.#resets ? stamp : null),
+      (read) => void this.#setText(id, read, resets === this.#resets ? stamp : null),
     )
   }
 
-  #setText(id: NoteId, info: TextInfo | null, stamp: number | null): null {
+  #setText(id: NoteId, facts: TextFacts | null, stamp: number | null): null {
     const note = this.#notes.get(id)
     if (note === undefined) return null
-    this.#linkers.update(id, note.text?.links ?? none, info?.links ?? none)
+    const info = infoIn(facts)
+    this.#agendaDays.update(id, facts)
+    this.#linkers.update(id, note.text?.links ?? none, info.links)
     const tagsIn = (text: TextInfo | null) =>
       JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none, text?.cut ?? none])
     const isRetagged = tagsIn(note.text) !== tagsIn(info)

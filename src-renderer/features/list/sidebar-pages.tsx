@@ -66,7 +66,7 @@ function useDueCount(enabled: boolean): number {
   const { data } = useCall(
     'tasks/list',
     { by: 'note', limit: 1, days, agenda: true, withoutArchived: true, dataNotes: true },
-    { follows: { event: 'links', gapMs: countGapMs }, version, enabled },
+    { follows: { event: 'links', onlyDays: true, gapMs: countGapMs }, version, enabled },
   )
   return data?.total ?? 0
 }
