@@ -5,6 +5,7 @@ import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { notesOn } from '../../app/support/operations.ts'
+import { noteAt } from '../../support/data-notes.ts'
 import { below, soup, vault } from './sample-vault.ts'
 import { agreed, filesOn, importVault, noteOn, pathsOn } from './vault.ts'
 
@@ -56,6 +57,20 @@ test('a vault under another name brings the attachments that differ, or that its
   await pair(laptop, desktop)
   const brought = async () => (await filesOn(laptop)).filter((path) => path.startsWith('Copy/'))
   await expect.poll(brought, { timeout: 30_000 }).toEqual(['Copy/logo.png', 'Copy/map.png'])
+})
+
+test('a vault under another name has each base once, and its links stay as they are', async () => {
+  const [laptop, desktop] = await strangers()
+  const shelf = 'Shelf\n\n![[Books.base]]'
+  const files = { 'Shelf.md': shelf, 'Bases/Books.base': 'views: [{type: cards, name: Covers}]' }
+  await importVault(laptop, files)
+  await importVault(desktop, files, { source: 'Copy' })
+  await noteAt(laptop, 'Vault/Bases/Books.base')
+  await noteAt(desktop, 'Copy/Bases/Books.base')
+  const before = await filesOn(laptop)
+  await pair(laptop, desktop)
+  expect(await filesOn(laptop)).toEqual(before)
+  expect((await noteOn(laptop, 'Shelf')).text).toBe(shelf)
 })
 
 test('imports into different notebooks are different notes', async () => {

@@ -50,6 +50,8 @@ export interface IncomingSide {
   hasNote(id: NoteId): boolean
   /** Whether both sides can have this note of the group from one creation. Only then does an equal time of creation prove that. */
   mayShareCreation(id: NoteId): boolean
+  /** For an import source of its notes: the sources under which the group has some of them, because it is the same vault. */
+  readonly groupSources?: ReadonlyMap<string, ReadonlySet<string>>
 }
 
 export interface IncomingFile {
@@ -126,10 +128,14 @@ export class Counterparts {
     const { file, origin } = incoming
     const first = origin === null ? file : originalAddressOf(origin)
     const byId = [file.note ?? '', ...this.#separateIdsOf(incoming)].map((id) => dataFiles.of(id))
+    const sources = [first.source, ...(this.#side.groupSources?.get(first.source) ?? [])]
+    const byFirstPath = sources.flatMap((source) => [
+      attachments.at(addressOf({ ...first, source })),
+      ...(this.#byOrigin.get(fileKey({ ...first, source })) ?? []).map((id) => dataFiles.of(id)),
+    ])
     const byName = [
       attachments.at(addressOf(file)),
-      attachments.at(addressOf(first)),
-      ...(this.#byOrigin.get(fileKey(first)) ?? []).map((id) => dataFiles.of(id)),
+      ...byFirstPath,
       ...this.#inOtherVault.candidatesFor(first).map((each) => attachments.at(addressOf(each))),
     ].filter((other) => other !== null && !this.#mustStayApart(incoming, other))
     return [...new Set([...byId, ...byName])].filter((other) => other !== null)

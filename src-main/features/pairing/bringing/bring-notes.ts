@@ -47,8 +47,9 @@ export async function bringNotes(
     .filter((note) => !note.purged && hasNews(note))
     .map(({ id, text, origin, fields }) => ({ id, body: text, origin, ...dataKindIn(fields) }))
   const newNotes = notes.filter(({ id }) => !to.machine.state.notes.has(id))
-  const data = new DataNotes(join, all)
-  const since = { ...split, notes, newNotes, groupSources: groupSourcesOf(notes, to) }
+  const groupSources = groupSourcesOf(notes, to)
+  const data = new DataNotes(join, all, groupSources)
+  const since = { ...split, notes, newNotes, groupSources }
   await bringFiles(from, to, since, (lacking) => data.bring(lacking))
 
   const idOf = (id: NoteId): NoteId =>

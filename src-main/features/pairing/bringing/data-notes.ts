@@ -44,7 +44,11 @@ export class DataNotes {
   /** The notes whose id the group has given to another note, by that id. */
   readonly separated = new Map<NoteId, { readonly note: OldNote; readonly newId: NoteId }>()
 
-  constructor(join: Join, all: readonly OldNote[]) {
+  constructor(
+    join: Join,
+    all: readonly OldNote[],
+    groupSources: ReadonlyMap<string, ReadonlySet<string>>,
+  ) {
     const { from, to, histories } = join
     const { isRelated } = join.split
     const notes = all.filter(({ purged }) => !purged)
@@ -58,6 +62,7 @@ export class DataNotes {
       hasNote: (id) => this.#notes.has(id) || (isRelated && from.state.purged.has(id)),
       hasName: (key) => this.#files.at(key) !== null || isNamed(from.state.files.get(key)),
       mayShareCreation: (id) => isRelated || theirsOf(to, id).wasBrought,
+      groupSources,
       // After a common past, what the new group has deleted stays deleted.
       revives: !isRelated,
     })
