@@ -48,12 +48,14 @@ linux:
   # The menu entry is named as package.json's desktopName says: Wayland knows the app by it.
   syncDesktopName: true
   category: Office
-  # For "Open with". No mimeapps.list is written, so a default stays.
-  mimeTypes: [text/markdown]
   synopsis: Markdown notes that sync between your devices
   # Shown by software centres, and by menus below the name.
   description: Keeps your notes in sync on all your devices, with no cloud and no account.
+# For "Open with". No mimeapps.list is written, so a default stays. Each target has its own list, because the builder adds to it.
+appImage:
+  mimeTypes: [text/markdown]
 deb:
+  mimeTypes: [text/markdown]
   # electron-builder's own list, and the last two: without them Electron does not start.
   depends: [libgtk-3-0, libnotify4, libnss3, libxss1, libxtst6, xdg-utils, libatspi2.0-0, libuuid1, libsecret-1-0, libasound2, libgbm1]
   # Only an installed app is found by its command's name.

@@ -184,11 +184,13 @@ test('edits saved but not acknowledged before a kill appear once after a reload'
   await expect(badge(page)).toContainText('Not saved yet')
   await device.end('SIGKILL')
   await device.start()
-  isMute = false
   // Somebody wrote at both ends meanwhile.
   const before = await bodyOf(id)
   await device.call('PUT', `/v1/notes/${id}`, { body: `More.\n\nNot ${before}` })
-  await reloadAndConfirm(page)
+  // Only now, or the window could have its answer before the reload.
+  await reloadAndConfirm(page, () => {
+    isMute = false
+  })
   await openPrinted(page)
   await expect(text(page)).toContainText('Not Twice told')
   await until('it is there once', async () => (await bodyOf(id)) === 'More.\n\nNot Twice told')

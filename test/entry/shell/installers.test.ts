@@ -10,7 +10,8 @@ test('macOS and Linux are told the type, and macOS that Quire is an alternative'
   expect(config.mac.fileAssociations).toMatchObject([
     { ext: ['md', 'markdown'], rank: 'Alternate' },
   ])
-  expect(config.linux.mimeTypes).toEqual(['text/markdown'])
+  for (const target of [config.appImage, config.deb])
+    expect(target.mimeTypes).toEqual(['text/markdown'])
 })
 
 test('Windows gets only entries under OpenWithProgids, which uninstalling removes', () => {
