@@ -7,7 +7,7 @@ import { openRestore, resumeRestore } from './restoring/open-restore.tsx'
 
 const Backups = defer(async () => (await import('./backup-settings.tsx')).BackupsPage)
 const Mirror = defer(async () => (await import('./mirror-settings.tsx')).MirrorPage)
-const FolderOffer = defer(async () => (await import('./mirror-start.tsx')).FolderOffer)
+const FolderOffer = defer(async () => (await import('./mirror-question.tsx')).FolderOffer)
 
 export function backupFeature(services: Services): Feature {
   return {

@@ -11,7 +11,7 @@ import { Explained } from '../../workspace/manual-link.tsx'
 import '../../ui/record-list.css'
 import { DeletedFiles } from './deleted-files.tsx'
 import { FolderField } from './folder-field.tsx'
-import { useMirrorStart } from './mirror-start.tsx'
+import { useMirrorStart } from './mirror-question.tsx'
 import './backup.css'
 
 export function MirrorPage() {
