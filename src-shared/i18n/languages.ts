@@ -29,8 +29,10 @@ export function chooseLanguage(setting: unknown, preferred: readonly string[]): 
 }
 
 export async function loadCatalog(language: Language): Promise<Catalog> {
-  if (language === 'de') return (await import('./locales/de.json')).default
-  if (language === 'zh-Hans') return (await import('./locales/zh-Hans.json')).default
+  if (language === 'de')
+    return (await import('./locales/de.json', { with: { type: 'json' } })).default
+  if (language === 'zh-Hans')
+    return (await import('./locales/zh-Hans.json', { with: { type: 'json' } })).default
   return {}
 }
 

@@ -14,7 +14,7 @@ import { findTestBrowser } from './support/chromium.ts'
 import { TestDevice } from './support/test-device.ts'
 
 /**
- * Takes a screenshot of every designed state in three sizes, light and dark, and checks each with axe. `tsx test/e2e/screenshots.ts
+ * Takes a screenshot of every designed state in three sizes, light and dark, and checks each with axe. `node test/e2e/screenshots.ts
  * [name, or beginning* …]` With `--manual`, it takes the pictures in docs/ instead, which needs ImageMagick.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Imports a vault, and photographs every view of every `.base` file in it, and every note that embeds one. Fails if one shows a fault.
- * `tsx test/e2e/vault-views.ts FOLDER`
+ * `node test/e2e/vault-views.ts FOLDER`
  */
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'

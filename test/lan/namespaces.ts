@@ -86,7 +86,7 @@ export function makeLan(machines: number): Lan {
   return {
     machines,
     run: (machine, file, args) => {
-      const command = ['netns', 'exec', name(machine), process.execPath, '--import', 'tsx', file]
+      const command = ['netns', 'exec', name(machine), process.execPath, file]
       return spawn('ip', [...command, ...args], { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] })
     },
     node: (machine, args) =>

@@ -25,7 +25,7 @@ test('a process lives as long as an interval that keeps it alive, and no longer'
     every(10, () => {}, false)
     const stop = every(100, () => { console.log('called'); stop() })
   })`
-  const args = ['--import', 'tsx', '-e', code]
+  const args = ['-e', code]
   expect(execFileSync(process.execPath, args, { encoding: 'utf8', timeout: 240_000 })).toBe(
     'called\n',
   )

@@ -54,12 +54,7 @@ interface Shard {
 }
 
 function startShard(world: WorldName): Shard {
-  // Node starts a worker with the loader of its parent's arguments only: the worker is told where it is.
-  const file = new URL('./shard-worker.ts', import.meta.url)
-  const code = `import(${JSON.stringify(import.meta.resolve('tsx/esm/api'))})
-    .then(({ register }) => register())
-    .then(() => import(${JSON.stringify(file.href)}))`
-  const worker = new Worker(code, { eval: true })
+  const worker = new Worker(new URL('./shard-worker.ts', import.meta.url))
   return {
     run: async (seed) => {
       worker.postMessage({ world, seed })

@@ -5,8 +5,8 @@ import { dirname, resolve } from 'node:path'
 
 export const root = resolve(import.meta.dirname, '../..')
 
-export const build = ['--import', 'tsx', 'src-main/entry/launch/build.ts']
-export const check = ['--import', 'tsx', 'test/suites/check.ts']
+export const build = ['src-main/entry/launch/build.ts']
+export const check = ['test/suites/check.ts']
 export const biome = 'node_modules/@biomejs/biome/bin/biome'
 export const vitest = ['node_modules/vitest/vitest.mjs', 'run']
 export const playwright = ['node_modules/@playwright/test/cli.js']

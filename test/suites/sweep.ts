@@ -47,7 +47,7 @@ mkdirSync(join(root, '.data'), { recursive: true })
 const parent = mkdtempSync(join(root, '.data/sweep-'))
 try {
   const copy = copyCheckout(root, projectFiles(), parent)
-  const args = ['--import', 'tsx', 'test/suites/main.ts', 'sweep', String(choice.part)]
+  const args = ['test/suites/main.ts', 'sweep', String(choice.part)]
   const child = spawn(process.execPath, args, {
     cwd: copy,
     env: { ...process.env, SEED: seed },

@@ -100,9 +100,7 @@ async function build(commit: string, folder: string): Promise<void> {
     // After a build, this process has NODE_ENV=production, with which npm would leave out every package.
     const options = ['--include=dev', '--ignore-scripts', '--no-audit', '--prefer-offline']
     await run('npm', ['ci', ...options], { cwd: source })
-    const { scripts } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'))
-    const script = scripts.build.replace(/^tsx /, '')
-    await run(process.execPath, ['--import', 'tsx', script], { cwd: source })
+    await run('npm', ['run', 'build'], { cwd: source })
     const built = join(work, 'built')
     await mkdir(built)
     await rename(join(source, 'dist'), join(built, 'dist'))

@@ -56,7 +56,7 @@ async function main(): Promise<number> {
 /** The devices run the built program. */
 function build(): void {
   const root = join(import.meta.dirname, '../..')
-  const args = ['--import', 'tsx', 'src-main/entry/launch/build.ts']
+  const args = ['src-main/entry/launch/build.ts']
   const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
   if (status !== 0) throw new Error('the build failed')
 }

@@ -30,7 +30,7 @@ function updateClone(): void {
 export async function testClone(names: readonly string[]): Promise<void> {
   updateClone()
   run(process.execPath, join(root, biome), 'format', '.')
-  const suite = spawnNode(['--import', 'tsx', 'test/suites/main.ts', 'wine', ...names], clone)
+  const suite = spawnNode(['test/suites/main.ts', 'wine', ...names], clone)
   suite.stdout?.pipe(process.stdout)
   const silence = setTimeout(() => {
     console.error(`The tests printed nothing for ${silenceMsMax / 1000} s, so they are stopped.`)

@@ -1,7 +1,5 @@
 /** The device's side of a child process. child.ts has the other side. */
 import { fork } from 'node:child_process'
-import { createRequire } from 'node:module'
-import { pathToFileURL } from 'node:url'
 
 /** A child process that gets and sends structured clones. It does not keep this one alive. */
 export interface ChildProgram {
@@ -31,15 +29,8 @@ const semiSpaceMiBMax = 4
 
 /** The desktop app cannot run as Node, and brings its own. */
 export const startNodeProcess: StartProcess = (file, args, events) => {
-  const loader = file.endsWith('.ts')
-    ? ['--import', pathToFileURL(createRequire(file).resolve('tsx')).href]
-    : []
   const child = fork(file, args, {
-    execArgv: [
-      ...loader,
-      `--max-old-space-size=${heapMiBMax}`,
-      `--max-semi-space-size=${semiSpaceMiBMax}`,
-    ],
+    execArgv: [`--max-old-space-size=${heapMiBMax}`, `--max-semi-space-size=${semiSpaceMiBMax}`],
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   })

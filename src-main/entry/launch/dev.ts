@@ -18,7 +18,7 @@ const args = [
 let device: ChildProcess | null = null
 
 function restart(): void {
-  const built = spawnSync(process.execPath, ['--import', 'tsx', 'src-main/entry/launch/build.ts'], {
+  const built = spawnSync(process.execPath, ['src-main/entry/launch/build.ts'], {
     cwd: root,
     stdio: 'inherit',
   })

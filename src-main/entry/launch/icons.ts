@@ -1,5 +1,5 @@
 /**
- * Generates the desktop's and the phone's icons from src-renderer/icon.svg: `npx tsx src-main/entry/launch/icons.ts`. The results are committed, so that
+ * Generates the desktop's and the phone's icons from src-renderer/icon.svg: `node src-main/entry/launch/icons.ts`. The results are committed, so that
  * builds do not need the SVG renderer.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'

@@ -29,5 +29,5 @@ function unlinkTemporaryClone() {
 
 unlinkTemporaryClone()
 // `npm pack` in a fresh clone has installed nothing, and neither has `npm install --omit=dev`.
-if (!existsSync('node_modules/tsx') && !installDependencies()) process.exit(1)
-run('--import', 'tsx', 'src-main/entry/launch/build.ts')
+if (!existsSync('node_modules/vite') && !installDependencies()) process.exit(1)
+run('src-main/entry/launch/build.ts')

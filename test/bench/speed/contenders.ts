@@ -77,7 +77,7 @@ export async function floor(): Promise<Contender> {
   const ports = (await freePorts(3)).map(String)
   const children: ChildProcess[] = []
   for (const processPorts of [ports.slice(1, 2), ports.slice(2), ports]) {
-    const args = ['--import', 'tsx', join(import.meta.dirname, 'floor.ts'), dir, ...processPorts]
+    const args = [join(import.meta.dirname, 'floor.ts'), dir, ...processPorts]
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] })
     children.push(child)
     await once(child.stdout, 'data')

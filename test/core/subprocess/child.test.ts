@@ -16,7 +16,7 @@ function isRunning(pid: number): boolean {
 }
 
 function startDevice() {
-  const device = fork(join(import.meta.dirname, 'main.ts'), { execArgv: ['--import', 'tsx'] })
+  const device = fork(join(import.meta.dirname, 'main.ts'), { execArgv: [] })
   onTestFinished(() => void device.kill('SIGKILL'))
   const requestPid = async (blocks: boolean): Promise<number> => {
     device.send({ blocks })

@@ -10,7 +10,7 @@ export const windowUnderTest = join(root, '.data/window-under-test')
 
 /** The window is tested as it is shipped: built. A build that is up to date is not repeated. */
 export function buildWindow(): void {
-  const script = ['--import', 'tsx', 'src-main/entry/launch/build.ts']
+  const script = ['src-main/entry/launch/build.ts']
   execFileSync(process.execPath, script, { cwd: root, stdio: 'inherit' })
   rmSync(windowUnderTest, { recursive: true, force: true })
   cpSync(join(root, 'dist/renderer'), windowUnderTest, { recursive: true })

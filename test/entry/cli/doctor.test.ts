@@ -48,7 +48,7 @@ test('doctor prints its findings and exits with the matching code', async () => 
   const path = await closed()
   writeFileSync(join(path, 'settings.json'), '{')
   const script = join(import.meta.dirname, '../../../src-main/entry/launch/doctor.ts')
-  const args = ['--import', 'tsx', script, '--data-dir', path]
+  const args = [script, '--data-dir', path]
   const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   expect(stdout).toContain('Damaged: settings.json')
   expect(status).toBe(2)

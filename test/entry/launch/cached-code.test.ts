@@ -28,7 +28,7 @@ function loaded(
     const { value } = loadCached(${JSON.stringify(file)}, ${JSON.stringify(caches)})
     if (${isWritten}) await writeCaches()
     console.log(JSON.stringify({ value, anew }))`
-  const args = ['--import', 'tsx', '--input-type=module', '--eval', program]
+  const args = ['--input-type=module', '--eval', program]
   return JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }))
 }
 

@@ -25,7 +25,7 @@ for (const [reason, runtime] of [
       if (runtime !== null) writeFileSync(join(folder, 'electron'), runtime, { mode: 0o755 })
       const notes = join(folder, 'notes')
       const options = ['--data-dir', notes, '--no-discovery', '--peer-host', '127.0.0.1']
-      const npmStart = spawn(process.execPath, ['--import', 'tsx', start, ...options], {
+      const npmStart = spawn(process.execPath, [start, ...options], {
         env: {
           ...process.env,
           PATH: `${folder}${delimiter}${process.env.PATH}`,

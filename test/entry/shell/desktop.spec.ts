@@ -5,7 +5,7 @@ import { expect } from '@playwright/test'
 import { readText } from '../../../src-main/entry/launch/read-text.ts'
 import { test } from './support/fixture.ts'
 import { type } from './support/page.ts'
-import { nodeWithTypes, root, runtime } from './support/runtime.ts'
+import { root, runtime } from './support/runtime.ts'
 import { Shell } from './support/shell.ts'
 
 test('from source the app keeps its notes where the installed one does, apart from Chromium’s files', async ({
@@ -60,7 +60,7 @@ test('Ctrl-C in the terminal of npm start shuts the app down once, and cleanly',
   machine,
 }) => {
   const app = machine.start([], {
-    command: [...nodeWithTypes, join(root, 'src-main/entry/launch/start.ts')],
+    command: [process.execPath, join(root, 'src-main/entry/launch/start.ts')],
     env: {
       ELECTRON_OVERRIDE_DIST_PATH: dirname(runtime ?? ''),
       QUIRE_KEEP_DIST: join(root, 'dist'),

@@ -38,9 +38,8 @@ function write(dir: string, files: Readonly<Record<string, string>>): void {
 
 /** Before Electron's fuses stand these bytes, then their version, their count, and one character for each. */
 const fuses = `dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX\u0001\u0009${'1'.repeat(9)}`
-const tsx = join(root, 'node_modules/tsx/dist/loader.mjs')
 const script = (name: string) =>
-  `#!/bin/sh\nexec "${process.execPath}" --import "${tsx}" "${join(import.meta.dirname, name)}" "$@"\n`
+  `#!/bin/sh\nexec "${process.execPath}" "${join(import.meta.dirname, name)}" "$@"\n`
 
 test.beforeAll(() => {
   needsPrograms('dpkg-deb')

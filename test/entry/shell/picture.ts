@@ -1,4 +1,4 @@
-/** Takes the README's picture: the desktop app in a group of three. After `npm run build`: `npx tsx test/entry/shell/picture.ts`. */
+/** Takes the README's picture: the desktop app in a group of three. After `npm run build`: `node test/entry/shell/picture.ts`. */
 import { join } from 'node:path'
 import { someNotes } from '../../e2e/support/sample-library.ts'
 import { showcase } from '../../e2e/support/sample-notes.ts'

@@ -8,9 +8,7 @@ import type { Observed } from './observed-reading.ts'
 
 function observe(input: Buffer): Observed {
   const program = join(import.meta.dirname, 'observed-reading.ts')
-  return JSON.parse(
-    execFileSync(process.execPath, ['--import', 'tsx', program], { input }).toString(),
-  )
+  return JSON.parse(execFileSync(process.execPath, [program], { input }).toString())
 }
 
 test('[P16] four times the pages in a flat tree take about four times the steps, and come in order', () => {

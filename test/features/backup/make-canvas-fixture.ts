@@ -1,4 +1,4 @@
-/** Writes a backup of 85a4073 with canvases, a base and unsynced changes: `npx tsx test/features/backup/make-canvas-fixture.ts`. */
+/** Writes a backup of 85a4073 with canvases, a base and unsynced changes: `node test/features/backup/make-canvas-fixture.ts`. */
 import { writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { gzipSync } from 'node:zlib'

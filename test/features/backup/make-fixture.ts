@@ -1,5 +1,5 @@
 /**
- * Writes the fixture of the present backup format: `npx tsx test/features/backup/make-fixture.ts`. That of a released format is never
+ * Writes the fixture of the present backup format: `node test/features/backup/make-fixture.ts`. That of a released format is never
  * made again. `firstKeys` is a device's `backup-keys/keys.json` of version 1.
  */
 

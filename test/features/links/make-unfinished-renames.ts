@@ -1,4 +1,4 @@
-/** `npx tsx test/features/links/make-unfinished-renames.ts` runs the releases, and stores each state of their rename files. */
+/** `node test/features/links/make-unfinished-renames.ts` runs the releases, and stores each state of their rename files. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** `npx tsx` with this file runs 0.5.0, and stores the data directory that twins.test.ts opens. */
+/** `node` with this file runs 0.5.0, and stores the data directory that twins.test.ts opens. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

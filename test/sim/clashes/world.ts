@@ -21,13 +21,10 @@ export const rootOf = ({ number }: Machine): string => `/mirror-${number}`
 
 export const turn = () => new Promise((resume) => setImmediate(resume))
 
-const openPorts = () => process.getActiveResourcesInfo().filter((it) => it === 'MessagePort').length
-
 export class ClashWorld extends GuestsWorld {
   readonly files: MemoryFiles
   /** Each of these reaches no other device. */
   readonly apart = new Set<Machine | Phone>()
-  readonly #idlePorts = openPorts()
   #redialAt = 0
 
   constructor(seed: number, log?: (line: string) => void) {
@@ -47,9 +44,7 @@ export class ClashWorld extends GuestsWorld {
     super.crash(machine, Number.POSITIVE_INFINITY)
   }
 
-  /** Even a module that is loaded takes a message to tsx's thread. No simulated time may pass meanwhile, or a seed would not repeat. */
   override async step(): Promise<boolean> {
-    while (openPorts() > this.#idlePorts) await turn()
     for (const phone of this.phones) this.#tendCable(phone)
     return super.step()
   }

@@ -39,7 +39,7 @@ export async function trySeeds(
   let begun = 0
   let violation = null as string | null
   const which = [world, '--first', '--seed', String(first), '--seeds', String(seeds)]
-  const args = ['--import', 'tsx', 'test/sim/main.ts', ...which]
+  const args = ['test/sim/main.ts', ...which]
   const limits = { directory, startMsMax, silenceMsMax: seedMsMax }
   const ended = await watched(limits, args, (line) => {
     if (/^seed \d+$/.test(line)) begun = Number(line.slice(5))

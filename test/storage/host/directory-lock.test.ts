@@ -38,7 +38,7 @@ function fresh(): string {
 
 async function holdElsewhere(path: string): Promise<ChildProcess> {
   const script = join(import.meta.dirname, 'hold-lock.ts')
-  const child = spawn(process.execPath, ['--import', 'tsx', script, path], {
+  const child = spawn(process.execPath, [script, path], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   children.push(child)

@@ -1,5 +1,5 @@
 /**
- * Writes the PDFs of this folder again: `npx tsx test/support/pdfs/make-pdfs.ts`. It needs Chromium and Debian's `groff-base`,
+ * Writes the PDFs of this folder again: `node test/support/pdfs/make-pdfs.ts`. It needs Chromium and Debian's `groff-base`,
  * `ghostscript`, `python3-reportlab`, `qpdf`, `fonts-dejavu-core` and `fonts-wqy-microhei`. The tests need none of them.
  */
 import { execFileSync } from 'node:child_process'

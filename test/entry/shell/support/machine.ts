@@ -19,7 +19,7 @@ import {
 } from '../../../../src-main/entry/shell/desktop-settings.ts'
 import { App } from './app.ts'
 import { Display } from './display.ts'
-import { nodeWithTypes, noRuntime, root, runtime } from './runtime.ts'
+import { noRuntime, root, runtime } from './runtime.ts'
 import { until } from './until.ts'
 
 export interface StartOptions {
@@ -131,7 +131,7 @@ export class Machine {
   async #forward(namespace: string, address: string): Promise<string> {
     const { port, pathname } = new URL(address)
     const socket = join(this.home, `port-${port}`)
-    const forwarder = [...nodeWithTypes, join(root, 'test/lan/port-forward.ts'), socket, port]
+    const forwarder = [process.execPath, join(root, 'test/lan/port-forward.ts'), socket, port]
     this.spawn(['ip', 'netns', 'exec', namespace, ...forwarder])
     await until('the forwarded port', () => existsSync(socket))
     return `ws+unix://${socket}:${pathname}`

@@ -3,18 +3,10 @@ import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { homedir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { findElectron } from '../../../../src-main/entry/launch/desktop-runtime.ts'
 import { readText } from '../../../../src-main/entry/launch/read-text.ts'
 
 export const root = resolve(import.meta.dirname, '../../../..')
-
-/** Runs a TypeScript file from any working directory. */
-export const nodeWithTypes = [
-  process.execPath,
-  '--import',
-  pathToFileURL(join(root, 'node_modules/tsx/dist/loader.mjs')).href,
-]
 
 export const electronBuilder = join(root, 'node_modules/electron-builder/cli.js')
 

@@ -1,4 +1,4 @@
-/** `npx tsx` with this file and the names of stories runs their releases, and stores each as NAME.json.gz beside it. */
+/** `node` with this file and the names of stories runs their releases, and stores each as NAME.json.gz beside it. */
 import { writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import {
