@@ -41,6 +41,10 @@ const thread: Offload = {
 
 /** One run of a device: the app's own documents, proposer, carrier and outbox. Its log is the group's, up to `applied`. */
 export class Device {
+  readonly id: string
+  readonly disk: LyingDisk
+  readonly world: Surroundings
+  readonly outbox
   readonly #time = new ManualClock()
   readonly contact = new GroupContact(this.#time)
   readonly peers: Peers
@@ -58,12 +62,16 @@ export class Device {
   isCut = false
 
   private constructor(
-    readonly id: string,
-    readonly disk: LyingDisk,
-    readonly world: Surroundings,
-    readonly outbox,
+    id: string,
+    disk: LyingDisk,
+    world: Surroundings,
+    outbox,
     { applied, carries }: { applied: number; carries: boolean },
   ) {
+    this.id = id
+    this.disk = disk
+    this.world = world
+    this.outbox = outbox
     this.applied = applied
     this.state = world.log.stateAt(applied)
     const time = this.#time

@@ -25,6 +25,7 @@ export interface CarryingOutcome {
 const turn = () => new Promise((resume) => setImmediate(resume))
 
 export class CarryingWorld {
+  readonly trace: ((line: string) => void) | null
   readonly #dice: Dice
   readonly #climate
   readonly log: GroupLog
@@ -48,11 +49,8 @@ export class CarryingWorld {
   #isCalm = false
   readonly #surroundings: Surroundings
 
-  constructor(
-    seed: number,
-    readonly trace: ((line: string) => void) | null = null,
-    hasPauses = false,
-  ) {
+  constructor(seed: number, trace: ((line: string) => void) | null = null, hasPauses = false) {
+    this.trace = trace
     const dice = new Dice(seed)
     const upTo = (bound: number) => (dice.chance(50) ? dice.below(bound) : 0)
     this.#dice = dice

@@ -26,6 +26,10 @@ export interface Habits {
 }
 
 export class Writer {
+  readonly dice: Dice
+  readonly promises: Promises
+  readonly habits: Habits
+  readonly wall: () => string
   #count = 0
   /** For each device, a word whose last letter is still to be typed. */
   readonly #unfinished = new Map<string, Fact>()
@@ -34,12 +38,12 @@ export class Writer {
   /** These only add lines. Their own lost edits reach them as live typing, which is mapped by characters. */
   readonly restored = new Set<string>()
 
-  constructor(
-    readonly dice: Dice,
-    readonly promises: Promises,
-    readonly habits: Habits,
-    readonly wall: () => string,
-  ) {}
+  constructor(dice: Dice, promises: Promises, habits: Habits, wall: () => string) {
+    this.dice = dice
+    this.promises = promises
+    this.habits = habits
+    this.wall = wall
+  }
 
   act(device: Device): void {
     const { dice, habits } = this
