@@ -92,11 +92,12 @@ export function projects(): Named<string> {
   return { quire, ...Object.fromEntries(folders) }
 }
 
-/** The part that `--part` names, or else all. */
+/** The parts that `--part` names, or else all. */
 export function chosenParts<T>(parts: Named<T>): readonly T[] {
   const { part } = commandLine.values
   if (part === undefined) return Object.values(parts)
-  return [parts[part] ?? usageError(`--part takes one of: ${Object.keys(parts).join(', ')}`)]
+  const usage = `--part takes one or more of: ${Object.keys(parts).join(',')}`
+  return part.split(',').map((name) => parts[name] ?? usageError(usage))
 }
 
 /** One after the other. */
