@@ -1,11 +1,7 @@
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
-import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { testFiles } from './test/suites/files.ts'
-import { filesOfRun, projectPath } from './test/suites/run-folder.ts'
-import { expectedSeconds } from './test/suites/schedule.ts'
+import { filesOfRun, testFiles } from './test/suites/files.ts'
 import { workersFor } from './test/suites/workers.ts'
-import { skipReporter } from './test/support/skip-reporter.ts'
 
 /** Files that change what belongs to the whole process, such as its modules, timers or environment: each has one of its own. */
 const own = [
@@ -15,7 +11,7 @@ const own = [
 ]
 /** These replace the timers during each simulated step. They share a process only with each other, where no real timer is left running. */
 const worlds = ['test/sim/{guests,household,joining}.test.ts', 'test/sim/guests/**/*.test.ts']
-/** `npm run test:unit`: logic that needs no build, no device and no browser. */
+/** Logic that needs no build, no device and no browser. */
 const unit = [
   'test/{documents,tidy}.test.ts',
   'test/{consensus,entry/serve,logic,renderer,shared}/**/*.test.ts',
@@ -25,19 +21,6 @@ const unit = [
 const selected = new Set(filesOfRun())
 const others = testFiles().filter((file) => !selected.has(file))
 
-/** A project's files stay together, because a worker is reused only within a project. Each further project warms up anew. */
-class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const seconds = ({ moduleId }: TestSpecification) => expectedSeconds(projectPath(moduleId))
-    return files.toSorted(
-      (a, b) =>
-        a.project.name.localeCompare(b.project.name) ||
-        seconds(b) - seconds(a) ||
-        a.moduleId.localeCompare(b.moduleId),
-    )
-  }
-}
-
 /** Each source file is transformed once, for all projects and for later runs. The key is its content. */
 const moduleCache = {
   // Vitest may replace an entry that a worker is reading, which Windows refuses.
@@ -45,16 +28,17 @@ const moduleCache = {
   fsModuleCachePath: join(import.meta.dirname, '.data/vitest-modules'),
 }
 
+const isInBackground = process.env.QUIRE_LANE === 'background'
 const setupFiles = [
   'test/support/seed.ts',
   'test/support/equal-bytes.ts',
   'test/support/no-battery.ts',
 ]
 if (process.env.QUIRE_WINE) setupFiles.push('test/support/wine-faults.ts')
-if (process.env.QUIRE_BACKGROUND) setupFiles.push('test/support/low-priority.ts')
+if (isInBackground) setupFiles.push('test/support/low-priority.ts')
 
 /** Against what hangs for good. How long a sound test takes depends on what else the machine does, most of all in the background. */
-const timeoutMs = process.env.QUIRE_BACKGROUND ? 3_600_000 : 300_000
+const timeoutMs = isInBackground ? 3_600_000 : 300_000
 
 /** Projects do not extend the root, whose `maxWorkers` would then override the command line's. */
 function defineFiles(name: string, include: string[], exclude: string[] = []) {
@@ -70,6 +54,8 @@ function defineFiles(name: string, include: string[], exclude: string[] = []) {
       hookTimeout: timeoutMs,
       expect: { poll: { timeout: 60_000 } },
       setupFiles,
+      // A test that starts Vitest itself chooses its own files.
+      env: { QUIRE_SUITE: '', QUIRE_LANE: '' },
       pool: 'forks',
       // Node's own `localStorage` prints a warning when a test replaces it.
       execArgv: ['--no-experimental-webstorage'],
@@ -82,8 +68,10 @@ export default defineConfig({
   test: {
     // More than the cores: tests with real devices wait much of their time.
     maxWorkers: workersFor() + 1,
-    sequence: { sequencer: LongestFirst },
-    reporters: ['default', skipReporter],
+    reporters: ['default', './test/support/skip-reporter.ts'],
+    // One line for each file that passes.
+    silent: 'passed-only',
+    slowTestThreshold: timeoutMs,
     ...moduleCache,
     projects: [
       defineFiles('unit', unit),

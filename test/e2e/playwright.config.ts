@@ -1,7 +1,5 @@
 import { defineConfig } from '@playwright/test'
-import { isBrowserTest } from '../suites/files.ts'
-import { filesOfRun } from '../suites/run-folder.ts'
-import { splitLongFromShort } from '../suites/schedule.ts'
+import { filesOfRun, isBrowserTest } from '../suites/files.ts'
 import { workersFor } from '../suites/workers.ts'
 import '../support/no-battery.ts'
 import { findTestBrowser, testBrowserArgs } from './support/chromium.ts'
@@ -14,11 +12,7 @@ export default defineConfig({
   testDir: '..',
   // Playwright does not compile these again.
   build: { external: ['**/.data/browser-tests/**'] },
-  // Playwright runs projects in this order, and the files of each by name.
-  projects: splitLongFromShort(files).map((half) => ({
-    testDir: compiledFolder,
-    testMatch: half.map(compiledName),
-  })),
+  projects: [{ testDir: compiledFolder, testMatch: files.map(compiledName) }],
   outputDir: '../../test-results',
   globalSetup: './support/build.ts',
   fullyParallel: true,

@@ -1,8 +1,15 @@
 import { expect, test } from 'vitest'
 import { projectFiles } from '../support/project-files.ts'
-import { covers, filesOf, isBrowserTest, mayRunInBackground, suiteOf, testFiles } from './files.ts'
+import {
+  covers,
+  filesOf,
+  filesOfRun,
+  isBrowserTest,
+  mayRunInBackground,
+  suiteOf,
+  testFiles,
+} from './files.ts'
 import { background, foreground, suites } from './table.ts'
-import { workersFor } from './workers.ts'
 
 test('every test file belongs to a suite: give its folder or its name a row in table.ts', () => {
   expect(testFiles().filter((file) => suiteOf(file) === null)).toEqual([])
@@ -17,7 +24,7 @@ test('every row of the table is unique, and covers a test file', () => {
 })
 
 test('every row for the background covers a slow file, and none a browser test', () => {
-  const files = filesOf('slow')
+  const files = [...filesOf('gate'), ...filesOf('sweep')]
   const rows = [...background, ...foreground]
   expect(rows.filter((row) => !files.some((file) => covers(row, file)))).toEqual([])
   expect(files.filter(mayRunInBackground).filter(isBrowserTest)).toEqual([])
@@ -49,8 +56,24 @@ test('the quick suite has browser tests, and tests of every module of the main p
   expect(files.some(isBrowserTest)).toBe(true)
 })
 
-test('there is one worker for each core, limited by memory, and at least one', () => {
-  const gib = 1024 ** 3
-  expect([workersFor(2, 24 * gib), workersFor(16, 24 * gib)]).toEqual([2, 16])
-  expect([workersFor(16, 4 * gib), workersFor(4, gib / 2)]).toEqual([4, 1])
+test('the sweep has all that the gate leaves out, and repeats only its generated tests', () => {
+  const swept = filesOfRun({ QUIRE_SUITE: 'sweep' })
+  const gate = [...filesOf('quick'), ...filesOf('gate')]
+  expect([...new Set([...gate, ...swept])].sort()).toEqual(testFiles())
+  // By fast-check, by volume.ts, and through a file beside it.
+  for (const file of ['shared/notes/title', 'sim/editing', 'shared/merging/repeating/generated'])
+    expect(swept).toContain(`test/${file}.test.ts`)
+  expect(swept).not.toContain('test/tidy.test.ts')
+})
+
+test.each(['gate', 'sweep'])('the two lanes of the %s have each of its files once', (suite) => {
+  const inLane = (lane?: string) => filesOfRun({ QUIRE_SUITE: suite, QUIRE_LANE: lane })
+  expect([...inLane('foreground'), ...inLane('background')].sort()).toEqual(inLane())
+  expect(inLane('background')).toContain('test/sim/editing.test.ts')
+  expect(inLane('foreground').filter(mayRunInBackground)).toEqual([])
+})
+
+test('without a suite all files may run, and an unknown suite is an error', () => {
+  expect(filesOfRun({})).toEqual(testFiles())
+  expect(() => filesOfRun({ QUIRE_SUITE: 'slow' })).toThrow('There is no suite slow.')
 })

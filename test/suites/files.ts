@@ -1,8 +1,10 @@
-import { resolve } from 'node:path'
 import { projectFiles } from '../support/project-files.ts'
+import { isGenerated } from './generated.ts'
 import { background, foreground, suites } from './table.ts'
 
-export type Suite = keyof typeof suites
+type Suite = keyof typeof suites
+/** While Vitest and Playwright take turns, the files that only compute have a Vitest of their own. */
+export type Lane = 'foreground' | 'background'
 
 /** Every test file of the project, wherever it lies and however it ends. */
 export function testFiles(): string[] {
@@ -40,22 +42,27 @@ export function mayRunInBackground(file: string): boolean {
   return suiteOf(file) !== 'quick' && isAmong(background) && !isAmong(foreground)
 }
 
-/** `slow`: all that `npm test` leaves out. */
-export function filesOf(suite: Suite | 'slow' | 'all'): string[] {
-  if (suite === 'all') return testFiles()
-  if (suite === 'slow') return testFiles().filter((file) => suiteOf(file) !== 'quick')
+export function filesOf(suite: Suite): string[] {
   return testFiles().filter((file) => suiteOf(file) === suite)
 }
 
-/** The files whose path contains one of the names, or matches it as a regular expression. */
-export function filterByNames(files: readonly string[], names: readonly string[]): string[] {
-  const fits = (file: string, name: string) =>
-    resolve(file).startsWith(resolve(name)) || new RegExp(name, 'i').test(file)
-  return files.filter((file) => names.length === 0 || names.some((name) => fits(file, name)))
+/** What each value of `QUIRE_SUITE` runs. */
+const selections: Record<string, (file: string) => boolean> = {
+  quick: (file) => suiteOf(file) === 'quick',
+  gate: (file) => suiteOf(file) === 'gate',
+  // What the gate leaves out, and what it runs only small or with fixed seeds.
+  sweep: (file) => suiteOf(file) === 'sweep' || isGenerated(file),
+  wine: (file) =>
+    !isBrowserTest(file) &&
+    (suiteOf(file) === 'quick' || file === 'test/entry/launch/package.test.ts'),
+  vitest: (file) => !isBrowserTest(file),
 }
 
-/** Only Vitest and Playwright can tell an option's value from a name, or find the test on a line: they then get all arguments. */
-export function splitArguments(args: readonly string[]): { names: string[]; passedOn: string[] } {
-  const hasOptions = args.some((arg) => /^-|:\d+$/.test(arg))
-  return hasOptions ? { names: [], passedOn: [...args] } : { names: [...args], passedOn: [] }
+/** The files that the runner has chosen. Started directly, Vitest and Playwright run any file. */
+export function filesOfRun(env: NodeJS.ProcessEnv = process.env): string[] {
+  const { QUIRE_SUITE: suite, QUIRE_LANE: lane } = env
+  if (!suite) return testFiles()
+  if (!Object.hasOwn(selections, suite)) throw new Error(`There is no suite ${suite}.`)
+  const files = testFiles().filter(selections[suite])
+  return lane ? files.filter((file) => mayRunInBackground(file) === (lane === 'background')) : files
 }

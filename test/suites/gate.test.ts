@@ -1,23 +1,18 @@
-/** What the gate may cost, and what it has to keep. Nothing here measures a time. */
+/** How large the gate may be, and what it has to keep. Nothing here measures a time. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { projectFiles } from '../support/project-files.ts'
 import { releasesNamedIn } from '../support/releases.ts'
-import { recordedCosts } from './costs.ts'
 import { filesOf, testFiles } from './files.ts'
 import { root } from './programs.ts'
-import { gateTotalSeconds } from './schedule.ts'
-import { gateSecondsMax, suites } from './table.ts'
+import { gateFilesMax, suites } from './table.ts'
 
 const gate = [...filesOf('quick'), ...filesOf('gate')]
 
-test('the recorded costs of the gate are within its budget: move a file to the sweep to make room', () => {
-  expect(gateTotalSeconds()).toBeLessThanOrEqual(gateSecondsMax)
-})
-
-test('the gate names single files, each with its cost: run it, and then “npm run test:durations”', () => {
-  expect(suites.gate.filter((row) => recordedCosts.small[`test/${row}`] === undefined)).toEqual([])
+test('the gate names single files, and no more than fit: move one to the sweep to make room', () => {
+  expect(suites.gate.filter((row) => row.endsWith('/'))).toEqual([])
+  expect(suites.gate.length).toBeLessThanOrEqual(gateFilesMax)
 })
 
 /** Each release that a file builds, as “FILE: ARGUMENT”. */

@@ -10,7 +10,7 @@ export const check = ['test/suites/check.ts']
 export const biome = 'node_modules/@biomejs/biome/bin/biome'
 export const vitest = ['node_modules/vitest/vitest.mjs', 'run']
 export const playwright = ['node_modules/@playwright/test/cli.js']
-export const playwrightTest = [...playwright, 'test', '--config', 'test/e2e/playwright.config.ts']
+export const playwrightConfig = '--config=test/e2e/playwright.config.ts'
 
 /** For a run of tests that follows a build. */
 export const testEnv = {
@@ -30,24 +30,12 @@ export function npm(): string {
 }
 
 /** Runs a Node program in the project's folder, with its output on ours. True if it succeeded. */
-export async function run(
-  args: readonly string[],
-  env: NodeJS.ProcessEnv = {},
-  onStart?: (pid: number) => void,
-): Promise<boolean> {
+export async function run(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<boolean> {
   const child = spawn(process.execPath, args, {
     cwd: root,
     env: { ...process.env, ...env },
     stdio: 'inherit',
   })
-  if (child.pid !== undefined) onStart?.(child.pid)
   const [code] = await once(child, 'exit')
   return code === 0
 }
-
-// The first reporter prints only failures, and the second a line for each file, so that both programs can share a terminal.
-export const vitestReporters = [
-  '--reporter=minimal',
-  `--reporter=${resolve(import.meta.dirname, 'vitest-reporter.ts')}`,
-]
-export const playwrightReporters = ['--reporter=failures,./test/suites/playwright-reporter.ts']

@@ -15,9 +15,9 @@ import {
 import { join } from 'node:path'
 import { projectFiles } from '../support/project-files.ts'
 import { copyCheckout } from './checkout-copy.ts'
-import { readLastResults, resultsPath, saveResults } from './last-results.ts'
 import { root } from './programs.ts'
-import { choosePart, sweepParts } from './schedule.ts'
+import { choosePart } from './sweep-parts.ts'
+import { sweepPartCount } from './table.ts'
 
 /** A test counts up from the seed, and the generators take 32 bits. */
 const seedMax = 2_000_000_000
@@ -30,27 +30,26 @@ function keepEvidence(folder: string): void {
   cpSync(folder, join(root, 'test-results'), { recursive: true, filter })
 }
 
-const partCount = sweepParts().length
 let choice: ReturnType<typeof choosePart>
 try {
-  choice = choosePart(process.argv.slice(2), readFileSync(nextPartFile, 'utf8'), partCount)
+  choice = choosePart(process.argv.slice(2), readFileSync(nextPartFile, 'utf8'))
 } catch (error) {
   console.error((error as Error).message)
   process.exit(2)
 }
 const seed = process.env.SEED || String(randomInt(seedMax))
-const what =
-  choice.part === 'all' ? `all ${partCount} parts` : `part ${choice.part} of ${partCount}`
+const isWhole = choice.part === 'all'
+const shard = isWhole ? process.env.QUIRE_SHARD : `${choice.part}/${sweepPartCount}`
+const what = isWhole ? 'all parts' : `part ${choice.part} of ${sweepPartCount}`
 console.info(`Sweep: ${what}, with SEED=${seed}`)
 
 mkdirSync(join(root, '.data'), { recursive: true })
 const parent = mkdtempSync(join(root, '.data/sweep-'))
 try {
   const copy = copyCheckout(root, projectFiles(), parent)
-  const args = ['test/suites/main.ts', 'sweep', String(choice.part)]
-  const child = spawn(process.execPath, args, {
+  const child = spawn(process.execPath, ['test/suites/main.ts', 'sweep'], {
     cwd: copy,
-    env: { ...process.env, SEED: seed },
+    env: { ...process.env, SEED: seed, QUIRE_SHARD: shard },
     stdio: 'inherit',
   })
   // The copy is removed after an interruption too.
@@ -58,10 +57,8 @@ try {
   const [code] = await once(child, 'exit')
   process.exitCode = code ?? 1
 
-  const results = readLastResults(resultsPath(copy))
-  saveResults(results)
   if (code !== 0) keepEvidence(join(copy, 'test-results'))
-  if (results.length > 0 && choice.next !== null) {
+  if (code !== null && choice.next !== null) {
     writeFileSync(nextPartFile, `${choice.next}\n`)
     console.info(`Part ${choice.next} is next. Commit test/suites/next-part.txt.`)
   }

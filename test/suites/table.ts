@@ -1,20 +1,15 @@
 /**
  * Which suite a test file belongs to. A row is a folder (with a slash at its end) or a file below `test/`, and the longest row
  * that fits counts. A file of a quick folder gets a row in `sweep` once it takes about a second alone, unless nothing quicker catches
- * what it does. It moves to `gate` only if the budget has room.
+ * what it does. It moves to `gate` only if that has room.
  */
 
-/**
- * The gate's budget: eight times `npm test` of 0.7.0. Like the costs in durations.json, it is in processor seconds of a machine on
- * which that took 117 s on two cores. There, the two cores give the gate about 1.9 processor seconds in a second.
- */
-export const gateSecondsMax = 1_750
-/** What the gate costs besides its files. */
-export const checkAndBuildSeconds = 60
+/** The gate has 25 minutes on two cores, and this many files after `npm test` fill them. Make room by moving a file to the sweep. */
+export const gateFilesMax = 407
 /** The share of its full volume at which the gate runs a file after the quick suite: see ../support/volume.ts. */
 export const gateScale = 0.2
-/** Three fifths of the gate's budget. */
-export const sweepPartSecondsMax = 1_050
+/** Each part is a shard of Vitest and one of Playwright. */
+export const sweepPartCount = 6
 
 /** `npm test` */
 const quick = [
@@ -469,7 +464,7 @@ const gate = [
   'storage/wal/mark.test.ts',
   'storage/wal/short-write.test.ts',
   'storage/wal/torn-tail.test.ts',
-  'suites/reporters.test.ts',
+  'suites/reports.test.ts',
   'support/linearizable.test.ts',
   'torture/crash-images.test.ts',
   'torture/enospc.test.ts',
