@@ -4,6 +4,7 @@ import { hideComposingKeys } from './ui/composing-keys.ts'
 import { captureWaitingKeys } from './ui/held-keys/capture.ts'
 import { keysWaitFor } from './ui/held-keys/held-keys.ts'
 import { applyLanguage } from './ui/language.ts'
+import { explainOldBrowser, isBrowserTooOld } from './ui/old-browser.ts'
 
 async function start(): Promise<boolean> {
   const kept = window.quire?.keptStorage
@@ -14,6 +15,9 @@ async function start(): Promise<boolean> {
   return true
 }
 
-captureWaitingKeys()
-hideComposingKeys()
-keysWaitFor(start())
+if (isBrowserTooOld()) void explainOldBrowser()
+else {
+  captureWaitingKeys()
+  hideComposingKeys()
+  keysWaitFor(start())
+}

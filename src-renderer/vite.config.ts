@@ -8,6 +8,7 @@ import {
   type Plugin,
   type Rolldown,
 } from 'vite'
+import { browserTargets } from '../src-shared/basics/browsers.ts'
 import { drawingAssets } from './drawing-assets.config.ts'
 import { manualAssets } from './manual-assets.config.ts'
 import { pdfAssets } from './pdf-assets.config.ts'
@@ -34,7 +35,7 @@ export default defineConfig({
   build: {
     outDir: '../dist/renderer',
     emptyOutDir: true,
-    target: ['chrome140', 'safari18', 'ios18'],
+    target: browserTargets,
     // No data: addresses, so that the policy need not allow them for scripts, styles or fonts.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path'
 import type { InlineConfig, Plugin } from 'vite'
+import { browserTargets } from '../../../src-shared/basics/browsers.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
 const phone = join(root, 'src-main/entry/phone')
@@ -39,7 +40,7 @@ export function phoneWorkerConfig(outDir: string, input = join(phone, 'worker.ts
     build: {
       outDir,
       emptyOutDir: false,
-      target: ['chrome120', 'safari17'],
+      target: browserTargets,
       modulePreload: false,
       // The size has a budget in test/budgets/budgets.ts.
       chunkSizeWarningLimit: Number.POSITIVE_INFINITY,

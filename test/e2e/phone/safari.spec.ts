@@ -1,4 +1,4 @@
-/** The phone app at 360 px, in a Chromium without the features that Safari 18 lacks. */
+/** The phone app at 360 px, in a Chromium without the features that Safari 18.4 lacks. */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { pluginFile, shape } from '../../shared/drawings/scenes.ts'
 import { manualPdf } from '../support/handmade-pdfs.ts'
@@ -74,8 +74,7 @@ test('writing offline, syncing, searching, tables, properties and views work', a
   await phone.row('Trips').waitFor()
 
   await test.step('the features are gone', async () => {
-    const features =
-      '[ReadableStream.prototype[Symbol.asyncIterator], [].values().map].some(Boolean)'
+    const features = '[ReadableStream.prototype[Symbol.asyncIterator], Error.isError].some(Boolean)'
     expect(await (await phone.worker()).evaluate(features)).toBe(false)
     expect(await page.evaluate(features)).toBe(false)
     expect(await page.evaluate('typeof document.caretPositionFromPoint')).toBe('undefined')

@@ -1,4 +1,4 @@
-/** Takes from Chromium what Safari 18.0 on an iPhone lacks, by MDN's compatibility data. */
+/** Takes from Chromium what Safari 18.4 on an iPhone lacks, by MDN's compatibility data. */
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
@@ -11,22 +11,17 @@ const missingStyles =
 
 const missingMembers = {
   globalThis:
-    'requestIdleCallback cancelIdleCallback scheduler navigation EditContext ImageDecoder Float16Array Temporal Iterator',
+    'requestIdleCallback cancelIdleCallback scheduler navigation EditContext ImageDecoder Temporal DisposableStack AsyncDisposableStack',
   'globalThis.Document?.prototype': 'caretPositionFromPoint',
   'globalThis.CanvasRenderingContext2D?.prototype':
     'filter fontKerning letterSpacing textRendering',
   'OffscreenCanvasRenderingContext2D.prototype': 'filter fontKerning letterSpacing textRendering',
   'ReadableStream.prototype': 'values',
-  '[].values().__proto__.__proto__':
-    'drop every filter find flatMap forEach map reduce some take toArray',
   'Map.prototype': 'getOrInsert getOrInsertComputed',
   'WeakMap.prototype': 'getOrInsert getOrInsertComputed',
-  'Uint8Array.prototype': 'toBase64 toHex setFromBase64 setFromHex',
-  Uint8Array: 'fromBase64 fromHex',
-  Promise: 'try',
-  RegExp: 'escape',
+  Iterator: 'concat',
   Error: 'isError',
-  Math: 'sumPrecise f16round',
+  Math: 'sumPrecise',
 }
 
 const deletions = Object.entries(missingMembers).flatMap(([owner, names]) =>
