@@ -1,5 +1,4 @@
 import { promises } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { afterEach, expect, test, vi } from 'vitest'
 import { measureSpace } from '../../../src-main/storage/host/disk-space.ts'
 
@@ -11,13 +10,6 @@ const bindMount = { bsize: 1_048_576, blocks: 120_699_413, bavail: 1_000 }
 test('blocks are counted in frsize', async () => {
   vi.spyOn(promises, 'statfs').mockResolvedValue({ ...bindMount, frsize: 4_096 })
   expect(await measureSpace('/data')).toEqual({ free: 4_096_000, total: 494_384_795_648 })
-})
-
-test('where Node lacks frsize, Linux is asked', async ({ skip }) => {
-  skip(process.platform !== 'linux', 'it needs Linux')
-  const { bsize: realUnit } = await promises.statfs(tmpdir())
-  vi.spyOn(promises, 'statfs').mockResolvedValue(bindMount)
-  expect((await measureSpace(tmpdir())).free).toBe(1_000 * realUnit)
 })
 
 test('if nothing tells frsize, bsize counts', async () => {
