@@ -3,7 +3,6 @@
  * Only a phone loads the third, phone-bridge.ts.
  */
 
-import { toHex } from '../../src-shared/basics/bytes.ts'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { fail, type Outcome } from '../../src-shared/basics/outcome.ts'
 import { portableFileName } from '../../src-shared/files/choosing.ts'
@@ -194,7 +193,7 @@ const tokenKey = 'quire.token'
 
 function browserBridge(): WindowBridge {
   let token = consumeToken()
-  const filesKey = toHex(crypto.getRandomValues(new Uint8Array(16)))
+  const filesKey = crypto.getRandomValues(new Uint8Array(16)).toHex()
   const filesAt = `/files/${filesKey}/`
   const bridge = socketBridge(token, {
     connect: (given) => openSocket(given, filesKey),

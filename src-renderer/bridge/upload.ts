@@ -12,17 +12,9 @@ export type NamedBytes = Bytes & Pick<File, 'name' | 'lastModified'>
 /** Null: the file is gone, or may not be read. */
 export async function base64Of(file: Pick<Blob, 'arrayBuffer'>): Promise<string | null> {
   try {
-    return base64OfBytes(new Uint8Array(await file.arrayBuffer()))
+    return new Uint8Array(await file.arrayBuffer()).toBase64()
   } catch (error) {
     if (error instanceof DOMException) return null
     throw error
   }
-}
-
-export function base64OfBytes(bytes: Uint8Array): string {
-  let binary = ''
-  for (let at = 0; at < bytes.length; at += 0x8000) {
-    binary += String.fromCharCode(...bytes.subarray(at, at + 0x8000))
-  }
-  return btoa(binary)
 }

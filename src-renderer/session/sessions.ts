@@ -3,7 +3,6 @@
  * A session with unsent edits is never dropped.
  */
 import type { EditorState, Extension, Transaction } from '@codemirror/state'
-import { toHex } from '../../src-shared/basics/bytes.ts'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { after, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
@@ -203,7 +202,7 @@ function hasUnsent(session: NoteSession): boolean {
 }
 
 export function randomHex(bytes: number): string {
-  return toHex(crypto.getRandomValues(new Uint8Array(bytes)))
+  return crypto.getRandomValues(new Uint8Array(bytes)).toHex()
 }
 
 export const [useSessions, provideSessions] = createService<Sessions>()

@@ -32,35 +32,3 @@ export function memoize<K, V>(compute: (key: K) => V): (key: K) => V {
     return known.get(key) as V
   }
 }
-
-/** `flatMap` for any iterable. It holds only the results, so the items may be too many for an array. */
-export function collect<T, R>(items: Iterable<T>, resultsOf: (item: T) => R | readonly R[]): R[] {
-  const results: R[] = []
-  for (const item of items) {
-    const result = resultsOf(item)
-    if (Array.isArray(result)) results.push(...result)
-    else results.push(result as R)
-  }
-  return results
-}
-
-/** The distinct values of `keyOf`, in the order of first occurrence. */
-export function distinctOf<T, K>(items: Iterable<T>, keyOf: (item: T) => K | null): K[] {
-  const keys = new Set<K>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (key !== null) keys.add(key)
-  }
-  return [...keys]
-}
-
-export function firstOf<T>(items: Iterable<T>, count: number): T[] {
-  const first: T[] = []
-  for (const item of items) if (first.push(item) >= count) break
-  return first
-}
-
-export function someOf<T>(items: Iterable<T>, holds: (item: T) => boolean): boolean {
-  for (const item of items) if (holds(item)) return true
-  return false
-}

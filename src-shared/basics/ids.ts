@@ -1,4 +1,3 @@
-import { toHex } from './bytes.ts'
 import type { Random } from './random.ts'
 
 /** A member of the group: the decimal form of a random, non-zero raft id below 2^53. */
@@ -32,16 +31,16 @@ export function isPhoneId(id: DeviceId): boolean {
 }
 
 export function newNoteId(random: Random): NoteId {
-  return toHex(random.bytes(16))
+  return random.bytes(16).toHex()
 }
 
 export function newClusterId(random: Random): ClusterId {
-  return toHex(random.bytes(16))
+  return random.bytes(16).toHex()
 }
 
 /** Identifies one run of the main process: 64 random bits. */
 export function newEpoch(random: Random): string {
-  return toHex(random.bytes(8))
+  return random.bytes(8).toHex()
 }
 
 const deviceIdPattern = /^[1-9][0-9]{0,15}$/

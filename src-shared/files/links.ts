@@ -3,7 +3,6 @@
  * notebook, so moving a note never changes which files it shows.
  */
 
-import { collect, distinctOf } from '../basics/collections.ts'
 import { dataKindOfPath } from '../basics/data-kind.ts'
 import { fileNameOf } from '../basics/paths.ts'
 import {
@@ -46,7 +45,7 @@ export function linksIn(
   text: string,
   all: Iterable<MarkdownLink> = eachLink(text),
 ): readonly string[] {
-  return distinctOf(all, fileLinkOf)
+  return [...new Set(Iterator.from(all).map(fileLinkOf))]
 }
 
 /** What `relinkingEdits` replaces: the destination, or the name of a wiki link. */
@@ -81,10 +80,13 @@ export function relinkingEdits(
   text: string,
   change: (target: string, link: MarkdownLink) => string | null,
 ): readonly Edit[] {
-  return collect(eachTarget(eachLink(text)), (link) => {
-    const target = change(targetOf(link).text, link)
-    return target === null ? [] : targetEdit(link, target)
-  }).sort((a, b) => a.from - b.from)
+  return eachTarget(eachLink(text))
+    .flatMap((link) => {
+      const target = change(targetOf(link).text, link)
+      return target === null ? [] : [targetEdit(link, target)]
+    })
+    .toArray()
+    .sort((a, b) => a.from - b.from)
 }
 
 /** The Markdown link target for a path. Escapes only characters that would end the link or be misread. */

@@ -1,6 +1,5 @@
 /** Renames the tags in a text: `#tags`, and those of the `tags` property. */
 
-import { collect } from '../basics/collections.ts'
 import type { Edit } from '../markdown/edits.ts'
 import { noteLinksMax } from '../markdown/limits.ts'
 import { eachTag, tagsOf } from '../markdown/tags.ts'
@@ -36,9 +35,10 @@ export function retaggingEdits(
   renamed: (tag: string) => string,
   withInline: boolean,
 ): readonly Edit[] {
-  const inline = collect(withInline ? eachTag(text) : [], ({ name, from, to }) =>
-    renamed(name) === name ? [] : { from: from + 1, to, insert: renamed(name) },
-  )
+  const inline = eachTag(withInline ? text : '')
+    .filter(({ name }) => renamed(name) !== name)
+    .map(({ name, from, to }) => ({ from: from + 1, to, insert: renamed(name) }))
+    .toArray()
   return [...tagsPropertyEdits(text, renamed), ...inline]
 }
 
@@ -50,9 +50,11 @@ export function renameInlineTag(tag: string, from: string, to: string): string {
 /** Applies each rewrite to one tag, in order. Tags beyond those that the plan lists stay. */
 export function tagEdits(text: string, plan: readonly LinkRewrite[]): readonly Edit[] {
   const waiting = [...plan]
-  return collect(eachTag(text), ({ name, from, to }) => {
-    const at = waiting.findIndex(({ before }) => before[1] === name)
-    const after = at < 0 ? name : (waiting.splice(at, 1)[0]?.after[1] ?? name)
-    return after === name ? [] : { from: from + 1, to, insert: after }
-  })
+  return eachTag(text)
+    .flatMap(({ name, from, to }) => {
+      const at = waiting.findIndex(({ before }) => before[1] === name)
+      const after = at < 0 ? name : (waiting.splice(at, 1)[0]?.after[1] ?? name)
+      return after === name ? [] : [{ from: from + 1, to, insert: after }]
+    })
+    .toArray()
 }

@@ -3,7 +3,6 @@
  * by position, so it still fits a text that was edited since, and can be applied again after a crash.
  */
 
-import { collect } from '../basics/collections.ts'
 import type { NoteId } from '../basics/ids.ts'
 import { fileNameOf } from '../basics/paths.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
@@ -106,15 +105,17 @@ export function planRepair(text: string, context: RepairContext): PlannedRepair 
  * For more than `noteLinksMax` links. The edits are complete. The plan names links that are written alike once, and no more than that
  * many: a link that it leaves out still finds its note by the former name.
  */
-function planByKind(sites: Iterable<LinkSite>, context: RepairContext): PlannedRepair {
+function planByKind(sites: IteratorObject<LinkSite>, context: RepairContext): PlannedRepair {
   const kinds = new Map<string, LinkRewrite>()
-  const edits = collect(sites, (site) => {
-    const change = rewrite(site, context)
-    const siteEdits = editsAt(site, change?.after)
-    if (change !== null && siteEdits.length > 0 && kinds.size < noteLinksMax)
-      kinds.set(keyOf(site.written), { ...change, before: site.written, around: site.around })
-    return siteEdits
-  })
+  const edits = sites
+    .flatMap((site) => {
+      const change = rewrite(site, context)
+      const siteEdits = editsAt(site, change?.after)
+      if (change !== null && siteEdits.length > 0 && kinds.size < noteLinksMax)
+        kinds.set(keyOf(site.written), { ...change, before: site.written, around: site.around })
+      return siteEdits
+    })
+    .toArray()
   return { plan: [...kinds.values()], edits }
 }
 
@@ -146,10 +147,10 @@ export function repairEdits(text: string, plan: readonly LinkRewrite[]): readonl
 }
 
 /** A link that may be the result of the plan stays. */
-function editsByKind(sites: Iterable<Site>, plan: readonly LinkRewrite[]): readonly Edit[] {
+function editsByKind(sites: IteratorObject<Site>, plan: readonly LinkRewrite[]): readonly Edit[] {
   const kinds = new Map(plan.map(({ before, after }) => [keyOf(before), after]))
   for (const { after } of plan) kinds.delete(keyOf(after))
-  return collect(sites, (site) => editsAt(site, kinds.get(keyOf(site.written))))
+  return sites.flatMap((site) => editsAt(site, kinds.get(keyOf(site.written)))).toArray()
 }
 
 function plannedEdits(sites: readonly Site[], plan: readonly LinkRewrite[]): readonly Edit[] {

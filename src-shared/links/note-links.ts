@@ -1,6 +1,5 @@
 /** The links of a text that may lead to notes, and what the link index keeps of a text. */
 
-import { distinctOf } from '../basics/collections.ts'
 import type { CutList } from '../basics/cut-list.ts'
 import { linkTo } from '../files/links.ts'
 import { noteInLink } from '../ipc/note-link.ts'
@@ -100,10 +99,12 @@ export function packLinks(
   links: Iterable<MarkdownLink>,
   isWanted: (link: MarkdownLink) => boolean = () => true,
 ): readonly string[] {
-  return distinctOf(links, (link) => {
+  const packed = new Set<string>()
+  for (const link of links) {
     const name = isWanted(link) ? linkNameOf(link) : null
-    return name === null || name.name === '' ? null : packLink(name)
-  })
+    if (name !== null && name.name !== '') packed.add(packLink(name))
+  }
+  return [...packed]
 }
 
 /** A copy with newly allocated strings, because a slice would keep its whole source text in memory. */

@@ -1,5 +1,4 @@
 import type { Tree } from '@lezer/common'
-import { firstOf } from '../basics/collections.ts'
 import { frontMatterOf } from './front-matter.ts'
 import { frontMatterLinksOf } from './front-matter-links.ts'
 import { eachHtmlLink } from './html.ts'
@@ -61,7 +60,9 @@ function usedDefinitionsIn(tree: Tree, read: Read, definitions: Definitions): Re
 
 /** One more than `noteLinksMax` at most, to tell whether there are more. */
 export function firstLinksOf(text: string, parse: Parse = parseMarkdown): MarkdownLink[] {
-  return firstOf(eachLink(text, parse), noteLinksMax + 1)
+  return eachLink(text, parse)
+    .take(noteLinksMax + 1)
+    .toArray()
 }
 
 /** Every link, for several passes. More than `noteLinksMax` are found anew in each. `first` may come from another thread. */

@@ -1,7 +1,6 @@
 /** Finds the words that a note quotes beside its links to pages of PDFs. */
 
 import type { SyntaxNode } from '@lezer/common'
-import { collect } from '../basics/collections.ts'
 import { applyEdits } from './edits.ts'
 import { eachLink, type MarkdownLink } from './links.ts'
 import { type Parse, parseOnce } from './parse.ts'
@@ -17,9 +16,9 @@ export interface Quote {
 
 /** One for each link to a page, in the order of the text. */
 export function quotesIn(text: string, parse: Parse = parseOnce()): Quote[] {
-  const links = collect(eachLink(text, parse), (link) =>
-    /(?:^|&)page=/i.test(link.heading ?? '') ? link : [],
-  )
+  const links = eachLink(text, parse)
+    .filter((link) => /(?:^|&)page=/i.test(link.heading ?? ''))
+    .toArray()
   if (links.length === 0) return []
   const markup = markupOf(text, parse)
   const wordsIn = ({ from, to }: Span): string => {

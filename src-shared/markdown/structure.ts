@@ -1,7 +1,6 @@
 /** A text's headings, block ids and tasks. */
 
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
-import { firstOf } from '../basics/collections.ts'
 import { noteTasksMax } from './limits.ts'
 import { lazyDefinitions } from './link-nodes.ts'
 import { type Parse, parseMarkdown } from './parse.ts'
@@ -97,7 +96,7 @@ const lineEnd = /[\r\n]|$/g
 
 /** The first `noteTasksMax`. */
 export function tasksOf(text: string, parse: Parse = parseMarkdown): Task[] {
-  return firstOf(eachTask(text, parse), noteTasksMax)
+  return eachTask(text, parse).take(noteTasksMax).toArray()
 }
 
 /** All of them, one at a time. */

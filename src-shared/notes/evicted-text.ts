@@ -4,7 +4,6 @@
  */
 
 import { assert } from '../basics/assert.ts'
-import { distinctOf } from '../basics/collections.ts'
 import { dataKindOf } from '../basics/data-kind.ts'
 import { fromUtf8, toUtf8 } from '../basics/utf8.ts'
 import { asMarkdown } from '../canvas/projection.ts'
@@ -114,7 +113,7 @@ export function fileLinksIn(
   text: string,
   links: Iterable<MarkdownLink> = eachLink(text),
 ): readonly string[] {
-  return distinctOf(links, fileLinkOf)
+  return [...new Set(Iterator.from(links).map(fileLinkOf))]
     .filter((link) => pathIn(link) !== null)
     .map(copyString)
 }

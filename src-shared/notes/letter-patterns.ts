@@ -49,7 +49,7 @@ function patternOfSign(sign: string): string {
   if (forms !== undefined) return `[${sign}${forms}]${accents}*`
   if (pointed.test(sign)) return `${sign}\\p{M}*`
   const decomposed = sign.normalize('NFD')
-  return decomposed === sign ? escapePattern(sign) : `(?:${sign}|${decomposed})`
+  return decomposed === sign ? RegExp.escape(sign) : `(?:${sign}|${decomposed})`
 }
 
 /**
@@ -79,8 +79,4 @@ function accentedLetters(): ReadonlyMap<string, string> {
     }
   }
   return found
-}
-
-function escapePattern(sign: string): string {
-  return sign === '-' ? '\\x2d' : sign.replace(/[\\^$.*+?()[\]{}|/]/u, '\\$&')
 }

@@ -1,5 +1,4 @@
 /** Parses search queries and tests notes against them, for both matching and highlighting. docs/search.md has the syntax. */
-import { collect } from '../basics/collections.ts'
 import { dataKindOfPath } from '../basics/data-kind.ts'
 import { frontMatterOf } from '../markdown/front-matter.ts'
 import { eachTask } from '../markdown/structure.ts'
@@ -63,7 +62,10 @@ const states = {
 }
 
 const taskTexts = (text: string, isDone?: boolean): readonly string[] =>
-  collect(eachTask(text), (task) => (isOpen(statusOf(task.state)) === isDone ? [] : task.text))
+  eachTask(text)
+    .filter((task) => isOpen(statusOf(task.state)) !== isDone)
+    .map((task) => task.text)
+    .toArray()
 
 export const parts = {
   content: (text: string) => [text],

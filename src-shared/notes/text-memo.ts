@@ -1,5 +1,4 @@
 /** Searches a text both as it is written and as it is read, and parses it as seldom as possible. */
-import { someOf } from '../basics/collections.ts'
 import { disjointEdits, type Edit } from '../markdown/edits.ts'
 import { decodeEntities } from '../markdown/entities.ts'
 import { type Parse, parseMarkdown } from '../markdown/parse.ts'
@@ -118,8 +117,7 @@ export class TextMemo {
   hasOpenTask(text: string, parse: Parse = parseMarkdown): boolean {
     this.#use(text)
     this.#hasOpenTask ??=
-      /\[[\s/]\]/.test(text) &&
-      someOf(eachTask(text, parse), ({ state }) => isOpen(statusOf(state)))
+      /\[[\s/]\]/.test(text) && eachTask(text, parse).some(({ state }) => isOpen(statusOf(state)))
     return this.#hasOpenTask
   }
 

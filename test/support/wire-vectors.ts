@@ -156,10 +156,6 @@ function fromHex(hex: string): Uint8Array {
   return new Uint8Array(Buffer.from(hex, 'hex'))
 }
 
-function toHex(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('hex')
-}
-
 function codecOf<T>(
   decodeBytes: (bytes: Uint8Array) => Outcome<T, WireError>,
   encode: (value: T) => Uint8Array,
@@ -172,8 +168,8 @@ function codecOf<T>(
       if (!decoded.ok) return decoded
       return ok({
         shown: show(decoded.value),
-        encoded: toHex(encode(decoded.value)),
-        withoutEmptySnapshot: toHex(encode(leaveOut(decoded.value))),
+        encoded: encode(decoded.value).toHex(),
+        withoutEmptySnapshot: encode(leaveOut(decoded.value)).toHex(),
       })
     },
   }

@@ -134,7 +134,7 @@ export class Encryption {
       if (!isUsed) return ok({ keys, dataKey })
       // The file vault would store the key as it is.
       if (vault.name === fileVault.name) return failWith('not-now', noKeyring)
-      const wrapped = Buffer.from(await vault.seal(dataKey)).toString('base64')
+      const wrapped = (await vault.seal(dataKey)).toBase64()
       return ok({ keys: { ...keys, keyring: { vault: vault.name, wrapped } }, dataKey })
     })
   }

@@ -1,5 +1,4 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import { bringUnsent } from '../../features/guests/bringing.ts'
 import { LostLog } from '../../features/guests/fork/lost-log.ts'
 import type { Greeting, LogCopy } from '../../features/guests/protocol.ts'
@@ -48,7 +47,7 @@ export class Move {
     from: Pick<Move, 'stored' | 'member'>,
     { hostId, clusterId }: Greeting,
   ): Promise<Move> {
-    const copy = toHex(ports.random.bytes(copyIdBytes))
+    const copy = ports.random.bytes(copyIdBytes).toHex()
     const stored = { ...from.stored, hostId, clusterId, copy, dir: otherDir(from.stored) }
     const opened = await openEmpty(ports, stored, wiring)
     if (!opened.ok) throw new Error(opened.error.message)

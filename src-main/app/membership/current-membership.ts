@@ -82,8 +82,8 @@ export class CurrentMembership {
   #upgrade: UpgradeNotice | null = null
   readonly #formerGroups = new WeakMap<Membership, readonly string[]>()
   /** Blocks reads and writes until the log is read; null afterwards. */
-  #opening: Promise<void> | null
-  #hasOpened: () => void = () => undefined
+  readonly #opened = Promise.withResolvers<void>()
+  #opening: Promise<void> | null = this.#opened.promise
   /** Blocks reads and writes while one membership replaces another. */
   #switching: Promise<unknown> | null = null
   /** A backup is being written beside the current membership, so no other may be prepared there. */
@@ -93,9 +93,6 @@ export class CurrentMembership {
   constructor(ports: MembershipsPorts) {
     this.ports = ports
     this.#listenerShare = shareListener(ports.listener)
-    this.#opening = new Promise((resolve) => {
-      this.#hasOpened = resolve
-    })
   }
 
   /** For read-only use: this membership may be about to be replaced. */
@@ -146,7 +143,7 @@ export class CurrentMembership {
   /** Unblocks reads and writes. */
   begin(): void {
     this.#opening = null
-    this.#hasOpened()
+    this.#opened.resolve()
   }
 
   get isSwitching(): boolean {

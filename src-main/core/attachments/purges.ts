@@ -2,7 +2,7 @@
  * Removes the bytes of purged (permanently deleted) files. If a pending edit on this device adds a link to such a file, or a pending change
  * restores it, the file is rescued instead: its name is added again.
  */
-import { collect, countsOf } from '../../../src-shared/basics/collections.ts'
+import { countsOf } from '../../../src-shared/basics/collections.ts'
 import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import {
@@ -302,5 +302,5 @@ function textAfterCommittedParcels(
 }
 
 function countLinks(kind: DataKind | null, text: string): ReadonlyMap<string, number> {
-  return countsOf(collect(eachTarget(eachLink(asMarkdown(kind, text))), fileLinkOf))
+  return countsOf(eachTarget(eachLink(asMarkdown(kind, text))).map(fileLinkOf))
 }

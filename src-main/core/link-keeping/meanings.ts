@@ -1,6 +1,5 @@
 /** What a link means, and how to spell it so that it means something again. */
 
-import { collect } from '../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
@@ -72,11 +71,13 @@ export function respellingEdits(
   place: LinkPlace,
   destinationOf: (link: MarkdownLink) => Destination | undefined,
 ): readonly Edit[] {
-  return collect(eachNamingLink(eachLink(markdown)), (link) => {
-    const to = destinationOf(link)
-    if (to === undefined || leadsTo(meaningOf(link, place), to)) return []
-    return pathEdit(link, pathTo(to, link, place), to)
-  })
+  return eachNamingLink(eachLink(markdown))
+    .flatMap((link) => {
+      const to = destinationOf(link)
+      if (to === undefined || leadsTo(meaningOf(link, place), to)) return []
+      return [pathEdit(link, pathTo(to, link, place), to)]
+    })
+    .toArray()
 }
 
 /** The same for the links to files alone. */

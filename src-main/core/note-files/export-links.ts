@@ -1,4 +1,3 @@
-import { collect, distinctOf } from '../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { runSteps, type Steps } from '../../../src-shared/basics/time-slices.ts'
@@ -110,12 +109,14 @@ export class ExportLinks {
     if (edits.length === 0) return { text: body, links: [] }
     for (const { insert } of autolinks) changed.add(insert)
     // Links that were written like a changed one are listed too, to tell them apart.
-    const all = collect(eachTarget(links), (link) => {
-      const { from } = targetOf(link)
-      return pairsOf(body, link, written.get(from), hasAddress)
-        .filter(([after]) => changed.has(after))
-        .map((pair) => ({ from, pair }))
-    })
+    const all = eachTarget(links)
+      .flatMap((link) => {
+        const { from } = targetOf(link)
+        return pairsOf(body, link, written.get(from), hasAddress)
+          .filter(([after]) => changed.has(after))
+          .map((pair) => ({ from, pair }))
+      })
+      .toArray()
     for (const { from, to, insert } of autolinks)
       all.push({ from, pair: [insert, body.slice(from, to)] })
     return {
@@ -135,7 +136,7 @@ export class ExportLinks {
   ): { text: string; links: ChangedLink[] } {
     const links = [...seen.links]
     if (text.includes('[') && this.#names.isAnyDiffering) {
-      const known = new Set(distinctOf(eachLink(seen.text), recordedTarget))
+      const known = new Set(eachLink(seen.text).map(recordedTarget))
       for (const [, original] of links) known.delete(original)
       for (const [written] of links) known.add(written)
       for (const link of eachTarget(eachLink(text))) {
@@ -299,7 +300,7 @@ export function withOriginalLinks(text: string, links: readonly ChangedLink[]): 
     const { from, to } = wholeSpanOf(link)
     return originals.has(recordedTarget(link)) || originals.has(text.slice(from, to))
   }
-  const found = collect(eachTarget(eachLink(text)), (link) => (mayBeChanged(link) ? link : []))
+  const found = eachTarget(eachLink(text)).filter(mayBeChanged).toArray()
   const edits = found.sort(byTarget).flatMap((link) => {
     const { from, to } = wholeSpanOf(link)
     const source = text.slice(from, to)

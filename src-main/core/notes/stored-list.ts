@@ -33,17 +33,14 @@ export class StoredList<Item> {
   readonly #ports: StoredListPorts
   readonly #file: ListFile<Item>
   #items: readonly Item[] = []
-  #queue: Promise<unknown>
-  #opened: () => void = () => undefined
+  readonly #opened = Promise.withResolvers<void>()
+  #queue: Promise<unknown> = this.#opened.promise
   #isOpen = false
   #isBroken = false
 
   constructor(ports: StoredListPorts, file: ListFile<Item>) {
     this.#ports = ports
     this.#file = file
-    this.#queue = new Promise<void>((resolve) => {
-      this.#opened = resolve
-    })
   }
 
   /** The items that are durable. */
@@ -60,7 +57,7 @@ export class StoredList<Item> {
     if (read.ok) this.#items = read.value?.items ?? []
     else this.#ports.log.warn(`app: ${this.#file.path} cannot be read, and is ignored`)
     this.#isOpen = true
-    this.#opened()
+    this.#opened.resolve()
   }
 
   /** Changes run in order, after `open`. Resolves to false, with the list unchanged, if the disk refuses. */

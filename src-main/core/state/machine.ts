@@ -83,15 +83,11 @@ export class StateMachine implements Machine {
   /** Since the last pause, also of earlier batches: they may share a turn. The smallest change copies its whole text. */
   #copiedLength = 0
   #texts: TextLoader = noneEvicted
-  #released: () => void = () => undefined
-  readonly #whenReleased: Promise<void>
+  readonly #released = Promise.withResolvers<void>()
 
   constructor(events: MachineEvents, offload = noOffload) {
     this.#events = events
     this.#offload = offload
-    this.#whenReleased = new Promise((resolve) => {
-      this.#released = resolve
-    })
   }
 
   /** To be read, never changed. */
@@ -216,7 +212,7 @@ export class StateMachine implements Machine {
 
   /** Ends the wait for an update, so that the member can stop. */
   release(): void {
-    this.#released()
+    this.#released.resolve()
   }
 
   /** Recent state hashes for comparison with other devices; the current one is last. */
@@ -272,7 +268,7 @@ export class StateMachine implements Machine {
   async #waitForUpdate(version: number, index: number): Promise<void> {
     this.#isWaiting = true
     this.#events.outdated(version, index)
-    await this.#whenReleased
+    await this.#released.promise
     throw new Outdated()
   }
 }

@@ -1,4 +1,3 @@
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import { type Disk, type DiskEntry, DiskFailed } from '../../storage/disk/disk.ts'
 import { type Database, resultOf, type Stores } from './database.ts'
 
@@ -180,5 +179,5 @@ async function existing(stores: Stores, name: string): Promise<Entry> {
 async function newEntry(stores: Stores, name: string): Promise<Entry> {
   if (!(await isDirectory(stores, keyOf(name)[0])))
     throw new DiskFailed('missing', name, 'there is no such directory')
-  return { id: toHex(crypto.getRandomValues(new Uint8Array(12))), size: 0 }
+  return { id: crypto.getRandomValues(new Uint8Array(12)).toHex(), size: 0 }
 }

@@ -139,7 +139,7 @@ function appleProfile(rootDer: Uint8Array, name: string): string {
 <!DOCTYPE plist PUBLIC "-//Apple//DTD PLIST 1.0//EN" "http://www.apple.com/DTDs/PropertyList-1.0.dtd">
 <plist version="1.0"><dict>${payload('Configuration', identifier)}
   <key>PayloadContent</key><array><dict>${payload('com.apple.security.root', `${identifier}.root`)}
-    <key>PayloadContent</key><data>${Buffer.from(rootDer).toString('base64')}</data>
+    <key>PayloadContent</key><data>${rootDer.toBase64()}</data>
   </dict></array>
 </dict></plist>
 `

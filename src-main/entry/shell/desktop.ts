@@ -63,7 +63,7 @@ export class DesktopApp {
     showBalloon: (title, content) => this.#tray?.showBalloon(title, content),
   })
   #link: DeviceLink | null = null
-  #linked: (link: DeviceLink) => void = () => undefined
+  readonly #linked = Promise.withResolvers<DeviceLink>()
   readonly #flushing = new Flushing()
   /** Aborted by a signal to quit. */
   readonly #signaled = new AbortController()
@@ -76,11 +76,8 @@ export class DesktopApp {
   constructor(ports: DesktopPorts) {
     this.#ports = ports
     const { settings, built, notes } = ports
-    const link = new Promise<DeviceLink>((resolve) => {
-      this.#linked = resolve
-    })
     this.#nextScript = prepareSession(join(built, 'renderer'), async (request) =>
-      (await link).serveFile(request),
+      (await this.#linked.promise).serveFile(request),
     )
     this.#windows = new Windows({
       preload: join(built, 'preload.cjs'),
@@ -230,7 +227,7 @@ export class DesktopApp {
       powerMonitor.on('on-ac', () => device.pictures.setOnBattery(false))
       device.pictures.setOnBattery(powerMonitor.isOnBatteryPower())
     }
-    this.#linked(link)
+    this.#linked.resolve(link)
     this.#windows.allowShowing()
     this.#locking?.follow(device)
   }

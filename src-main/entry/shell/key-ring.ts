@@ -59,7 +59,7 @@ export async function keyRing(
     return { vault: { ...fileVault, open }, caution: keyLiesOpen }
   }
   const seal = async (secret: Uint8Array): Promise<Uint8Array> =>
-    new Uint8Array(await cipher.encrypt(Buffer.from(secret).toString('base64')))
+    new Uint8Array(await cipher.encrypt(secret.toBase64()))
   return { vault: { name, seal, open }, caution: null }
 }
 

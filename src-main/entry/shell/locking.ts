@@ -45,10 +45,7 @@ const requestsMax = 16
 export class Locking {
   readonly #ports: LockingPorts
   readonly #window: LockWindow
-  #attached: (lock: DeviceLock) => void = () => undefined
-  readonly #lock = new Promise<DeviceLock>((resolve) => {
-    this.#attached = resolve
-  })
+  readonly #lock = Promise.withResolvers<DeviceLock>()
   /** Until the folder has its key, a secret is tried on that, and afterwards on the device. */
   #trySecret = (secret: string) => this.#unlockDevice(secret)
   #isLocked = false
@@ -111,7 +108,7 @@ export class Locking {
   }
 
   async #unlockDevice(secret: string): Promise<string | null> {
-    const unlocked = await (await this.#lock).unlock(secret)
+    const unlocked = await (await this.#lock.promise).unlock(secret)
     return unlocked.ok ? null : errorText(unlocked.error)
   }
 
@@ -132,7 +129,7 @@ export class Locking {
     }
     device.subscribe(apply, ['lock'])
     apply()
-    this.#attached(lock)
+    this.#lock.resolve(lock)
     if (!lock.status().isEncrypted) return
     watchScreenLock(process.platform, () => {
       // During a conversion the device is closed, and the lock window shows the progress.

@@ -99,11 +99,8 @@ export function originOf(typed: string, installed: string): string | null {
   const text = typed.trim().replace(/^([\da-f]*:){2,7}[\da-f]*$/i, '[$&]')
   const { protocol, port } = new URL(installed)
   const hasScheme = text.includes('://')
-  try {
-    const url = new URL(hasScheme ? text : `${protocol}//${text}`)
-    if (!hasScheme && !/:\d+(\/|$)/.test(text)) url.port = port
-    return url.protocol === 'https:' || url.protocol === protocol ? url.origin : null
-  } catch {
-    return null // Safari has `URL.parse` only since version 18.
-  }
+  const url = URL.parse(hasScheme ? text : `${protocol}//${text}`)
+  if (url === null) return null
+  if (!hasScheme && !/:\d+(\/|$)/.test(text)) url.port = port
+  return url.protocol === 'https:' || url.protocol === protocol ? url.origin : null
 }

@@ -120,7 +120,7 @@ export class HistoryFetcher {
   async #respond({ id, from }: z.infer<typeof requestSchema>): Promise<PeerReply> {
     const chunk = await this.#ports.history.readChunk(id, from, chunkBytesMax)
     if (chunk === null) return ok(null)
-    return ok({ bytes: Buffer.from(chunk.bytes).toString('base64'), size: chunk.size })
+    return ok({ bytes: chunk.bytes.toBase64(), size: chunk.size })
   }
 
   async #scan(): Promise<void> {

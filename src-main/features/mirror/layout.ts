@@ -1,7 +1,7 @@
 /** Which file belongs where in the mirror: the layout of an export, kept current without holding any text. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { distinctOf, pushTo } from '../../../src-shared/basics/collections.ts'
+import { pushTo } from '../../../src-shared/basics/collections.ts'
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isOfferedAsTemplate } from '../../../src-shared/daily/templates.ts'
@@ -180,7 +180,8 @@ export class Layout {
       tags: [],
     }
     if (markdown.toLowerCase().includes(noteScheme)) this.#linking.add(id)
-    const targets = distinctOf(parsedLinks, (link) => (link.isExternal ? null : linkKey(link.path)))
+    const internal = Iterator.from(parsedLinks).filter((link) => !link.isExternal)
+    const targets = [...new Set(internal.map((link) => linkKey(link.path)))]
     if (targets.length > 0) this.#targets.set(id, copyString(targets.join('\n')))
     this.#outlines.set(id, outline)
     this.dirty.delete(id) // so that it becomes the latest

@@ -1,7 +1,6 @@
 /** Which kinds of words a text holds that the reading view does not show. In doubt a part counts as hidden. Pure. */
 
 import type { SyntaxNode } from '@lezer/common'
-import { collect, someOf } from '../../../src-shared/basics/collections.ts'
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { readCanvas } from '../../../src-shared/canvas/canvas.ts'
 import { kindOf, markdownOf } from '../../../src-shared/canvas/cards.ts'
@@ -46,7 +45,7 @@ function inMarkdown(text: string): readonly HiddenPart[] {
   const read: Read = (from, to) => text.slice(from, to)
   const found = new Set<HiddenPart>()
   if (isDrawing(text)) found.add('source')
-  if (someOf(eachLink(text, parse), hidesDetails)) found.add('link-details')
+  if (eachLink(text, parse).some(hidesDetails)) found.add('link-details')
   parse(text).iterate({
     enter: ({ node }) => {
       for (const part of inNode(node, read)) found.add(part)
@@ -102,9 +101,11 @@ function inNode(node: SyntaxNode, read: Read): readonly HiddenPart[] {
 
 /** Attributes are hidden, and in a block also what an element such as `script` holds. */
 function inHtml(html: string, isBlock: boolean): readonly HiddenPart[] {
-  return collect(eachHtmlTag(html, 0), ({ name, attributes }) => {
-    if (name === '') return 'comments'
-    const isDropped = isBlock && htmlElement(name)?.isAllowed !== true
-    return attributes.size > 0 || isDropped ? 'source' : []
-  })
+  return eachHtmlTag(html, 0)
+    .flatMap(({ name, attributes }): HiddenPart[] => {
+      if (name === '') return ['comments']
+      const isDropped = isBlock && htmlElement(name)?.isAllowed !== true
+      return attributes.size > 0 || isDropped ? ['source'] : []
+    })
+    .toArray()
 }

@@ -1,5 +1,4 @@
 /** Adds a joiner whose code is proven, now or through the queue, whichever of the two devices showed the code. */
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, englishOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
@@ -62,7 +61,7 @@ async function queueJoiner(
   bring: boolean,
 ): Promise<AddResult> {
   const { id, name, addresses, pin, reads = 1 } = paired.joiner
-  const token = toHex(ports.random.bytes(queueTokenBytes))
+  const token = ports.random.bytes(queueTokenBytes).toHex()
   const entry = { id, hostId: ports.member.selfId, token, peer: { name, addresses, pin }, reads }
   const queued = await ports.queue.enqueue(entry, async () => {
     const stored = await paired.complete({

@@ -31,16 +31,13 @@ export function bytesNeeded(group: Notes, own: Notes): number {
 export class JoinRoom {
   /** For the new membership. Once the room is exhausted it takes no more bytes, so nothing is left behind a clean-up. */
   readonly disk: Disk
-  readonly exhausted: Promise<void>
+  readonly #exhaustion = Promise.withResolvers<void>()
+  readonly exhausted = this.#exhaustion.promise
   readonly #measure: MeasureSpace | undefined
   #isExhausted = false
-  #resolve: () => void = () => undefined
 
   constructor(disk: Disk, measure: MeasureSpace | undefined) {
     this.#measure = measure
-    this.exhausted = new Promise((resolve) => {
-      this.#resolve = resolve
-    })
     this.disk = {
       ...disk,
       // Only the attempt to write the rest shows why a write was short.
@@ -77,6 +74,6 @@ export class JoinRoom {
 
   #exhaust(): void {
     this.#isExhausted = true
-    this.#resolve()
+    this.#exhaustion.resolve()
   }
 }

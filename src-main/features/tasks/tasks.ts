@@ -1,5 +1,4 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
-import { someOf } from '../../../src-shared/basics/collections.ts'
 import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
@@ -88,7 +87,7 @@ export function taskAppended(line: string): Edit {
     const edited = withAppended(document, `- [ ] ${line}`, at)
     if (!edited.ok) return edited
     const { text } = edited.value
-    const isTask = someOf(eachTask(text, parseOnce()), ({ from }) => from > document.text.length)
+    const isTask = eachTask(text, parseOnce()).some(({ from }) => from > document.text.length)
     return isTask ? edited : fail(notATask)
   }
 }

@@ -4,7 +4,6 @@
  * used in place of its text, which may have megabytes.
  */
 
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { MemberEntry } from '../../../src-shared/members/member.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
@@ -28,7 +27,7 @@ export function digestHex(digest: Digest): string {
   digest.forEach((word, at) => {
     view.setUint32(at * 4, word)
   })
-  return toHex(bytes)
+  return bytes.toHex()
 }
 
 export function digestFromHex(hex: string): Digest {

@@ -19,7 +19,7 @@ export function mentionPattern(names: readonly string[]): RegExp | null {
   const choices = [...spellings]
     .filter((name) => /[\p{L}\p{N}]/u.test(name))
     .sort((a, b) => b.length - a.length)
-    .map((name) => name.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&'))
+    .map(RegExp.escape)
   return choices.length === 0 ? null : new RegExp(choices.join('|'), 'giu')
 }
 

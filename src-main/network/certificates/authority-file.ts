@@ -52,7 +52,7 @@ export async function writeAuthority(
   vault: Vault,
   { name, rootPem, intermediatePem, key }: Authority,
 ): Promise<void> {
-  const sealed = Buffer.from(await vault.seal(key)).toString('base64')
+  const sealed = (await vault.seal(key)).toBase64()
   await makeDurableDir(disk, dir)
   await writeJsonFile(disk, authorityFile, {
     name,

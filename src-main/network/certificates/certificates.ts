@@ -1,6 +1,5 @@
 /** The certificates with which a device serves its phones. */
 import { X509Certificate } from 'node:crypto'
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
@@ -86,7 +85,7 @@ export async function ensureCertificates(
   const loaded = await loadCertificates(ports)
   if (loaded.ok || loaded.error.kind === 'newer') return loaded
   const { disk, random } = ports
-  const name = (await readFormerName(disk)) ?? `quire-${toHex(random.bytes(5))}.local`
+  const name = (await readFormerName(disk)) ?? `quire-${random.bytes(5).toHex()}.local`
   return ok(await makeCertificates(ports, name))
 }
 

@@ -3,7 +3,6 @@ import { p256 } from '@noble/curves/nist.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { hexToBytes as hex } from '@noble/hashes/utils.js'
 import { assert } from '../../../src-shared/basics/assert.ts'
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
 import { bitString, der, explicitTag, pem, tags } from './der.ts'
 
@@ -59,7 +58,7 @@ export function isSecret(bytes: Uint8Array): boolean {
 
 /** The name of a key: SHA-256 of its DER SubjectPublicKeyInfo (as in RFC 7469 §2.4), hex. */
 export function pinOf(publicKeyInfoDer: Uint8Array): string {
-  return toHex(sha256(publicKeyInfoDer))
+  return sha256(publicKeyInfoDer).toHex()
 }
 
 const object = {

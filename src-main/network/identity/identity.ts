@@ -158,7 +158,7 @@ function readWhole(disk: Disk): Promise<Uint8Array | null> {
 /** Atomic: a crash leaves the old file or the new one. */
 export async function replaceIdentity(disk: Disk, vault: Vault, identity: Identity): Promise<void> {
   const { nodeId, name, clusterId, bootCounter, credential } = identity
-  const sealed = Buffer.from(await vault.seal(credential.secret)).toString('base64')
+  const sealed = (await vault.seal(credential.secret)).toBase64()
   const stored = { nodeId, name, clusterId, bootCounter, key: { vault: vault.name, sealed } }
   await makeDurableDir(disk, dir)
   await writeJsonFile(disk, storedFile, { identity: stored, crc32: crc32(writeJson(stored)) })

@@ -73,12 +73,12 @@ export function encodePairing(message: PairingMessage): Uint8Array {
   switch (message.kind) {
     case 'try':
     case 'share':
-      return writeJson({ kind: message.kind, share: base64(message.share) })
+      return writeJson({ kind: message.kind, share: message.share.toBase64() })
     case 'proof':
-      return writeJson({ kind: message.kind, proof: base64(message.proof) })
+      return writeJson({ kind: message.kind, proof: message.proof.toBase64() })
     case 'welcome': {
       const { proof, joiner, keepAlive } = message
-      return writeJson({ kind: 'welcome', proof: base64(proof), newcomer: joiner, keepAlive })
+      return writeJson({ kind: 'welcome', proof: proof.toBase64(), newcomer: joiner, keepAlive })
     }
     case 'join-request': {
       const { joiner, bring, keepAlive } = message
@@ -98,11 +98,7 @@ export function decodePairing(bytes: Uint8Array): PairingMessage | null {
   return bytes.length > messageBytesMax ? null : parseJson(bytes, messageSchema)
 }
 
-function base64(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('base64')
-}
-
 function isBase64(text: string): boolean {
   const bytes = Buffer.from(text, 'base64')
-  return bytes.length <= proofBytesMax && base64(bytes) === text
+  return bytes.length <= proofBytesMax && bytes.toBase64() === text
 }

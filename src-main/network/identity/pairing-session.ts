@@ -15,22 +15,19 @@ export class PairingSession {
   readonly #unread: PairingMessage[] = []
   #waiting: ((received: Outcome<PairingMessage, Silence>) => void) | null = null
   #over: Silence | null = null
-  #closed: () => void = () => undefined
+  readonly #closing = Promise.withResolvers<void>()
   #stopKeepAlive: () => void = () => undefined
   /** Resolves when the link has closed. */
-  readonly closed: Promise<void>
+  readonly closed = this.#closing.promise
 
   constructor(link: PairingLink, clock: Clock) {
     this.link = link
     this.#clock = clock
-    this.closed = new Promise((settle) => {
-      this.#closed = settle
-    })
     link.listen({
       message: (bytes) => this.#onMessage(bytes),
       closed: () => {
         this.#end('closed')
-        this.#closed()
+        this.#closing.resolve()
       },
     })
   }

@@ -4,7 +4,6 @@
  */
 import { z } from 'zod'
 import { assert } from '../../../src-shared/basics/assert.ts'
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { pushTo } from '../../../src-shared/basics/collections.ts'
 import type { ClusterId } from '../../../src-shared/basics/ids.ts'
@@ -109,7 +108,7 @@ export class Discovery {
 
   constructor(options: DiscoveryOptions) {
     this.#options = options
-    this.#instance = toHex(options.random.bytes(8))
+    this.#instance = options.random.bytes(8).toHex()
   }
 
   start(): void {

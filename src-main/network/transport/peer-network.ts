@@ -4,7 +4,6 @@
  */
 
 import { assert } from '../../../src-shared/basics/assert.ts'
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail } from '../../../src-shared/basics/outcome.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
@@ -59,7 +58,7 @@ export class PeerNetwork implements Transport {
       lastingAddresses: options.lastingAddresses,
     })
     const candidates = () => (this.#isOpen ? this.#addresses.candidates() : null)
-    this.#introductions = new Introductions(options, toHex(random.bytes(16)), {
+    this.#introductions = new Introductions(options, random.bytes(16).toHex(), {
       isSearching: () => candidates() !== null,
       onConnected: (link, hello, isNewIncarnation) =>
         this.#onConnected(link, hello, isNewIncarnation),

@@ -175,7 +175,7 @@ function escapeCellText(text: string): string {
 /** Null if the bytes are not valid. */
 function fileOf({ type, base64 }: InlinePicture): File | null {
   try {
-    const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))
+    const bytes = Uint8Array.fromBase64(base64)
     return new File([bytes], `picture.${/\/(\w+)/.exec(type)?.[1]}`, { type })
   } catch {
     return null

@@ -1,6 +1,5 @@
 /** The state of one canvas in a tab. Every change goes into its text at once; only a drag is held back until it ends. */
 
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import {
   type Canvas,
   canvasLengthMax,
@@ -198,7 +197,7 @@ function isWrittenAlike(one: readonly Item[], other: readonly Item[]): boolean {
 }
 
 function newId(): string {
-  return toHex(crypto.getRandomValues(new Uint8Array(8)))
+  return crypto.getRandomValues(new Uint8Array(8)).toHex()
 }
 
 function newItem(fields: object): Item {

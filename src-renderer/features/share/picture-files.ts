@@ -1,6 +1,5 @@
 /** A picture's bytes as an address, and drawn anew. */
 import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
-import { base64OfBytes } from '../../bridge/upload.ts'
 
 export interface Size {
   readonly width: number
@@ -19,7 +18,7 @@ const drawnSideMax = 4_096
 const photoQuality = 0.92
 
 export function dataUrlOf({ bytes, type }: PictureFile): string {
-  return `data:${type};base64,${base64OfBytes(bytes)}`
+  return `data:${type};base64,${bytes.toBase64()}`
 }
 
 /** The window's policy does not let it fetch such an address. */

@@ -1,5 +1,4 @@
 /** The files of one build in the browser's cache. The numbers refer to ../README.md. */
-import { toHex } from '../../../src-shared/basics/bytes.ts'
 import { manifestPath } from './messages.ts'
 
 /** Written into the service worker by src-main/entry/launch/phone-build.ts. */
@@ -85,7 +84,9 @@ export class AppCache {
     if (path === pagePath) return (await response.text()).includes(this.#build.entry)
     if (path === manifestPath) return (await response.json()).id === pagePath
     const hash = await crypto.subtle.digest('SHA-256', await response.arrayBuffer())
-    return toHex(new Uint8Array(hash)) === this.#build.files[path]
+    // Without `toHex`: a browser that is too old must install this build too, to learn that it is.
+    const digits = Array.from(new Uint8Array(hash), (byte) => byte.toString(16).padStart(2, '0'))
+    return digits.join('') === this.#build.files[path]
   }
 
   async #hasLaterBuild(): Promise<boolean> {

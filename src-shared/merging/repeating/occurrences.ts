@@ -1,5 +1,4 @@
 /** Finds the lines of repeating tasks in a text. */
-import { collect } from '../../basics/collections.ts'
 import { parseBlocks } from '../../markdown/parse.ts'
 import type { Span } from '../../markdown/span.ts'
 import { eachTask, type Heading, headingsOf } from '../../markdown/structure.ts'
@@ -31,38 +30,37 @@ export function occurrencesIn(text: string): readonly Occurrence[] {
   const tree = parseBlocks(text)
   const below = headingsOf(text, () => tree).reverse()
   let above: readonly Heading[] = []
-  return collect(
-    eachTask(text, () => tree),
-    ({ from, to, text: source }) => {
-      if (!mayRepeat(source)) return []
-      const start = lineStart(text, from)
-      const line = text.slice(start, to)
-      const task = line.includes('\r') ? null : taskLineOf(line)
-      if (!task?.fields.rule || task.status === 'cancelled') return []
-      while ((below.at(-1)?.from ?? to) < from) {
-        const heading = below.pop() as Heading
-        above = [...above.filter(({ level }) => level < heading.level), heading]
-      }
-      const { rule, due, alarm, done, snooze } = task.fields
-      const leads = leadsOf(text, tree.resolveInner(from, 1))
-      // Without a date, an alarm is no field.
-      const [bareAlarm = '', bareTime = ''] = / ?⏰\uFE0F? ?(\d\d:\d\d)/u.exec(task.words) ?? []
-      return {
-        from,
-        to,
-        text: text.slice(from, to),
-        prefix: text.slice(start, from),
-        isOpen: isOpen(task.status),
-        words: task.words.replace(bareAlarm, ''),
-        rule: rule.text,
-        day: referenceOf(task.fields) ?? '',
-        time: alarm?.time ?? due?.time ?? bareTime,
-        doneDay: done?.date ?? '',
-        snoozedUntil: snooze?.text ?? '',
-        place: [...above.map((heading) => heading.text), ...leads].join('\n'),
-      }
-    },
-  )
+  const found: Occurrence[] = []
+  for (const { from, to, text: source } of eachTask(text, () => tree)) {
+    if (!mayRepeat(source)) continue
+    const start = lineStart(text, from)
+    const line = text.slice(start, to)
+    const task = line.includes('\r') ? null : taskLineOf(line)
+    if (!task?.fields.rule || task.status === 'cancelled') continue
+    while ((below.at(-1)?.from ?? to) < from) {
+      const heading = below.pop() as Heading
+      above = [...above.filter(({ level }) => level < heading.level), heading]
+    }
+    const { rule, due, alarm, done, snooze } = task.fields
+    const leads = leadsOf(text, tree.resolveInner(from, 1))
+    // Without a date, an alarm is no field.
+    const [bareAlarm = '', bareTime = ''] = / ?⏰\uFE0F? ?(\d\d:\d\d)/u.exec(task.words) ?? []
+    found.push({
+      from,
+      to,
+      text: text.slice(from, to),
+      prefix: text.slice(start, from),
+      isOpen: isOpen(task.status),
+      words: task.words.replace(bareAlarm, ''),
+      rule: rule.text,
+      day: referenceOf(task.fields) ?? '',
+      time: alarm?.time ?? due?.time ?? bareTime,
+      doneDay: done?.date ?? '',
+      snoozedUntil: snooze?.text ?? '',
+      place: [...above.map((heading) => heading.text), ...leads].join('\n'),
+    })
+  }
+  return found
 }
 
 /** The first lines of the blocks that lead into each list around the task. */

@@ -1,5 +1,4 @@
 import { sha256 as portable } from '@noble/hashes/sha2.js'
-import { toHex } from '../../basics/bytes.ts'
 import { toUtf8 } from '../../basics/utf8.ts'
 
 /** A text is hashed as UTF-8. */
@@ -19,7 +18,7 @@ const native = (globalThis as { process?: NodeProcess }).process?.getBuiltinModu
 export function sha256Hex(data: Hashed): string {
   return (
     native?.hash('sha256', data, 'hex') ??
-    toHex(portable(typeof data === 'string' ? toUtf8(data) : data))
+    portable(typeof data === 'string' ? toUtf8(data) : data).toHex()
   )
 }
 

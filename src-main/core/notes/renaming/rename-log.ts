@@ -67,7 +67,7 @@ export class RenameLog {
   readonly #migration: (() => Promise<void>)[] = []
   #lastNumber = 0
   #queue: Promise<unknown>
-  #resolveOpened: (jobs: readonly RenameJob[]) => void = () => undefined
+  readonly #opening = Promise.withResolvers<readonly RenameJob[]>()
   #isBroken = false
   /** Resolves to the jobs that an earlier run has left. */
   readonly opened: Promise<readonly RenameJob[]>
@@ -77,9 +77,7 @@ export class RenameLog {
 
   constructor(ports: RenameLogPorts) {
     this.#ports = ports
-    this.opened = new Promise((resolve) => {
-      this.#resolveOpened = resolve
-    })
+    this.opened = this.#opening.promise
     this.#queue = this.opened
   }
 
@@ -94,7 +92,7 @@ export class RenameLog {
     await this.#readEarlierList(earlierRequestsFile, (request) => jobOf(request, 'requested'))
     await this.#write(async () => undefined)
     this.isOpen = true
-    this.#resolveOpened(this.jobs)
+    this.#opening.resolve(this.jobs)
   }
 
   /**

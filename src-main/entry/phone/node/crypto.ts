@@ -1,6 +1,5 @@
 /** Stands in for `node:crypto`. A browser's own SHA-256 takes no stream. */
 import { sha256 } from '@noble/hashes/sha2.js'
-import { toHex } from '../../../../src-shared/basics/bytes.ts'
 import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
 
 interface Hash {
@@ -15,7 +14,7 @@ export function createHash(_algorithm: 'sha256'): Hash {
       running.update(typeof data === 'string' ? toUtf8(data) : data)
       return hash
     },
-    digest: () => toHex(running.digest()),
+    digest: () => running.digest().toHex(),
   }
   return hash
 }

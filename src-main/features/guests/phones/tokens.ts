@@ -1,12 +1,11 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
-import { toHex } from '../../../../src-shared/basics/bytes.ts'
 import type { Random } from '../../../../src-shared/basics/random.ts'
 import { toUtf8 } from '../../../../src-shared/basics/utf8.ts'
 
 const tokenBytes = 32
 
 export function newToken(random: Random): string {
-  return toHex(random.bytes(tokenBytes))
+  return random.bytes(tokenBytes).toHex()
 }
 
 /** A token is random and long, so it needs neither salt nor a slow hash. */

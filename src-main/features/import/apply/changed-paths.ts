@@ -1,6 +1,5 @@
 /** [I21] [I48] The paths of an export that are others in Quire, and the rewriting of its links to them. */
 
-import { collect } from '../../../../src-shared/basics/collections.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type Item, readCanvas, textOf, writeCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../../src-shared/canvas/cards.ts'
@@ -63,13 +62,15 @@ export class ChangedPaths {
   async linksIn(note: Linking, text: string): Promise<readonly FileLink[]> {
     if (this.#attachments?.mayBeLinkedFrom(text) === false) return []
     const links = await offloadedLinksOf(offloadFor(this.#offload, text.length), text)
-    return collect(eachTarget(links), (link) => {
-      const file =
-        this.#attachments === undefined
-          ? fileBeside(note, link)
-          : this.#attachments.resolve(link, homeOf(note.source, note.path))
-      return file === null ? [] : { link, target: placeKey(file), folder: folderOf(file.path) }
-    })
+    return eachTarget(links)
+      .flatMap((link) => {
+        const file =
+          this.#attachments === undefined
+            ? fileBeside(note, link)
+            : this.#attachments.resolve(link, homeOf(note.source, note.path))
+        return file === null ? [] : [{ link, target: placeKey(file), folder: folderOf(file.path) }]
+      })
+      .toArray()
   }
 
   async relink(note: HeldNote): Promise<HeldNote> {

@@ -1,7 +1,6 @@
 /** Changes to the Markdown of other apps. */
 
 import { stringify } from 'yaml'
-import { collect } from '../../../../src-shared/basics/collections.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
@@ -20,10 +19,12 @@ import type { ImportItem } from '../importer.ts'
 
 /** Replaces the destinations of links and pictures. `change` returns null to keep one. */
 export function relink(text: string, change: (link: MarkdownLink) => string | null): string {
-  const edits = collect(eachLink(text), (link) => {
-    const insert = change(link)
-    return insert === null ? [] : [{ ...link.destinationSpan, insert }]
-  })
+  const edits = eachLink(text)
+    .flatMap((link) => {
+      const insert = change(link)
+      return insert === null ? [] : [{ ...link.destinationSpan, insert }]
+    })
+    .toArray()
   return applyEdits(text, edits)
 }
 

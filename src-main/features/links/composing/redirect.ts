@@ -1,5 +1,4 @@
 /** Keeps links leading to the same words when text moves from one note to another. Pure. */
-import { collect } from '../../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { noteLink } from '../../../../src-shared/ipc/note-link.ts'
 import { type Anchor, followChain, headingSpelling } from '../../../../src-shared/links/anchors.ts'
@@ -33,7 +32,8 @@ export interface Places {
 
 /** One edit for each link that has to change, in the order of the text. */
 export function redirectEdits(text: string, places: Places, move: TextMove): readonly Edit[] {
-  return disjointEdits(collect(eachLink(text), (link) => redirect(text, link, places, move) ?? []))
+  const edits = eachLink(text).map((link) => redirect(text, link, places, move))
+  return disjointEdits(edits.filter((edit) => edit !== null).toArray())
 }
 
 function redirect(text: string, link: MarkdownLink, places: Places, move: TextMove): Edit | null {

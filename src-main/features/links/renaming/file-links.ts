@@ -1,5 +1,4 @@
 /** Works out how the links to files change when files get other paths. Pure. */
-import { collect } from '../../../../src-shared/basics/collections.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import {
@@ -151,19 +150,21 @@ export class FileMoves {
 /** The replacements hold no offsets, so they still fit a text that was edited since. */
 export function fileLinkEdits(text: string, replacements: readonly Replacement[]): readonly Edit[] {
   const inserts = new Map(replacements)
-  return collect(eachTarget(eachLink(text)), (link) => {
-    const target = inserts.get(keyOf(link, null))
-    if (target === undefined) return []
-    const { from, to } = targetOf(link)
-    // A merge recognizes a rewrite by the path alone.
-    const anchor = text.slice(link.pathSpan.to, to)
-    const kept = target.endsWith(anchor) ? anchor.length : 0
-    const edits = [{ from, to: to - kept, insert: target.slice(0, target.length - kept) }]
-    const label = link.label === null ? undefined : inserts.get(keyOf(link, link.label))
-    if (label !== undefined && link.labelSpan !== null)
-      edits.push({ ...link.labelSpan, insert: label })
-    return edits
-  })
+  return eachTarget(eachLink(text))
+    .flatMap((link) => {
+      const target = inserts.get(keyOf(link, null))
+      if (target === undefined) return []
+      const { from, to } = targetOf(link)
+      // A merge recognizes a rewrite by the path alone.
+      const anchor = text.slice(link.pathSpan.to, to)
+      const kept = target.endsWith(anchor) ? anchor.length : 0
+      const edits = [{ from, to: to - kept, insert: target.slice(0, target.length - kept) }]
+      const label = link.label === null ? undefined : inserts.get(keyOf(link, link.label))
+      if (label !== undefined && link.labelSpan !== null)
+        edits.push({ ...link.labelSpan, insert: label })
+      return edits
+    })
+    .toArray()
 }
 
 function keyOf(link: MarkdownLink, label: string | null): string {

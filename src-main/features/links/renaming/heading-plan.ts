@@ -1,5 +1,5 @@
 /** Works out the edits that rename a heading, and those that keep the links to it working. Pure. */
-import { collect, pushTo } from '../../../../src-shared/basics/collections.ts'
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { followChain, headingSlug, headingSpelling } from '../../../../src-shared/links/anchors.ts'
 import {
@@ -109,13 +109,15 @@ export function replacementEdits(
 
 /** By their offsets, because reference links share a definition. */
 function sitesOf(text: string): ReadonlyMap<number, Span & { readonly key: string }> {
-  const sites = collect(eachLink(text), (link) =>
-    [anchorSpanOf(text, link), changeableLabelOf(text, link)].flatMap((span, isLabel) => {
-      const { kind, quote, isAngled, destination, label } = link
-      const key = JSON.stringify([kind, quote, isAngled, destination, isLabel ? label : null])
-      return span === null ? [] : { ...span, key }
-    }),
-  )
+  const sites = eachLink(text)
+    .flatMap((link) =>
+      [anchorSpanOf(text, link), changeableLabelOf(text, link)].flatMap((span, isLabel) => {
+        const { kind, quote, isAngled, destination, label } = link
+        const key = JSON.stringify([kind, quote, isAngled, destination, isLabel ? label : null])
+        return span === null ? [] : { ...span, key }
+      }),
+    )
+    .toArray()
   return new Map(sites.map((site) => [site.from, site]))
 }
 

@@ -1,5 +1,4 @@
 /** Finds the sites of a text: the links and tags that a rename may have rewritten. Also pairs the sites of two versions of the text. */
-import { collect } from '../../../../src-shared/basics/collections.ts'
 import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
 import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
 import { eachLink } from '../../../../src-shared/markdown/links.ts'
@@ -45,9 +44,9 @@ export function tagKey(tag: string): string {
 
 export function versionOf(text: string, graph: RewriteGraph): Version {
   const sites: Site[] = []
-  const occurrences = collect(eachOccurrence(text, graph), (each) =>
-    graph.familyOf(text.slice(each.from, each.to)) === undefined ? [] : each,
-  )
+  const occurrences = eachOccurrence(text, graph)
+    .filter(({ from, to }) => graph.familyOf(text.slice(from, to)) !== undefined)
+    .toArray()
   let masked = ''
   let end = 0
   for (const occurrence of occurrences.sort((a, b) => a.from - b.from)) {

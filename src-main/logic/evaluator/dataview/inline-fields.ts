@@ -1,6 +1,5 @@
 /** Dataview's fields in a note's text: `key:: value` as a whole line, and `[key:: value]` or `(key:: value)` anywhere. */
 
-import { firstOf } from '../../../../src-shared/basics/collections.ts'
 import { noteFieldsMax } from '../../../../src-shared/markdown/limits.ts'
 import { type Parse, parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
@@ -39,7 +38,9 @@ export function inlineFieldsOf(
       return false
     },
   })
-  return firstOf(eachField([...parts, text.slice(end)]), count)
+  return eachField([...parts, text.slice(end)])
+    .take(count)
+    .toArray()
 }
 
 function* eachField(parts: readonly string[]): Generator<InlineField> {

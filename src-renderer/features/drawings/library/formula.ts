@@ -1,5 +1,4 @@
 /** A drawing stores only the source of a formula. Its picture is MathML, which needs no fonts or styles from outside. */
-import { base64OfBytes } from '../../../bridge/upload.ts'
 import { renderMath } from '../../../editor/preview/render-math.ts'
 import { element } from '../../../markdown/element.ts'
 
@@ -41,5 +40,5 @@ function fitIntoSvg(content: Element | string, { width, height }: Size, behind =
 
 /** In Base64, which is all that Excalidraw reads. */
 export function svgUrl(svg: string): string {
-  return `data:image/svg+xml;base64,${base64OfBytes(new TextEncoder().encode(svg))}`
+  return `data:image/svg+xml;base64,${new TextEncoder().encode(svg).toBase64()}`
 }

@@ -11,7 +11,6 @@ import { type Drawing, readDrawing } from '../../../../src-shared/drawings/read.
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
 import { isAvailable } from '../../../../src-shared/ipc/files.ts'
 import type { WindowBridge } from '../../../bridge/bridge.ts'
-import { base64OfBytes } from '../../../bridge/upload.ts'
 import { invertSvgPhotos } from './dark-photos.ts'
 import { backgroundOf, restoreCopies } from './elements.ts'
 import { formulaSvg, placeholderSvg, type Size, svgUrl } from './formula.ts'
@@ -94,10 +93,10 @@ async function linkedUrl(name: string, size: Size, access: PictureAccess): Promi
     const bytes = isShown ? await bridge.readFile(file.hash) : null
     if (bytes === null) return null
     const isScaled = access.isForSvg && bytes.length > embeddedBytesMax && photoType.test(file.type)
-    if (!isScaled) return `data:${file.type};base64,${base64OfBytes(bytes)}`
+    if (!isScaled) return `data:${file.type};base64,${bytes.toBase64()}`
     const max = Math.max(embeddedPixelsMin, 2 * size.width, 2 * size.height)
     const scaled = await scaleDown(new Blob([bytes], { type: file.type }), { max })
-    return `data:${scaled.type};base64,${base64OfBytes(new Uint8Array(await scaled.arrayBuffer()))}`
+    return `data:${scaled.type};base64,${new Uint8Array(await scaled.arrayBuffer()).toBase64()}`
   }
   if (isNested) return null
   const [other] = await bridge.call('links/resolve', {
