@@ -95,3 +95,8 @@ export function isSameName(one: string, other: string): boolean {
 export function foldName(name: string): string {
   return name.normalize('NFC').toLowerCase()
 }
+
+/** Also ignores the spaces around it. */
+export function foldTitle(title: string): string {
+  return foldName(title).trim()
+}

@@ -78,6 +78,7 @@ const gate = [
   'app/guest/storage.test.ts',
   'app/known-storage-bugs.test.ts',
   'app/known-sync-bugs.test.ts',
+  'app/lists.test.ts',
   'app/newer-files.test.ts',
   'app/organizing-dates.test.ts',
   'app/patched-tags.test.ts',

@@ -13,6 +13,8 @@ export function derivedViews(member: FeatureParts): NoteObserver {
   const { events } = member.options
   const ofApplied = (view: AppliedView) => appliedObserver(machine, view)
   return allOf([
+    // First, because another observer may ask the view.
+    cacheObserver(member.view.groupings),
     attachments.dataFiles,
     ofApplied({
       changed: (note) => {

@@ -16,6 +16,7 @@ import type { Offload } from '../../logic/scheduling/offload.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { TextFacts } from '../derived/derive-text.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
+import { Groupings } from '../notes/reading/groupings.ts'
 import { AgendaDays } from './agenda-days.ts'
 import { infoIn } from './compact-info.ts'
 import { DataLinks, type DataLinksPorts } from './data-links.ts'
@@ -40,6 +41,8 @@ export interface LinkIndexPorts extends DataLinksPorts {
 }
 
 export interface IndexedNote {
+  /** Its place in `all`. */
+  readonly ordinal: number
   names: NoteNames
   /** Title, name and aliases in search form. */
   searchNames: readonly string[]
@@ -61,6 +64,8 @@ export class LinkIndex implements NoteObserver {
   /** Those in the trash. No link finds them. */
   readonly trashedNames = new NameTable()
   readonly dataLinks: DataLinks
+  /** Of what the index has read. */
+  readonly groupings = new Groupings(() => this.#notes.keys())
   readonly #ports: LinkIndexPorts
   readonly #notes = new Map<NoteId, IndexedNote>()
   readonly #linkers = new Linkers()
@@ -261,6 +266,7 @@ export class LinkIndex implements NoteObserver {
 
   #setNames(note: ReadNote, { aliases, shortNames }: TextNames): null {
     const { id, tags, trashed, updatedAt, stamp } = note
+    this.groupings.changed(id)
     const title = note.text === null ? note.title : deepCopy(note.title)
     const hasNames = aliases.length + shortNames.length > 0
     const derived = namesOf(
@@ -287,6 +293,7 @@ export class LinkIndex implements NoteObserver {
     const textStamp = known?.textStamp ?? null
     const aliasStamp = stamp
     this.#notes.set(id, {
+      ordinal: known?.ordinal ?? this.namesVersion,
       names,
       searchNames,
       tags,
@@ -324,6 +331,7 @@ export class LinkIndex implements NoteObserver {
   #setText(id: NoteId, facts: TextFacts | null, stamp: number | null): null {
     const note = this.#notes.get(id)
     if (note === undefined) return null
+    this.groupings.changed(id)
     const info = infoIn(facts)
     this.#agendaDays.update(id, facts)
     this.#linkers.update(id, note.text?.links ?? none, info.links)

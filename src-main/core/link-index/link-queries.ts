@@ -3,7 +3,7 @@
 import { type DataNotesOption, isIncluded } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Slice } from '../../../src-shared/basics/time-slices.ts'
-import type { LinkedNote, LinkGraph, NameMatch, TagCount } from '../../../src-shared/ipc/links.ts'
+import type { LinkedNote, LinkGraph, NameMatch } from '../../../src-shared/ipc/links.ts'
 import { wikiLinkTo } from '../../../src-shared/links/link-spelling.ts'
 import {
   exactRank,
@@ -15,8 +15,6 @@ import type { LinkLocation, LinkName } from '../../../src-shared/links/name-tabl
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
 import { keepBest } from '../../../src-shared/notes/list-order.ts'
-import { foldName } from '../../../src-shared/notes/scope.ts'
-import { allowsNotebook, type NotebookLimit } from '../requests/notebook-limit.ts'
 import type { IndexedNote, LinkIndex } from './link-index.ts'
 
 /** Starts a loop that gives other work a turn now and then. */
@@ -200,38 +198,6 @@ export async function notesWithOpenTasks(
     .filter(({ names }) => isIncluded(names.dataKind, option))
     .sort((a, b) => (a.updatedAt > b.updatedAt ? -1 : 1))
     .map(({ names }) => names.id)
-}
-
-export async function tagCounts(
-  index: LinkIndex,
-  option: DataNotesOption | null,
-  notebooks?: NotebookLimit,
-): Promise<readonly TagCount[]> {
-  await index.read()
-  const counts = new Map<string, { tag: string; own: number; count: number }>()
-  for (const { trashed, tags, text, names } of index.all()) {
-    const all = [...tags, ...(text?.propertyTags ?? []), ...(text?.tags ?? [])]
-    if (trashed || all.length === 0 || !isIncluded(names.dataKind, option)) continue
-    if (!allowsNotebook(notebooks, names.folder)) continue
-    const isExactByKey = new Map<string, boolean>()
-    for (const whole of all) {
-      const parts = whole.split('/')
-      for (let length = 1; length <= parts.length; length++) {
-        const tag = parts.slice(0, length).join('/')
-        const key = foldName(tag)
-        if (tag === '') continue
-        if (!counts.has(key)) counts.set(key, { tag, own: 0, count: 0 })
-        isExactByKey.set(key, isExactByKey.get(key) === true || length === parts.length)
-      }
-    }
-    for (const [key, isExact] of isExactByKey) {
-      const row = counts.get(key)
-      if (row === undefined) continue
-      row.count++
-      row.own += Number(isExact)
-    }
-  }
-  return [...counts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }
 
 /** The names of notes besides their titles: aliases, and the name of an imported file. */

@@ -112,8 +112,9 @@ async function findDay(ports: DailyPorts, request: DayRequest) {
   const id = ownId(ports, period, key)
   const existing = ports.view.summary(id)
   // An imported vault has daily notes with other ids.
-  const found =
-    existing?.trashed === false ? existing : ((await namedNotes(ports, periodic)).get(key) ?? null)
+  const named =
+    existing?.trashed === false ? [existing] : (await namedNotes(ports, periodic)).get(key)
+  const found = named?.[0] === undefined ? null : ports.view.summary(named[0].id)
   const notebook = notebookOfPath(periodic.pathOf(date))
   const isAllowed = (note: { readonly notebook: string | null }): boolean =>
     allowsNotebook(request.notebooks, note.notebook)

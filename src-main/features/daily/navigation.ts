@@ -45,7 +45,7 @@ export async function neighborNote(
   const key =
     side === 'before' ? keys.findLast((each) => each < start) : keys.find((each) => each > start)
   if (key === undefined) return { period, id: null }
-  return { period, id: liveOwnId(ports, period, key) ?? named.get(key)?.id ?? null }
+  return { period, id: liveOwnId(ports, period, key) ?? named.get(key)?.[0]?.id ?? null }
 }
 
 /** The day or week that a link names. A link into another notebook names none. `region`: as for opening the note. */

@@ -8,28 +8,43 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { Period, PeriodicSetting } from '../../../src-shared/ipc/periodic.ts'
 import { namesOf, pathOf } from '../../../src-shared/links/note-names.ts'
 import { movedAwayField } from '../../../src-shared/notes/edited-in-trash.ts'
+import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { type WeekRule, weeksOfRegion } from '../../../src-shared/time/weeks.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
+import { notesByNotebook } from '../../core/notes/reading/note-lists.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { PeriodicNotes, periodicNoteId } from '../../logic/periodic/periodic-notes.ts'
-import { recordOf, recordsIn, type SettingRecord } from '../../logic/periodic/setting-records.ts'
+import {
+  hasRecords,
+  recordOf,
+  recordsIn,
+  type SettingRecord,
+} from '../../logic/periodic/setting-records.ts'
 
 /** What daily notes need of the current membership. */
 export interface DailyPorts {
   readonly clock: Clock
-  readonly view: Pick<NotesView, 'all' | 'summary' | 'metadata'>
+  readonly view: Pick<NotesView, 'all' | 'groupings' | 'summary' | 'metadata'>
   readonly documents: Pick<Documents, 'isIdTaken'>
   readonly links: Pick<IndexedNotes, 'notes' | 'slices'>
   writes(): Writes
 }
 
 /** Notes in Trash count too. */
-export function allRecords({ view, links }: DailyPorts): readonly SettingRecord[] {
-  return recordsIn(Array.from(links.notes.ids(), (id) => view.metadata(id)?.fields ?? {}))
+export function allRecords({ view }: DailyPorts): readonly SettingRecord[] {
+  const copies = view.groupings.get<FieldMap>('periodic settings', {
+    rowsOf: (id) =>
+      Object.entries(view.metadata(id)?.fields ?? {})
+        .map(([field, value]) => ({ [field]: value }))
+        .filter(hasRecords),
+    keyOf: (record) => JSON.stringify(record),
+    compare: () => 0,
+  })
+  return recordsIn(Array.from(copies.groups().values(), ([first = {}]) => first))
 }
 
 export function periodicNotesOf(ports: DailyPorts, period: Period): PeriodicNotes {
@@ -77,23 +92,26 @@ export function keyOfNote(
   return key === null || isTemplate(note) ? null : key
 }
 
-/** By key. Of several notes for one, that in the notebook of the setting goes first. */
+interface Named extends Placed {
+  readonly key: string
+}
+
+/** By key. Of several notes for one, that in the notebook of the setting goes first. Use it within this turn. */
 export async function namedNotes(
   ports: DailyPorts,
   periodic: PeriodicNotes,
-): Promise<ReadonlyMap<string, NoteSummary>> {
-  const found = new Map<string, NoteSummary>()
-  const order = preferring(periodic.setting.notebook)
-  const slice = ports.links.slices()
-  for (const id of ports.links.notes.ids()) {
-    const pause = slice()
-    if (pause !== null) await pause
-    const note = ports.view.summary(id)
-    const key = note && keyOfNote(ports, periodic, note)
-    if (note !== null && key !== null && order(note, found.get(key) ?? note) <= 0)
-      found.set(key, note)
-  }
-  return found
+): Promise<ReadonlyMap<string, readonly Named[]>> {
+  const named = ports.view.groupings.get<Named>(`notes of a ${periodic.setting.period}`, {
+    version: periodic.version,
+    rowsOf: (id) => {
+      const note = ports.view.summary(id)
+      const key = note && keyOfNote(ports, periodic, note)
+      return note === null || key === null ? [] : [{ id, key, notebook: note.notebook }]
+    },
+    keyOf: ({ key }) => key,
+    compare: preferring(periodic.setting.notebook),
+  })
+  return (await named.prepare(ports.links.slices())).groups()
 }
 
 export function templateOf(
@@ -104,15 +122,25 @@ export function templateOf(
   const chosen =
     template === null ? null : view.summary(presentId(template, (id) => view.summary(id) !== null))
   if (chosen !== null && isLiveMarkdown(chosen)) return chosen
-  const usual = view.all().filter((note) => isUsualTemplate(note, period))
+  const usual = templateIds(ports)
+    .flatMap((id) => view.summary(id) ?? [])
+    .filter((note) => isUsualTemplate(note, period))
   // The empty one that was made to hold the settings gives way to any other.
   const holder = ownId(ports, period, 'template')
   const others = usual.filter(({ id, preview }) => id !== holder || preview !== '')
   return others.sort(preferring(notebook))[0] ?? usual[0] ?? null
 }
 
-function preferring(home: string | null): (a: NoteSummary, b: NoteSummary) => number {
-  const rank = ({ notebook }: NoteSummary): number =>
+function templateIds({ view }: DailyPorts): readonly NoteId[] {
+  return [...notesByNotebook(view).groups().values()]
+    .filter(([note]) => isTemplate({ notebook: note?.notebook ?? null, trashed: false }))
+    .flatMap((notes) => notes.map(({ id }) => id))
+}
+
+type Placed = Pick<NoteSummary, 'id' | 'notebook'>
+
+function preferring(home: string | null): (a: Placed, b: Placed) => number {
+  const rank = ({ notebook }: Placed): number =>
     Number(home === null ? notebook !== null : !isInNotebook(notebook, home))
   return (a, b) => rank(a) - rank(b) || (a.id <= b.id ? -1 : 1)
 }

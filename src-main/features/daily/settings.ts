@@ -70,7 +70,7 @@ export async function saveSetting(
 /** The template and the latest note, as far as they exist. */
 export async function holdersOf(ports: DailyPorts, periodic: PeriodicNotes): Promise<NoteId[]> {
   const named = await namedNotes(ports, periodic)
-  const latest = named.get([...named.keys()].sort().at(-1) ?? '')
+  const latest = named.get([...named.keys()].sort().at(-1) ?? '')?.[0]
   return [templateOf(ports, periodic.setting), latest].flatMap((note) => note?.id ?? [])
 }
 

@@ -49,7 +49,7 @@ import type { WebOptions } from './web/web-request.ts'
 /** What the calls about attachments need of the current membership. */
 export interface FileParts extends ReplacingParts {
   readonly texts: Pick<TextEviction, 'wholeIfReadable'>
-  readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'filterByKind' | 'dataKind' | 'summary'>
+  readonly view: Pick<NotesView, 'idsByAge' | 'filterByKind' | 'dataKind' | 'summary'>
   readonly history: Pick<History, 'read'>
 }
 
@@ -204,12 +204,13 @@ export class FileApi {
     const { attachments, machine, history } = member
     const files = await this.list({ note: null, unused: null })
     const unused = new Map(files.filter(isUnused).map(({ path }) => [path, 0]))
-    for (const { id, dataKind = null } of unused.size === 0 ? [] : member.view.all()) {
+    for (const id of unused.size === 0 ? [] : member.view.idsByAge()) {
       const held = machine.state.notes.get(id)
       if (held === undefined || held.rev === 1) continue
       const note = isLoaded(held) ? held : await member.texts.wholeIfReadable(held)
       if (note === null) continue
       const home = homeIn(member, id)
+      const dataKind = member.view.dataKind(id)
       for (const text of textsBefore(await history.read(note))) {
         for (const record of attachments.names.filesUsedBy(asMarkdown(dataKind, text), home)) {
           const path = addressOf(record)

@@ -21,6 +21,8 @@ export class PeriodicNotes {
   /** The current one first. Empty: nothing was set. */
   readonly records: readonly SettingRecord[]
   readonly names: PeriodicNames
+  /** Two with the same period and version read every path alike. */
+  readonly version: string
   readonly #allNames: readonly PeriodicNames[]
   /** Those of the other period, if weekly notes are set up. */
   readonly #other: PeriodicNotes | null
@@ -28,6 +30,7 @@ export class PeriodicNotes {
   /** `all`: the records of both periods, the newest first. */
   constructor(period: Period, all: readonly SettingRecord[], other?: PeriodicNotes) {
     this.records = latestNamings(all.filter(({ setting }) => setting.period === period))
+    this.version = all.map(({ field }) => field).join()
     const weekly = all.find(({ setting }) => setting.period === 'week')
     const weeks = (weekly ?? all[0])?.setting.weeks ?? sundayWeeks
     const usual = {

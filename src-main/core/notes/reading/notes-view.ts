@@ -3,6 +3,7 @@
  */
 
 import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import { firstWhere } from '../../../../src-shared/basics/collections.ts'
 import type { CutList } from '../../../../src-shared/basics/cut-list.ts'
 import {
   type DataKind,
@@ -52,9 +53,10 @@ import { type SearchRequest, search } from '../../search/search.ts'
 import { SearchIndex } from '../../search/search-index.ts'
 import { carriersOf } from '../carrying/carrier-rules.ts'
 import type { Documents } from '../documents/documents.ts'
-import { AgeOrder } from './age-order.ts'
 import type { DebouncedStatus } from './debounced-status.ts'
+import { Groupings } from './groupings.ts'
 import { type ListNotes, type NoteDetail, type NotePage, readListRequest } from './note-list.ts'
+import { type ListKey, listKeysOf, notesByAge } from './note-lists.ts'
 import { cursorAfter } from './page-cursor.ts'
 
 export interface NotesViewPorts {
@@ -96,7 +98,7 @@ export type NoteMetadata = Pick<
 export class NotesView {
   readonly #ports: NotesViewPorts
   readonly #propertyTags = new WeakMap<Note, readonly string[]>()
-  readonly #byAge = new AgeOrder()
+  readonly groupings = new Groupings(() => this.#ids())
   readonly searchIndex: SearchIndex
 
   constructor(ports: NotesViewPorts) {
@@ -107,13 +109,7 @@ export class NotesView {
       derived: ports.derived,
       failed: ports.failed,
       metadata: (id) => this.metadata(id),
-      title: (id) => {
-        const note = ports.documents.pending(id) === null ? ports.state().notes.get(id) : undefined
-        return (
-          (note === undefined ? this.summary(id, { members: [], applied: 0 }) : headOfHeld(note))
-            ?.title ?? ''
-        )
-      },
+      title: (id) => this.title(id),
       tags: (id) =>
         tagsOf({
           tags: this.#tags(id, this.metadata(id)?.tags ?? []),
@@ -161,6 +157,15 @@ export class NotesView {
     return shown?.purged ? null : shown
   }
 
+  /** As shown. "" also if there is no such note. */
+  title(id: NoteId): string {
+    const { documents, state } = this.#ports
+    const note = documents.pending(id) === null ? state().notes.get(id) : undefined
+    const head =
+      note === undefined ? this.summary(id, { members: [], applied: 0 }) : headOfHeld(note)
+    return head?.title ?? ''
+  }
+
   /** Null also if there is no such note. */
   dataKind(id: NoteId): DataKind | null {
     return dataKindOf((this.#ports.state().notes.get(id) ?? this.metadata(id))?.fields)
@@ -184,9 +189,10 @@ export class NotesView {
 
   /** Newest first by `updatedAt`, then by id. */
   idsByAge(): NoteId[] {
-    return [...this.#listKeys()].sort(byAge).map(({ id }) => id)
+    return notesByAge(this).map(({ id }) => id)
   }
 
+  /** Costs a summary for each note. To find a few notes, use `groupings`. */
   all(): NoteSummary[] {
     return this.displaySummaries(this.idsByAge())
   }
@@ -194,7 +200,8 @@ export class NotesView {
   /** The top of the list as a window shows it first: pinned ones, then the newest. */
   first(option: DataNotesOption | null): FirstRow[] {
     const group = this.#ports.group()
-    return topOf(this.#listKeys(this.filterByKind(this.#ids(), option))).flatMap(({ id }) => {
+    const keys = this.filterByKind(this.#ids(), option).flatMap((id) => listKeysOf(this, id))
+    return topOf(keys).flatMap(({ id }) => {
       const { durability: _, inlineTags: _tags, cut: _cut, ...row } = this.summary(id, group) ?? {}
       return 'id' in row ? [row] : []
     })
@@ -218,14 +225,14 @@ export class NotesView {
     const { tag, notebook = null, regex = null } = request
     const matches = (key: Pick<ListKey, 'id' | 'trashed' | 'tags' | 'notebook'>) =>
       key.trashed === (request.trashed ?? false) &&
+      (notebook === null || isInNotebook(key.notebook, notebook)) &&
       isIncluded(this.dataKind(key.id), request) &&
       allowsNotebook(request.notebooks, key.notebook) &&
       (tag === null ||
         hasTag(
           { tags: this.#tags(key.id, key.tags), inlineTags: this.#ports.inlineTags(key.id) },
           tag,
-        )) &&
-      (notebook === null || isInNotebook(key.notebook, notebook))
+        ))
     // Title, preview and durability are worked out for the notes of this page alone: there may be ten thousand others.
     const keys =
       conditions.length > 0 || regex !== null
@@ -280,23 +287,13 @@ export class NotesView {
     for (const { noteId } of this.#ports.documents.pendingCreations()) yield noteId
   }
 
-  /** Unsorted; includes pending edits. */
-  *#listKeys(among = this.#ids()): Iterable<ListKey> {
-    for (const id of among) {
-      const key = this.metadata(id)
-      if (key === null) continue
-      const { trashed, tags, fields, updatedAt } = key
-      const { notebook, pinned, archived } = fieldsWithDefaults(fields)
-      yield { id, trashed, tags, notebook, pinned, archived, updatedAt }
-    }
-  }
-
   /** Newest first. */
   *#listKeysAfter(after: Age | null, matches: (key: ListKey) => boolean): Iterable<ListKey> {
-    const { state, documents, group } = this.#ports
-    const pending = [...this.#listKeys(Array.from(documents.withPending(), ({ noteId }) => noteId))]
-    for (const { id } of this.#byAge.after(after, state(), group().applied, pending)) {
-      yield* [...this.#listKeys([id])].filter(matches)
+    const keys = notesByAge(this)
+    const first = after === null ? 0 : firstWhere(keys, (key) => byAge(after, key) < 0)
+    for (let at = first; at < keys.length; at++) {
+      const key = keys[at] as ListKey
+      if (matches(key)) yield key
     }
   }
 
@@ -395,9 +392,3 @@ function reviewCount(note: HeldNote | null, document: Document | null): number {
   const displaced = Number(note !== null && unseenDisplaced(note, document) !== null)
   return records + displaced || Number(document !== null && hasCarriedConflicts(document))
 }
-
-/** The fields that a page is filtered and sorted by. */
-type ListKey = Pick<
-  NoteSummary,
-  'id' | 'trashed' | 'tags' | 'notebook' | 'pinned' | 'archived' | 'updatedAt'
->

@@ -22,8 +22,8 @@ import {
   matchNames,
   otherNames,
   resolveLinks,
-  tagCounts,
 } from '../../../core/link-index/link-queries.ts'
+import { tagCounts } from '../../../core/link-index/tag-counts.ts'
 import { noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import { homeIn } from '../../../features/files/link-names.ts'
 import { findBacklinks, findMentions, withSentences } from '../../../features/links/backlinks.ts'
@@ -158,7 +158,7 @@ export const linkOperations = [
   ),
   // Tags of both kinds, with the parents of nested ones.
   guest.call('links/tags', dataNotesOption, async (option, device) =>
-    tagCounts(await indexOf(device), option),
+    tagCounts(await linksOf(device), option),
   ),
   // What the notes' properties use, the most frequent first.
   guest.call('links/property-names', nothing, async (_, device) =>

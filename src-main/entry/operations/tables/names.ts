@@ -1,10 +1,13 @@
 /** The notebooks and tags in use, and the tags of one note. */
 
 import { z } from 'zod'
+import { type DataNotesOption, isIncluded } from '../../../../src-shared/basics/data-kind.ts'
 import { int, object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { tagsSchema } from '../../../../src-shared/ipc/schemas.ts'
+import { byAge } from '../../../../src-shared/notes/list-order.ts'
 import { foldName } from '../../../../src-shared/notes/scope.ts'
-import { tagCounts } from '../../../core/link-index/link-queries.ts'
+import { tagCounts } from '../../../core/link-index/tag-counts.ts'
+import { type ListKey, notesByNotebook } from '../../../core/notes/reading/note-lists.ts'
 import { allowsNotebook } from '../../../core/requests/notebook-limit.ts'
 import { route } from '../operation.ts'
 import { flag } from '../parameters.ts'
@@ -22,17 +25,18 @@ export const nameOperations = [
   route('GET /v1/notebooks', 'List the notebooks, with the number of their notes', {
     params: { dataNotes: flag, within },
     output: object(() => ({ notebooks: countedNames() })),
-    run: async (option, { notes }, { within }) => {
-      const all = await notes.all(option)
-      const names = all.flatMap(({ trashed, notebook }) => (trashed ? [] : withParents(notebook)))
-      return { notebooks: countNames(names.filter((name) => allowsNotebook(within, name))) }
+    run: async (option, device, { within }) => {
+      const { view, links } = await device.member()
+      const notebooks = await notesByNotebook(view).prepare(links.slices())
+      const counted = countNotebooks(notebooks.groups().values(), option)
+      return { notebooks: counted.filter(({ name }) => allowsNotebook(within, name)) }
     },
   }),
   route('GET /v1/tags', 'List the tags, with the number of their notes', {
     params: { dataNotes: flag, within },
     output: object(() => ({ tags: countedNames() })),
     run: async (option, device, { within }) => {
-      const tags = await tagCounts((await device.member()).links.index, option, within)
+      const tags = await tagCounts((await device.member()).links, option, within)
       return { tags: tags.map(({ tag, count }) => ({ name: tag, notes: count })) }
     },
   }),
@@ -50,11 +54,18 @@ function withParents(notebook: string | null): readonly string[] {
   return parts.map((_, at) => parts.slice(0, at + 1).join('/'))
 }
 
-function countNames(names: readonly string[]): readonly CountedName[] {
+/** A notebook is spelled as its newest note spells it. */
+function countNotebooks(
+  groups: Iterable<readonly ListKey[]>,
+  option: DataNotesOption,
+): readonly CountedName[] {
+  const newest = Array.from(groups, (group) => ({ ...(group[0] as ListKey), count: group.length }))
   const rows = new Map<string, CountedName>()
-  for (const name of names) {
-    const row = rows.get(foldName(name)) ?? { name, notes: 0 }
-    rows.set(foldName(name), { ...row, notes: row.notes + 1 })
+  for (const { notebook, dataKind, count } of newest.sort(byAge)) {
+    for (const name of isIncluded(dataKind, option) ? withParents(notebook) : []) {
+      const row = rows.get(foldName(name)) ?? { name, notes: 0 }
+      rows.set(foldName(name), { ...row, notes: row.notes + count })
+    }
   }
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row)
 }

@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 import type { DataNotesOption } from '../../../../src-shared/basics/data-kind.ts'
-import { isNoteId } from '../../../../src-shared/basics/ids.ts'
 import { searchLimitMax, searchSorts } from '../../../../src-shared/ipc/contract.ts'
 import { dataKindSchema } from '../../../../src-shared/ipc/note-schemas.ts'
 import {
@@ -20,7 +19,7 @@ import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { allowsNotebook } from '../../../core/requests/notebook-limit.ts'
 import { waitMsMax } from '../../../core/requests/wait.ts'
 import { withCanvases } from '../../../features/files/searched-canvases.ts'
-import { matchNotes, similarNotes } from '../note-lookup.ts'
+import { lookUp } from '../look-up.ts'
 import { guest, route } from '../operation.ts'
 import { flag, flagOn, integer, invalid, makeRequired, oneOf, parameter } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
@@ -196,12 +195,6 @@ export const searchOperations = [
   route('GET /v1/lookup', 'Find the notes that a title or an id names', {
     params: { name: makeRequired(titleOrId), dataNotes: flag, within },
     output: object(() => ({ notes: briefNotes, similar: briefNotes })),
-    run: async ({ name, dataNotes }, device, { within }) => {
-      const byId = isNoteId(name) ? (await device.member()).view.summary(name) : null
-      const known = byId ? [byId] : await device.notes.all({ dataNotes })
-      const all = known.filter(({ notebook }) => allowsNotebook(within, notebook))
-      const found = matchNotes(all, name)
-      return { notes: found, similar: found.length === 0 ? similarNotes(all, name) : [] }
-    },
+    run: async (request, device, { within }) => lookUp(await device.member(), request, within),
   }),
 ] as const

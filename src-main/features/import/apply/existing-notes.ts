@@ -35,7 +35,7 @@ export interface ImportParts {
   readonly history: Pick<History, 'flush' | 'frames' | 'postpone'>
   readonly files: { readonly store: Pick<NoteStore, 'flush' | 'postpone'> }
   readonly replica: Pick<Replica, 'snapshotIfDue' | 'isSnapshotUrgent'>
-  readonly view: Pick<NotesView, 'all' | 'idsByAge' | 'summary' | 'metadata'>
+  readonly view: Pick<NotesView, 'all' | 'groupings' | 'idsByAge' | 'summary' | 'metadata'>
   readonly historyView: NoteVersions & {
     document(id: NoteId): Promise<Document | null>
     /** Fetches what is missing of the note's history. */

@@ -68,7 +68,7 @@ async function neededKeys(member: ImportParts, keys: ReadonlySet<string>): Promi
   const mayLink = (id: NoteId) =>
     documents.get(id) !== undefined || attachments.links.filesOf(id).length > 0
   const needed = new Set<string>()
-  for (const { id } of view.all().filter(({ id }) => mayLink(id))) {
+  for (const id of view.idsByAge().filter(mayLink)) {
     const links = linksIn((await textOf(member, id)) ?? '')
     const document = documents.get(id)
     const note = document === undefined ? machine.state.notes.get(id) : shownNoteOf(document)

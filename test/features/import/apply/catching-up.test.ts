@@ -1,6 +1,6 @@
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { backlogNotesMin } from '../../../../src-main/core/derived/backlog.ts'
-import { tagCounts } from '../../../../src-main/core/link-index/link-queries.ts'
+import { tagCounts } from '../../../../src-main/core/link-index/tag-counts.ts'
 import { searchBudgetMs } from '../../../../src-main/core/search/search.ts'
 import { QuietTimer } from '../../../../src-main/logic/scheduling/quiet-timer.ts'
 import { Household, value } from '../../../app/support/devices.ts'
@@ -37,7 +37,7 @@ test('before an import is indexed, the status says so, and search, links, tasks 
     search('tag:garden'),
     run(device, 'links/backlinks', { id: gate?.id, limit: 5 }),
     run(device, 'tasks/list', { by: 'note', limit: 5 }),
-    tagCounts(links.index, null),
+    tagCounts(links, null),
   ])
   const all = { total: days }
   expect(answers).toMatchObject([all, all, all, [{ tag: 'garden', count: days }]])
