@@ -271,7 +271,16 @@ export class CurrentMembership {
       isProvisional: disk !== this.ports.disk,
       guests,
       network: (wiring) =>
-        new PeerNetwork({ ...wiring, self, listener: memberListener, channel, clock, random, log }),
+        new PeerNetwork({
+          ...wiring,
+          self,
+          listener: memberListener,
+          channel,
+          clock,
+          atEndOfTurn: setImmediate,
+          random,
+          log,
+        }),
       versionFloor,
       events: {
         notes: (ids) => isCurrent() && events.notes(ids),

@@ -38,6 +38,8 @@ export interface PeerNetworkOptions {
   readonly slowdown: () => number
   readonly channel: SecureChannel
   readonly clock: Clock
+  /** Calls when the event loop has handled all input that is ready. */
+  readonly atEndOfTurn: (call: () => void) => void
   readonly random: Random
   readonly log: Log
   readonly events: NetworkEvents

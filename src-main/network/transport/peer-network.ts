@@ -11,6 +11,7 @@ import type { Message } from '../../consensus/raft/message.ts'
 import { encodeMessage } from '../../consensus/raft/wire/message.ts'
 import type { SnapshotReader, Transport } from '../../consensus/replica/ports.ts'
 import { onOurLinks, parseAddress } from './address.ts'
+import { CommitNotices } from './commit-notices.ts'
 import { Dialer } from './dialer.ts'
 import { encodeFrame, type WholeFrame } from './frame.ts'
 import { FrameRouter } from './frame-router.ts'
@@ -42,6 +43,7 @@ export class PeerNetwork implements Transport {
   readonly #snapshots: SnapshotTraffic
   readonly #pipes: Pipes
   readonly #router: FrameRouter
+  readonly #notices: CommitNotices
   readonly #clocks = new Map<DeviceId, ClocksRead>()
   /** To be reported at the end of this turn. */
   readonly #unreachable = new Set<DeviceId>()
@@ -71,6 +73,7 @@ export class PeerNetwork implements Transport {
       isTaken: (text) => this.#addresses.isTaken(text),
       dial: (address, ms) => this.#introductions.dial(address, ms),
     })
+    this.#notices = new CommitNotices((message) => this.#sendNow(message), options.atEndOfTurn)
     this.#pipes = new Pipes(options)
     this.#snapshots = new SnapshotTraffic(options, (to, frame) => {
       this.#peers.get(to)?.sendFrame(frame.kind === 'chunk' ? 'chunk' : 'append', frame)
@@ -131,6 +134,10 @@ export class PeerNetwork implements Transport {
 
   send(message: Message): void {
     assert(message.type !== 'MsgSnap', 'a snapshot travels beside its message')
+    this.#notices.send(message)
+  }
+
+  #sendNow(message: Message): void {
     const id = String(message.to)
     const frame = encodeFrame({ kind: 'raft', message: encodeMessage(message) })
     if (frame.length > frameBytesMax) {

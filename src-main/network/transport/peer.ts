@@ -239,7 +239,7 @@ export class PeerMember {
 
   /** Sends in a microtask, so that the frames of one turn go out in one write. */
   #schedulePump(): void {
-    if (this.#isPumpScheduled) return
+    if (this.#isPumpScheduled || this.#queue.isEmpty) return
     this.#isPumpScheduled = true
     queueMicrotask(() => {
       this.#isPumpScheduled = false

@@ -23,6 +23,10 @@ export class SendQueue {
   /** A long frame that is partly sent. */
   #begun: { readonly frame: Uint8Array; at: number } | null = null
 
+  get isEmpty(): boolean {
+    return this.#bytes === 0
+  }
+
   /** False if the queue is full and the frame is dropped. */
   push(kind: SendClass, frame: Uint8Array): boolean {
     const queue = this.#queues[kind]

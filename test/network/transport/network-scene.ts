@@ -124,6 +124,7 @@ export async function device(id: string, options: DeviceOptions): Promise<Device
       listener,
       channel,
       clock,
+      atEndOfTurn: setImmediate,
       random: seededRandom(options.seed ?? Number(id)),
       log,
       events,
