@@ -90,7 +90,16 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
   }
 }
 
+/** One edit reads its two documents several times, and each reading derives a title. */
+const readDocuments = new WeakMap<Document, ReadNote | null>()
+
 export function readDocument(document: Document): ReadNote | null {
+  const note = readDocuments.get(document) ?? readAnew(document)
+  readDocuments.set(document, note)
+  return note
+}
+
+function readAnew(document: Document): ReadNote | null {
   const shown = shownNoteOf(document)
   if (shown === null || shown.purged) return null
   // Versions never repeat; they are negated so that none equals a revision.

@@ -24,12 +24,14 @@ export function parameter<Value>(
   schema: Parameter<Value>['schema'],
   parse: (text: string | null, name: string) => Value,
 ): Parameter<Value> {
-  const read = (request: HonoRequest, name: string): Value => {
-    const mark = request.url.indexOf('?')
-    const query = new URLSearchParams(mark === -1 ? '' : request.url.slice(mark + 1))
-    return parse(request.param(name) ?? query.get(name), name)
-  }
+  const read = (request: HonoRequest, name: string): Value =>
+    parse(request.param(name) ?? inQuery(request.url, name), name)
   return { schema, read }
+}
+
+function inQuery(url: string, name: string): string | null {
+  const mark = url.indexOf('?')
+  return mark === -1 ? null : new URLSearchParams(url.slice(mark + 1)).get(name)
 }
 
 /** A file name or path in the query. An invalid percent-encoding in it stays as it is. */

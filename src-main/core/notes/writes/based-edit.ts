@@ -56,7 +56,8 @@ export function textAt(note: Note | null, rev: number): string | null {
 
 function changesSince(note: Note, rev: number): Note['recent'] | null {
   if (rev > note.rev) return null
-  const since = note.recent.filter((change) => change.rev > rev)
+  // From the end, because most edits are based on the newest revision.
+  const since = note.recent.slice(note.recent.findLastIndex((change) => change.rev <= rev) + 1)
   return since.length === note.rev - rev ? since : null
 }
 
