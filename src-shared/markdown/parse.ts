@@ -15,6 +15,7 @@ import {
 import { withInertDrawingData } from '../drawings/words.ts'
 import { dialect } from './dialect.ts'
 import { blockStarts, hideFarMarks } from './long-blocks.ts'
+import { withBoundedNesting } from './nesting.ts'
 import { packBlocks, packElements } from './packing.ts'
 import type { Read } from './span.ts'
 import { matchAt } from './syntax/matching.ts'
@@ -71,7 +72,7 @@ const withoutInline: MarkdownConfig = {
 }
 
 function parseWith(parser: MarkdownParser, text: string, isPacked: boolean): Tree {
-  const started = parser.startParse(normalize(withInertDrawingData(text)))
+  const started = parser.startParse(withBoundedNesting(normalize(withInertDrawingData(text))))
   const read: Read = (from, to) => text.slice(from, to)
   const parse = parseWhole(read, text.length, [], () => started)
   if (isPacked) packBlocks(started as BlockContext)
