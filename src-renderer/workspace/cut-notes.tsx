@@ -16,3 +16,16 @@ export function CutNotes({ ids, className }: CutNotesProps) {
     </p>
   )
 }
+
+/** Says that a list lacks very long notes for now. */
+export function UnreadNotes({ ids, className }: CutNotesProps) {
+  if (ids === undefined) return null
+  return (
+    <p className={className} role="status">
+      {t(
+        '{count, plural, one {# long note is still being read and isn’t included yet} other {# long notes are still being read and aren’t included yet}}.',
+        { count: ids.length },
+      )}
+    </p>
+  )
+}

@@ -106,6 +106,8 @@ export const tasksRequest = z.strictObject({
   filter: taskFilter.optional(),
   /** Only the tasks that have a `remindAt`. */
   remindsOnly: z.boolean().optional(),
+  /** Waits for long notes that are still being read. */
+  complete: z.boolean().nullish(),
 })
 
 /** `total` includes the tasks beyond the limit. */
@@ -115,4 +117,6 @@ export const taskPage = object(() => ({
   total: int,
   /** The notes that have more tasks than are read. Absent if there are none. */
   cutNotes: z.array(string).optional(),
+  /** Long notes that are left out, because they are still being read. Absent if there are none. */
+  unreadNotes: z.array(string).optional(),
 }))

@@ -35,6 +35,8 @@ export interface LinkingNotes {
   readonly notes: readonly LinkingNote[]
   /** Includes the notes beyond the limit. */
   readonly total: number
+  /** Long notes that are left out, because they are still being read. */
+  readonly unreadNotes?: readonly NoteId[]
 }
 
 /** A note has its name and notebook in common with another. */

@@ -3,6 +3,7 @@ import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../src-main/app/device/open-device.ts'
 import { matchNotes } from '../../src-main/entry/operations/note-lookup.ts'
 import { keyOfNote, periodicNotesOf } from '../../src-main/features/daily/note-finder.ts'
+import { taskPageOf } from '../../src-main/features/tasks/task-list.ts'
 import { isUsualTemplate } from '../../src-shared/daily/templates.ts'
 import { byAge } from '../../src-shared/notes/list-order.ts'
 import { hasTag, isInNotebook } from '../../src-shared/notes/scope.ts'
@@ -26,6 +27,17 @@ const lines = [
   '- [ ] Sow ⏳ 2027-05-01',
   '- [ ] Pills ⏰ 09:00 🔁 every day 📅 2027-04-30',
 ]
+
+const taskRequests = ['note', 'due'].flatMap((by) =>
+  [
+    {},
+    { agenda: true },
+    { withoutArchived: true },
+    { remindsOnly: true },
+    { days: { first: days[0], last: days[0] }, agenda: true, withRepeating: true },
+    { days: { first: days[0], last: days[1] } },
+  ].flatMap((more) => [1, 3, 99].map((limit) => ({ by, limit, ...more }))),
+)
 
 async function change(device: Device, ids: string[], below: (bound: number) => number) {
   const pick = <T>(items: readonly T[]): T => items[below(items.length)]
@@ -84,6 +96,15 @@ async function compare(device: Device): Promise<void> {
   expect(rows((await run(device, 'GET /v1/tags', {})).tags)).toEqual(
     counts(['food', 'food/plum', 'home'], hasTag),
   )
+
+  const everyNote = {
+    candidates: { ids: idsOf(all), otherTasks: 0, cutNotes: [] },
+    note: (id) => member.view.summary(id),
+    tasks: async (id) => (await member.links.notes.facts(id)).tasks,
+    pause: () => null,
+  }
+  for (const request of taskRequests)
+    expect(await run(device, 'tasks/list', request)).toEqual(await taskPageOf(everyNote, request))
 
   const periodic = periodicNotesOf(member, 'day')
   expect(await run(device, 'daily/noted', { days })).toEqual(

@@ -86,7 +86,7 @@ test('a canvas and a base at their limits', { timeout }, async () => {
     await call('PUT', `/v1/files/${name}?wait=60000`, undefined, { body })
   const notes = async () => (await call('GET', '/v1/notes?dataNotes=true')).notes
   await until('both to be notes', async () => (await notes()).length === 3)
-  expect((await call('GET', '/v1/tasks?dataNotes=true')).cutNotes).toHaveLength(1)
+  expect((await call('GET', '/v1/tasks?dataNotes=true&complete=true')).cutNotes).toHaveLength(1)
   expect((await call('POST', '/v1/views/query', { source: files['Shelf.base'] })).total).toBe(3)
   await call('POST', `/v1/notes/${id}/rename?wait=60000`, { name: 'Goal' })
   expect(await device.end('SIGTERM')).toBe(0)

@@ -59,14 +59,16 @@ export async function tour(shape: string, heapMiB: number) {
   const unused = async () =>
     (await call('GET', '/v1/files?unused=true')).files.map((file) => file.path)
   const backlinks = async () =>
-    (await call('GET', `/v1/notes/${target.id}/links`)).backlinks.map((note) => note.id)
+    (await call('GET', `/v1/notes/${target.id}/links?complete=true`)).backlinks.map(
+      (note) => note.id,
+    )
   const view = (language: string, source: string) =>
     call('POST', '/v1/views/query', { language, source })
 
   expect((await call('GET', '/v1/notes')).notes).toHaveLength(2)
   expect(await found('zebrafish')).toEqual([id])
   await call('POST', `${path}/append${wait}`, { text: 'Appended' })
-  const tasks = await call('GET', '/v1/tasks')
+  const tasks = await call('GET', '/v1/tasks?complete=true')
   const taskView = await view('dataview', 'TASK LIMIT 5')
   const base = 'views: [{order: [file.name, file.size], filters: file.hasLink("Target")}]'
   expect((await view('base', base)).rows.map((row) => row.noteId)).toEqual([id])

@@ -84,6 +84,7 @@ const gate = [
   'app/patched-tags.test.ts',
   'app/properties.test.ts',
   'app/single-device.test.ts',
+  'app/slow-notes.test.ts',
   'app/start-budget.test.ts',
   'app/stored-state.test.ts',
   'app/truncated-log.test.ts',

@@ -3,6 +3,7 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { sleep } from '../../../src-shared/basics/time-slices.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
+import { deriveText, slowLengthMin } from '../../core/derived/derive-text.ts'
 import { groupConflicts } from '../../features/history/choices/grouping.ts'
 import { retraceTheirs } from '../../features/history/choices/retracing.ts'
 import { remergeData } from '../../features/history/data-notes/remerge-data.ts'
@@ -32,13 +33,18 @@ const merging: readonly unknown[] = [
 
 type ThreadLog = Pick<Log, 'debug' | 'warn'>
 
-/** Offloads to two threads. Merges take seconds, so they have their own, and no save or apply waits for one. */
+/** Offloads to three threads. Merges and slow parses take seconds, so each kind has its own, and no save or apply waits for one. */
 export function threads(clock: Clock, log: ThreadLog): Offload {
   const merges = new Thread(clock, log)
+  const parses = new Thread(clock, log)
   const others = new Thread(clock, log)
+  const threadFor = (work: unknown, [text]: readonly unknown[]): Thread => {
+    if (work === deriveText && (text as string).length >= slowLengthMin) return parses
+    return merging.includes(work) ? merges : others
+  }
   return {
     lengthMin: offloadLengthMin,
-    run: (work, ...args) => (merging.includes(work) ? merges : others).run(work, args),
+    run: (work, ...args) => threadFor(work, args).run(work, args),
     pause: () => sleep(clock, 1),
   }
 }

@@ -26,10 +26,13 @@ import { openTasksOf, type TextTask } from './note-tasks.ts'
  * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 18
+export const rulesVersion = 19
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
+
+/** In UTF-16 units. A text of this length may take seconds to parse, so lists of links and tasks answer without it meanwhile. */
+export const slowLengthMin = 1024 * 1024
 
 export interface TextFacts extends TextInfo, TextNames {
   /** The source of the properties with its two fences, for `frontMatterOf`; "" if there is none. */
@@ -38,9 +41,9 @@ export interface TextFacts extends TextInfo, TextNames {
   readonly embeds: readonly string[]
   /** How many more bytes the text has in UTF-8 than units in UTF-16. */
   readonly extraBytes: number
-  /** The open tasks. Null: the text is too long to have them listed in advance. */
-  readonly tasks: readonly TextTask[] | null
-  /** Also those that are done. Null as for `tasks`. */
+  /** The open tasks. */
+  readonly tasks: readonly TextTask[]
+  /** Also those that are done. Null: the text is too long to have them listed in advance. */
   readonly allTasks: readonly QueriedTask[] | null
   readonly fields: readonly InlineField[]
 }
@@ -85,7 +88,7 @@ export function deriveText(text: string): ParsedText {
       frontMatter: text.slice(0, frontMatterOf(text)?.end ?? 0),
       embeds: packLinks(links, ({ isEmbed }) => isEmbed),
       extraBytes: utf8Length(text) - text.length,
-      tasks: !info.hasOpenTasks ? [] : isSigned ? openTasksOf(text, parse) : null,
+      tasks: info.hasOpenTasks ? openTasksOf(text, parse) : [],
       allTasks: isSigned ? allTasksOf(text, parse) : null,
       fields: fields.slice(0, noteFieldsMax),
     }),

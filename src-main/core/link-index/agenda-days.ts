@@ -3,19 +3,15 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
 import type { TextFacts } from '../derived/derive-text.ts'
 
-/** The days in a text that is too long to have its tasks listed in advance. */
-const unknown = 'unknown'
-
 export class AgendaDays {
   /** Only of the notes with a dated task. */
   readonly #days = new Map<NoteId, string>()
   #hasChanged = false
 
   /** Null: the note is gone. */
-  update(id: NoteId, facts: Pick<TextFacts, 'tasks' | 'hasOpenTasks'> | null): void {
-    const tasks = facts?.hasOpenTasks ? facts.tasks : []
-    const days = tasks?.flatMap((task) => agendaScheduleOf(task).day ?? []).join() ?? unknown
-    this.#hasChanged ||= days === unknown || days !== (this.#days.get(id) ?? '')
+  update(id: NoteId, facts: Pick<TextFacts, 'tasks'> | null): void {
+    const days = facts?.tasks.flatMap((task) => agendaScheduleOf(task).day ?? []).join() ?? ''
+    this.#hasChanged ||= days !== (this.#days.get(id) ?? '')
     if (days === '') this.#days.delete(id)
     else this.#days.set(id, days)
   }

@@ -22,6 +22,7 @@ import { infoIn } from './compact-info.ts'
 import { DataLinks, type DataLinksPorts } from './data-links.ts'
 import { Linkers } from './linkers.ts'
 import type { NoteReader, ReadNote } from './note-reader.ts'
+import { type TaskOutline, taskOutlineOf } from './task-outline.ts'
 import { UnreadLinks, unreadScannedMax } from './unread-links.ts'
 import { sliceMs, WorkQueue } from './work-queue.ts'
 
@@ -51,6 +52,8 @@ export interface IndexedNote {
   updatedAt: string
   /** Null: not read yet. */
   text: TextInfo | null
+  /** Null: it has no open task. */
+  tasks: TaskOutline | null
   /** Of the texts that the aliases and `text` come from. */
   aliasStamp: number | null
   textStamp: number | null
@@ -73,6 +76,8 @@ export class LinkIndex implements NoteObserver {
   readonly #unnamed = new WorkQueue((id) => this.#name(id))
   readonly #unread = new WorkQueue((id) => this.#read(id))
   readonly #unreadLinks: UnreadLinks
+  /** Those that are being read while nobody waits. */
+  readonly #slow = new Set<NoteId>()
   /** Names that stay while the first line that they come from is being typed. */
   readonly #held = new Map<NoteId, string>()
   /** Changes whenever `names` does. */
@@ -81,7 +86,7 @@ export class LinkIndex implements NoteObserver {
   #isFilled = false
   #resets = 0
   #emit: ((event: LinksChanged) => void) | null = null
-  #event = { names: false, notes: new Set<NoteId>() }
+  #event = { names: false, days: false, notes: new Set<NoteId>() }
   readonly #timer: QuietTimer
   #isClosed = false
 
@@ -138,7 +143,18 @@ export class LinkIndex implements NoteObserver {
 
   /** Resolves when everything is current; with `ids`, everything about these notes. */
   read(ids?: readonly NoteId[]): Promise<void> {
-    return this.#drain([this.#unnamed, this.#unread], () => this.#ports.offload.pause(), ids)
+    return this.#drain([this.#unnamed, this.#unread], () => this.#ports.offload.pause(), { ids })
+  }
+
+  /**
+   * Like `read`, but waits for no slow note unless the answer must be `complete`. Returns those that are still being read, of which
+   * the index has an older text or none. Nothing may be written on the strength of it [E20].
+   */
+  async readAvailable(request: {
+    readonly complete?: boolean | null | undefined
+  }): Promise<readonly NoteId[]> {
+    if (request.complete) return this.read().then(() => [])
+    return this.#readQuick(() => this.#ports.offload.pause())
   }
 
   get(id: NoteId): Readonly<IndexedNote> | undefined {
@@ -225,8 +241,33 @@ export class LinkIndex implements NoteObserver {
     for (const id of this.#ports.notes.ids()) this.#mark(id)
   }
 
+  async #readQuick(pause: () => Promise<void>): Promise<readonly NoteId[]> {
+    const { notes } = this.#ports
+    await notes.load()
+    await this.#drain([this.#unnamed, this.#unread], pause, { skipsSlow: true })
+    return [...new Set(this.#unread.ids())].filter((id) => notes.isSlow(id))
+  }
+
+  /** Starts the note's reading, which ends with an event. */
+  #readAside(id: NoteId): null {
+    const reading = this.#slow.has(id) ? null : this.#unread.finish(id)
+    if (reading === null) return null
+    this.#slow.add(id)
+    void reading.catch(this.#ports.failed).then(() => {
+      this.#slow.delete(id)
+      this.#event.notes.add(id)
+      this.#event.days = true
+      this.#timer.onChanged()
+    })
+    return null
+  }
+
   /** A second round takes what changed during a long first one. More would never end while somebody types. */
-  async #drain(queues: readonly WorkQueue[], pause: () => Promise<void>, ids?: readonly NoteId[]) {
+  async #drain(
+    queues: readonly WorkQueue[],
+    pause: () => Promise<void>,
+    { ids, skipsSlow }: { ids?: readonly NoteId[] | undefined; skipsSlow?: boolean } = {},
+  ) {
     const slice = timeSlices(this.#ports.clock, sliceMs, pause)
     for (let round = 0, resets = this.#resets; round < 2 || resets !== this.#resets; round++) {
       resets = this.#resets
@@ -234,7 +275,8 @@ export class LinkIndex implements NoteObserver {
       else if (!this.#isFilled) for (const id of ids) this.#mark(id)
       for (const queue of queues) {
         for (const id of ids ?? queue.ids()) {
-          const waiting = queue.finish(id) ?? slice()
+          const isAside = skipsSlow && queue === this.#unread && this.#ports.notes.isSlow(id)
+          const waiting = (isAside ? this.#readAside(id) : queue.finish(id)) ?? slice()
           if (waiting !== null) await waiting
           if (this.#isClosed && ids === undefined) return
         }
@@ -247,10 +289,10 @@ export class LinkIndex implements NoteObserver {
     const pause = () => sleep(this.#ports.clock, sliceMs).then(() => this.#timer.floodEnded())
     const { notes } = this.#event
     this.#event.notes = new Set()
-    await this.#drain([this.#unnamed, this.#unread], pause).catch(this.#ports.failed)
+    await this.#readQuick(pause).catch(this.#ports.failed)
     const { names } = this.#event
-    this.#event.names = false
-    const days = this.#agendaDays.takeChange()
+    const days = this.#agendaDays.takeChange() || this.#event.days
+    this.#event.names = this.#event.days = false
     if (names || days || notes.size > 0) this.#emit?.({ names, days, notes: [...notes] })
   }
 
@@ -300,6 +342,7 @@ export class LinkIndex implements NoteObserver {
       trashed,
       updatedAt,
       text,
+      tasks: known?.tasks ?? null,
       aliasStamp,
       textStamp,
     })
@@ -339,6 +382,7 @@ export class LinkIndex implements NoteObserver {
       JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none, text?.cut ?? none])
     const isRetagged = tagsIn(note.text) !== tagsIn(info)
     note.text = info
+    note.tasks = facts?.hasOpenTasks ? taskOutlineOf(facts.tasks) : null
     note.textStamp = stamp
     if (isRetagged) this.#ports.retagged(id)
     return null

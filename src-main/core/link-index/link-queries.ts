@@ -15,6 +15,7 @@ import type { LinkLocation, LinkName } from '../../../src-shared/links/name-tabl
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
 import { keepBest } from '../../../src-shared/notes/list-order.ts'
+import { allowsNotebook, type NotebookLimit } from '../requests/notebook-limit.ts'
 import type { IndexedNote, LinkIndex } from './link-index.ts'
 
 /** Starts a loop that gives other work a turn now and then. */
@@ -188,16 +189,18 @@ export async function matchNames(
   }))
 }
 
-export async function notesWithOpenTasks(
+/** Those of the notes that `readAvailable` has left out that the request may know of. */
+export function unreadAmong(
   index: LinkIndex,
-  option: DataNotesOption | null,
-): Promise<readonly NoteId[]> {
-  await index.read()
-  return [...index.all()]
-    .filter(({ trashed, text }) => !trashed && text?.hasOpenTasks === true)
-    .filter(({ names }) => isIncluded(names.dataKind, option))
-    .sort((a, b) => (a.updatedAt > b.updatedAt ? -1 : 1))
-    .map(({ names }) => names.id)
+  unread: readonly NoteId[],
+  option: DataNotesOption,
+  notebooks?: NotebookLimit,
+): { readonly unreadNotes?: NoteId[] } {
+  const unreadNotes = unread.filter((id) => {
+    const note = index.names.get(id)
+    return note && isIncluded(note.dataKind, option) && allowsNotebook(notebooks, note.folder)
+  })
+  return unreadNotes.length === 0 ? {} : { unreadNotes }
 }
 
 /** The names of notes besides their titles: aliases, and the name of an imported file. */

@@ -9,7 +9,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { displayTitleOf } from '../../../src-shared/notes/title.ts'
 import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
-import type { TextFacts } from '../derived/derive-text.ts'
+import { slowLengthMin, type TextFacts } from '../derived/derive-text.ts'
 import type { DerivedCache } from '../derived/derived-cache.ts'
 import type { Documents } from '../notes/documents/documents.ts'
 
@@ -34,6 +34,10 @@ export interface NoteReader {
   heldText(id: NoteId): string | null
   /** What is derived from the text. A promise only if that takes a disk or a thread. Null: there is no such note. */
   facts(id: NoteId): TextFacts | null | Promise<TextFacts | null>
+  /** Whether `facts` takes long, unless they are known. */
+  isSlow(id: NoteId): boolean
+  /** Resolves when the stored facts are known. Null: they are. */
+  load(): Promise<void> | null
   /** Like `facts`, but parses no text. */
   textNames(id: NoteId): TextNames | Promise<TextNames>
 }
@@ -86,6 +90,9 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
       return state().notes.has(id) ? null : ''
     },
     facts: (id) => derived.facts(id),
+    isSlow: (id) =>
+      ((documents.pending(id)?.text ?? state().notes.get(id)?.body)?.length ?? 0) >= slowLengthMin,
+    load: () => derived.load(),
     textNames,
   }
 }

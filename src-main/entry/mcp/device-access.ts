@@ -33,6 +33,11 @@ export class DeviceAccess {
     this.notebooks = notebooks
   }
 
+  /** Whether to wait for long notes. A device that is opened for one call would otherwise never get further. */
+  completeness(asked: boolean | undefined): { readonly complete: boolean } {
+    return { complete: asked ?? this.#connection.isOffline }
+  }
+
   read<Name extends Exclude<LimitedRoute, WriteRoute>>(
     route: Name,
     ...rest: ApiArguments<Name>

@@ -104,6 +104,12 @@ export function describeNote(
   }
 }
 
+export function describeUnread(unreadNotes: readonly string[] | undefined): object | undefined {
+  const warning =
+    'These long notes are still being read, and are left out. Set `complete` to wait for them.'
+  return unreadNotes && { unreadNotes, warning }
+}
+
 function choices(notes: readonly BriefNote[]): string {
   return JSON.stringify(notes.slice(0, choicesMax), ['id', 'title', 'notebook', 'updatedAt'])
 }

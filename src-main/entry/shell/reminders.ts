@@ -74,6 +74,7 @@ export function startReminders({
     limit: tasksLimitMax,
     withoutArchived: true,
     remindsOnly: true,
+    complete: true,
     dataNotes: true,
   }
   // A locked device still knows when a reminder is due.

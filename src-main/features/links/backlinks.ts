@@ -23,6 +23,7 @@ import {
   linkingNotes,
   linkLocationOf,
   resolveTarget,
+  unreadAmong,
   wikiTargetOf,
 } from '../../core/link-index/link-queries.ts'
 import type { SearchIndex } from '../../core/search/search-index.ts'
@@ -48,6 +49,8 @@ export interface Backlink {
 interface LinkingRequest extends DataNotesOption {
   readonly id: NoteId
   readonly limit: number
+  /** Waits for slow notes too. */
+  readonly complete?: boolean | null | undefined
 }
 
 const collator = new Intl.Collator(undefined, { numeric: true })
@@ -61,9 +64,11 @@ export async function findBacklinks<T>(
   { index, notes, offload, slices }: BacklinkPorts,
   { id, limit, ...option }: LinkingRequest,
   present: (backlink: Backlink) => T,
-): Promise<{ readonly notes: readonly T[]; readonly total: number }> {
-  await index.read()
-  const linkers = linkingNotes(index, id, option).toSorted(byTitle)
+): Promise<Omit<LinkingNotes, 'notes'> & { readonly notes: readonly T[] }> {
+  const unread = (await index.readAvailable(option)).filter((each) => each !== id)
+  const linkers = linkingNotes(index, id, option)
+    .filter((linker) => !unread.includes(linker.id))
+    .sort(byTitle)
   const slice = slices()
   const found: T[] = []
   for (const linker of linkers.slice(0, limit)) {
@@ -78,7 +83,8 @@ export async function findBacklinks<T>(
     if (count > 0) found.push(present({ linker, text, links, count }))
     await slice()
   }
-  return { notes: found, total: found.length + Math.max(0, linkers.length - limit) }
+  const total = found.length + Math.max(0, linkers.length - limit)
+  return { notes: found, total, ...unreadAmong(index, unread, option) }
 }
 
 export function withSentences({ linker, text, links, count }: Backlink): LinkingNote {

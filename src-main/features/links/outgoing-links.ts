@@ -45,6 +45,8 @@ export const noteLinks = object(() => ({
   backlinks: z.array(
     z.object({ id: string, title: string, dataKind: dataKindSchema, context: string }),
   ),
+  /** Long notes that `backlinks` leaves out, because they are still being read. */
+  unreadNotes: z.array(string).optional(),
 }))
 
 /** Where an export puts things. */
@@ -57,14 +59,17 @@ export interface ExportLocations {
 /** Null: there is no such note. */
 export async function listLinks(
   ports: BacklinkPorts,
-  request: DataNotesOption & { readonly id: NoteId },
+  request: DataNotesOption & {
+    readonly id: NoteId
+    readonly complete?: boolean | null | undefined
+  },
   currentLocations: (text: string) => ExportLocations,
 ): Promise<NoteLinks | null> {
   const { index, notes, offload } = ports
   const { id } = request
   // Whoever names a data note knows of them.
   const dataNotes = request.dataNotes ?? dataKindOf(notes.note(id)?.fields) !== null
-  const all = { id, dataNotes, limit: Number.POSITIVE_INFINITY }
+  const all = { ...request, dataNotes, limit: Number.POSITIVE_INFINITY }
   const backlinks = await findBacklinks(ports, all, (found) => {
     const { linker, text, links } = found
     const { from, to } = sentenceAround(text, links[0] ?? { from: 0, to: 0 })
@@ -97,13 +102,19 @@ export async function listLinks(
     return { ...source, target, noteId, ...anchorOf(link), embed }
   })
   const isCut = found.length > noteLinksMax || undefined
-  return { path, links, isCut, backlinks: backlinks.notes }
+  return {
+    path,
+    links,
+    isCut,
+    backlinks: backlinks.notes,
+    unreadNotes: backlinks.unreadNotes?.slice(),
+  }
 }
 
 /** A link to an attachment, or to a note outside the notebooks, becomes a link to nothing. */
 export function linksWithin(
   { notes }: Pick<BacklinkPorts, 'notes'>,
-  { links, backlinks, ...rest }: NoteLinks,
+  { links, backlinks, unreadNotes = [], ...rest }: NoteLinks,
   notebooks: NotebookLimit,
 ): NoteLinks {
   const isAllowed = (id: NoteId | null): boolean =>
@@ -113,5 +124,6 @@ export function linksWithin(
     ...rest,
     links: links.map((link) => (isAllowed(link.noteId) ? link : { ...link, ...nowhere })),
     backlinks: backlinks.filter(({ id }) => isAllowed(id)),
+    ...(unreadNotes.some(isAllowed) && { unreadNotes: unreadNotes.filter(isAllowed) }),
   }
 }

@@ -5,105 +5,74 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ListedTask, TaskPage, TasksRequest } from '../../../src-shared/ipc/daily.ts'
-import { agendaScheduleOf } from '../../../src-shared/tasks/agenda.ts'
-import type { Schedule } from '../../../src-shared/tasks/schedule.ts'
-import { openTasksOf, type TextTask } from '../../core/derived/note-tasks.ts'
+import type { TextTask } from '../../core/derived/note-tasks.ts'
+import { comparePlaces, placeOf } from '../../core/link-index/task-outline.ts'
+
+export interface Candidates {
+  /** The notes that may have a task of the page. */
+  readonly ids: readonly NoteId[]
+  /** How many tasks of other notes come behind the page. */
+  readonly otherTasks: number
+  readonly cutNotes: NoteId[]
+}
 
 export interface TaskPorts {
-  /** The notes that may have open tasks. */
-  candidates(): Promise<readonly NoteId[]>
+  readonly candidates: Candidates
   note(id: NoteId): NoteSummary | null
-  /** Null: they were not derived in advance, as for a very long text. */
-  tasks(id: NoteId): Promise<readonly TextTask[] | null>
-  text(id: NoteId): Promise<string | null>
+  tasks(id: NoteId): Promise<readonly TextTask[]>
   /** Which of the note's tasks the request's filter lets through. */
   filter?(note: NoteSummary): Promise<(task: TextTask) => boolean>
   /** Lets other work run if this has taken a while. */
   pause(): Promise<void> | null
 }
 
-interface Cached {
-  /** The log index of the note's last command. */
-  readonly index: number
-  readonly tasks: readonly TextTask[]
+type Created = Pick<NoteSummary, 'id' | 'createdAt'>
+
+/** Not by the time of the last edit, which a tick changes. */
+export function newestFirst(a: Created, b: Created): number {
+  return compareCodeUnits(b.createdAt, a.createdAt) || compareCodeUnits(a.id, b.id)
 }
 
-/** Reads a very long note again only after it has changed. */
-export class TaskList {
-  #cache = new Map<NoteId, Cached>()
-
-  async page(ports: TaskPorts, request: TasksRequest): Promise<TaskPage> {
-    const { by, limit, withoutArchived } = request
-    const cache = new Map<NoteId, Cached>()
-    const groups: { readonly note: NoteSummary; readonly tasks: readonly TextTask[] }[] = []
-    for (const id of await ports.candidates()) {
-      await ports.pause()
-      const note = ports.note(id)
-      if (note === null || note.trashed || isTemplate(note)) continue
-      if (withoutArchived && note.archived) continue
-      const derived = await ports.tasks(id)
-      const known = note.pending === 0 ? this.#cache.get(id) : undefined
-      const tasks =
-        derived ??
-        (known?.index === note.index ? known.tasks : openTasksOf((await ports.text(id)) ?? ''))
-      if (derived === null && note.pending === 0) cache.set(id, { index: note.index, tasks })
-      const wanted = tasks.filter((task) => isWanted(task, request))
-      groups.push({ note, tasks: ports.filter ? wanted.filter(await ports.filter(note)) : wanted })
-    }
-    this.#cache = cache
-    // Not by the time of the last edit, which a tick changes.
-    groups.sort(
-      ({ note: a }, { note: b }) =>
-        compareCodeUnits(b.createdAt, a.createdAt) || compareCodeUnits(a.id, b.id),
-    )
-    const tasks = groups.flatMap(({ note, tasks: noteTasks }) =>
-      noteTasks.map(
-        (task): Omit<ListedTask, 'ruleUnderstood'> => ({
-          noteId: note.id,
-          noteTitle: note.title,
-          ...(note.dataKind && { dataKind: note.dataKind }),
-          ...task,
-        }),
-      ),
-    )
-    if (by === 'due') tasks.sort((a, b) => comparePlaces(placeOf(a, request), placeOf(b, request)))
-    const page = tasks.slice(0, limit)
-    const rules = page.some(({ rule }) => rule !== null)
-      ? await import('../../../src-shared/tasks/recurrence.ts')
-      : null
-    const listed: ListedTask[] = []
-    for (const task of page) {
-      const { rule, due, scheduled, start } = task
-      if (rule !== null) await ports.pause()
-      const ruleUnderstood =
-        rules && rule ? rules.isRuleUnderstood(rule, due ?? scheduled ?? start) : null
-      listed.push({ ...task, ruleUnderstood })
-    }
-    const cutNotes = groups.flatMap(({ note }) => (note.cut?.includes('tasks') ? note.id : []))
-    return { tasks: listed, total: tasks.length, ...(cutNotes.length > 0 && { cutNotes }) }
+export async function taskPageOf(ports: TaskPorts, request: TasksRequest): Promise<TaskPage> {
+  const { by, limit, withoutArchived, agenda } = request
+  const { ids, otherTasks, cutNotes } = ports.candidates
+  const groups: { readonly note: NoteSummary; readonly tasks: readonly TextTask[] }[] = []
+  for (const id of ids) {
+    await ports.pause()
+    const note = ports.note(id)
+    if (note === null || note.trashed || isTemplate(note)) continue
+    if (withoutArchived && note.archived) continue
+    const wanted = (await ports.tasks(id)).filter((task) => isWanted(task, request))
+    groups.push({ note, tasks: ports.filter ? wanted.filter(await ports.filter(note)) : wanted })
   }
-}
-
-/** Sorts after all dates and times. */
-const last = 'z'
-
-type Place = Pick<Schedule, 'day' | 'time'>
-
-function placeOf(task: TextTask, { agenda }: TasksRequest): Place {
-  return agenda ? agendaScheduleOf(task) : { day: task.due, time: task.dueTime }
-}
-
-function comparePlaces(a: Place, b: Place): number {
-  return (
-    compareCodeUnits(a.day ?? last, b.day ?? last) ||
-    compareCodeUnits(a.time ?? last, b.time ?? last)
-  )
+  groups.sort((a, b) => newestFirst(a.note, b.note))
+  const found = groups.flatMap(({ note, tasks }) => tasks.map((task) => ({ note, task })))
+  if (by === 'due')
+    found.sort((a, b) => comparePlaces(placeOf(a.task, agenda), placeOf(b.task, agenda)))
+  const page = found.slice(0, limit)
+  const rules = page.some(({ task }) => task.rule !== null)
+    ? await import('../../../src-shared/tasks/recurrence.ts')
+    : null
+  const tasks: ListedTask[] = []
+  for (const { note, task } of page) {
+    const { rule, due, scheduled, start } = task
+    if (rule !== null) await ports.pause()
+    tasks.push({
+      noteId: note.id,
+      noteTitle: note.title,
+      ...(note.dataKind && { dataKind: note.dataKind }),
+      ...task,
+      ruleUnderstood:
+        rules && rule ? rules.isRuleUnderstood(rule, due ?? scheduled ?? start) : null,
+    })
+  }
+  return { tasks, total: found.length + otherTasks, ...(cutNotes.length > 0 && { cutNotes }) }
 }
 
 function isWanted(task: TextTask, request: TasksRequest): boolean {
   const { days, remindsOnly } = request
   if (remindsOnly && task.remindAt === null) return false
-  const { day } = placeOf(task, request)
+  const { day } = placeOf(task, request.agenda)
   if (days === undefined) return true
   const mayRecur = request.withRepeating === true && task.rule !== null
   return day !== null && (day >= days.first || mayRecur) && day <= days.last

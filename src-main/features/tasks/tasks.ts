@@ -15,49 +15,46 @@ import type {
 import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { eachTask } from '../../../src-shared/markdown/structure.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
-import { notesWithOpenTasks } from '../../core/link-index/link-queries.ts'
+import { unreadAmong } from '../../core/link-index/link-queries.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { markdownOfDocument, withMarkdownEdits } from '../../core/notes/writes/replacements.ts'
 import { withAppended } from '../../core/notes/writes/text-edits.ts'
 import { type ApiError, notNow } from '../../core/requests/errors.ts'
 import { allowsNotebook, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
+import { candidatesFor } from './task-candidates.ts'
 import type { TaskChange } from './task-changes.ts'
 import { filterFor } from './task-filter.ts'
 import type { TaskHistory } from './task-history.ts'
-import { TaskList } from './task-list.ts'
+import { taskPageOf } from './task-list.ts'
 
 /** What tasks need of the current membership. */
 export interface TaskParts {
-  readonly view: Pick<NotesView, 'summary'>
+  readonly view: Pick<NotesView, 'groupings' | 'metadata' | 'summary'>
   readonly links: IndexedNotes
   readonly taskHistory: TaskHistory
 }
 
-/** One for each membership, because log indexes start again in another group. */
-const lists = new WeakMap<TaskParts, TaskList>()
-
-export function listTasks(
+export async function listTasks(
   member: TaskParts,
   request: TasksRequest,
   notebooks?: NotebookLimit,
 ): Promise<TaskPage> {
   const { view, links } = member
   const { filter } = request
-  const list = lists.get(member) ?? new TaskList()
-  lists.set(member, list)
+  const unread = await links.index.readAvailable(request)
   const ports = {
-    candidates: () => notesWithOpenTasks(links.index, request),
+    candidates: await candidatesFor(member, request, { notebooks, unread }),
     note: (id: NoteId) => {
       const note = view.summary(id)
       return note !== null && allowsNotebook(notebooks, note.notebook) ? note : null
     },
-    tasks: async (id: NoteId) => (await links.notes.facts(id))?.tasks ?? null,
-    text: (id: NoteId) => links.notes.markdown(id),
+    tasks: async (id: NoteId) => (await links.notes.facts(id))?.tasks ?? [],
     ...(filter && { filter: (note: NoteSummary) => filterFor(filter, note, links.notes) }),
     pause: links.slices(),
   }
-  return list.page(ports, request)
+  const page = await taskPageOf(ports, request)
+  return { ...page, ...unreadAmong(links.index, unread, request, notebooks) }
 }
 
 /** The latest day first. As in the agenda, templates, Archive and Trash are left out. */

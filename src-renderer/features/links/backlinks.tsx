@@ -11,6 +11,7 @@ import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button, IconButton, ShowMore } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
+import { UnreadNotes } from '../../workspace/cut-notes.tsx'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { useRouter } from '../../workspace/router.ts'
 import { useWorkspace } from '../../workspace/workspace.ts'
@@ -181,7 +182,7 @@ interface LinkingListProps {
 
 function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
   if (found === null) return <p className="backlinks-note">{t('Searching…')}</p>
-  if (found.total === 0) return <p className="backlinks-note">{nothing}</p>
+  if (found.total === 0 && !found.unreadNotes) return <p className="backlinks-note">{nothing}</p>
   return (
     <>
       <ul>
@@ -209,6 +210,7 @@ function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
         ))}
       </ul>
       <ShowMore count={found.total - found.notes.length} onClick={onMore} />
+      <UnreadNotes ids={found.unreadNotes} className="backlinks-note" />
     </>
   )
 }

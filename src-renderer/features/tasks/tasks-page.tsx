@@ -10,7 +10,7 @@ import { Segments } from '../../ui/segments.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStoredChoice } from '../../ui/stored.ts'
 import { useToday } from '../../ui/time.ts'
-import { CutNotes } from '../../workspace/cut-notes.tsx'
+import { CutNotes, UnreadNotes } from '../../workspace/cut-notes.tsx'
 import { displayTitle, OpenButton } from '../../workspace/open-button.tsx'
 import { DoneList } from './done-list.tsx'
 import { FilterBar, taskFilter } from './filter-bar.tsx'
@@ -78,6 +78,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
       </header>
       <FilterBar />
       <CutNotes ids={tasks.cutNotes} className="note-strip" />
+      <UnreadNotes ids={tasks.unreadNotes} className="note-strip" />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys move between the checkboxes inside. */}
       <div
         ref={list}
@@ -88,7 +89,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
         onFocus={({ target }) => setFocused(target.closest('li')?.dataset.entry ?? null)}
       >
         {shown === 'done' && <DoneList filter={filter} today={today} pageSize={pageSize} />}
-        {shown !== 'done' && rows !== null && entries.length === 0 && (
+        {shown !== 'done' && rows !== null && entries.length === 0 && !tasks.unreadNotes && (
           <NoTasks isFiltered={isFiltered} />
         )}
         {groupRows(shown === 'done' ? [] : order).map(({ key, tasks: groupedTasks }) => (

@@ -23,6 +23,7 @@ export interface Tasks {
   /** Open tasks beyond the limit. */
   readonly more: number
   readonly cutNotes: readonly string[] | undefined
+  readonly unreadNotes: readonly string[] | undefined
   /** Changes when `rows` come to show another filter, or a task that was moved or repeated here. A plain tick moves no row. */
   readonly ownChanges: number
   isDone(task: Row): boolean
@@ -149,6 +150,7 @@ function useRows(request: TasksRequest) {
     total: data?.total ?? 0,
     more: data === null ? 0 : data.total - data.tasks.length,
     cutNotes: data?.cutNotes,
+    unreadNotes: data?.unreadNotes,
     ownChanges: shown.current.ownChanges,
     isDone: ({ id }: Row) =>
       pending.findLast((change) => change.id === id)?.isDone ?? !open.has(id),

@@ -3,7 +3,6 @@ import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
 import { AgendaDays } from '../../../src-main/core/link-index/agenda-days.ts'
 
 const dated = '- [ ] Call 📅 2027-01-14'
-const tooLong = { tasks: null, hasOpenTasks: true }
 
 function factsOf(text) {
   if (typeof text !== 'string') return text
@@ -18,8 +17,6 @@ test.for([
   [dated, `${dated}\n${dated}`, true],
   ['- [ ] Call', '- [ ] Call ⏳ 2027-01-14', true],
   [dated, null, true],
-  [tooLong, tooLong, true],
-  [tooLong, 'Words', true],
 ])('from %j to %j, the days change: %s', ([before, after, expected]) => {
   const days = new AgendaDays()
   days.update('note', factsOf(before))

@@ -1,19 +1,18 @@
 import { expect, test } from 'vitest'
-import { TaskList, type TaskPorts } from '../../../src-main/features/tasks/task-list.ts'
+import { openTasksOf } from '../../../src-main/core/derived/note-tasks.ts'
+import { type TaskPorts, taskPageOf } from '../../../src-main/features/tasks/task-list.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 
 test('the tasks of archived notes are listed unless the request leaves them out', async () => {
   const fields = { notebook: null, tags: [], pending: 0, index: 1, createdAt: '' }
   const ports: TaskPorts = {
-    candidates: async () => ['archived', 'current'],
+    candidates: { ids: ['archived', 'current'], otherTasks: 0, cutNotes: [] },
     note: (id) => ({ ...fields, id, title: id, archived: id === 'archived' }) as NoteSummary,
-    tasks: async () => null,
-    text: async (id) => `- [ ] ${id}`,
+    tasks: async (id) => openTasksOf(`- [ ] ${id}`),
     pause: () => null,
   }
-  const list = new TaskList()
-  expect(await list.page(ports, { by: 'note', limit: 9 })).toMatchObject({ total: 2 })
-  expect(await list.page(ports, { by: 'note', limit: 9, withoutArchived: true })).toMatchObject({
+  expect(await taskPageOf(ports, { by: 'note', limit: 9 })).toMatchObject({ total: 2 })
+  expect(await taskPageOf(ports, { by: 'note', limit: 9, withoutArchived: true })).toMatchObject({
     tasks: [{ text: 'current' }],
     total: 1,
   })
@@ -22,17 +21,14 @@ test('the tasks of archived notes are listed unless the request leaves them out'
 test('tasks are sorted by their times within a day, and can be limited to days or to reminders', async () => {
   const dues = ['05-02', '05-01', '05-01 14:00', '05-01 9:30', '04-30', '05-03 08:00']
   const ports: TaskPorts = {
-    candidates: async () => ['week'],
+    candidates: { ids: ['week'], otherTasks: 0, cutNotes: [] },
     note: (id) => ({ id, notebook: null, pending: 0, index: 1, createdAt: '' }) as NoteSummary,
-    tasks: async () => null,
-    text: async () =>
-      `- [ ] none\n${dues.map((due) => `- [ ] ${due} due: 2027-${due}`).join('\n')}`,
+    tasks: async () =>
+      openTasksOf(`- [ ] none\n${dues.map((due) => `- [ ] ${due} due: 2027-${due}`).join('\n')}`),
     pause: () => null,
   }
   const listed = async (request: object) =>
-    (await new TaskList().page(ports, { by: 'due', limit: 9, ...request })).tasks.map(
-      ({ text }) => text,
-    )
+    (await taskPageOf(ports, { by: 'due', limit: 9, ...request })).tasks.map(({ text }) => text)
   expect(await listed({ days: { first: '2027-05-01', last: '2027-05-02' } })).toEqual([
     '05-01 9:30',
     '05-01 14:00',
@@ -44,18 +40,16 @@ test('tasks are sorted by their times within a day, and can be limited to days o
 
 test('only the agenda places a task on its scheduled day, or on the day to which it is postponed', async () => {
   const ports: TaskPorts = {
-    candidates: async () => ['week'],
+    candidates: { ids: ['week'], otherTasks: 0, cutNotes: [] },
     note: (id) => ({ id, notebook: null, pending: 0, index: 1, createdAt: '' }) as NoteSummary,
-    tasks: async () => null,
-    text: async () => `- [ ] Pills 💤 2027-05-03 09:00 ⏰ 09:00 🔁 every day 📅 2027-05-01
+    tasks: async () =>
+      openTasksOf(`- [ ] Pills 💤 2027-05-03 09:00 ⏰ 09:00 🔁 every day 📅 2027-05-01
 - [ ] Rent ⏳ 2027-04-01 📅 2027-05-02
-- [ ] Sow ⏳ 2027-05-01`,
+- [ ] Sow ⏳ 2027-05-01`),
     pause: () => null,
   }
   const listed = async (request: object) =>
-    (await new TaskList().page(ports, { by: 'due', limit: 9, ...request })).tasks.map(
-      ({ words }) => words,
-    )
+    (await taskPageOf(ports, { by: 'due', limit: 9, ...request })).tasks.map(({ words }) => words)
   const days = { first: '2027-05-01', last: '2027-05-01' }
   expect(await listed({})).toEqual(['Pills', 'Rent', 'Sow'])
   expect(await listed({ days })).toEqual(['Pills'])

@@ -166,6 +166,7 @@ export const show: Command<{ raw?: boolean; dataNotes?: boolean }> = {
 export const tasks: Command<{
   by?: string
   limit?: string
+  complete?: boolean
   dataNotes?: boolean
 }> = {
   usage: 'tasks',
@@ -174,14 +175,16 @@ export const tasks: Command<{
   options: {
     '--by <order>': '"note" (newest note first, the default) or "due" (earliest date first)',
     '--in-progress': 'has no effect: tasks that are marked [/] are always listed',
+    '--complete': 'wait for very long notes that are still being read',
     '--limit <count>': 'list at most this many',
     ...dataNotesFlag,
   },
-  async run(context, _args, { by = 'note', limit: limitText, dataNotes }) {
+  async run(context, _args, { by = 'note', limit: limitText, complete, dataNotes }) {
     if (by !== 'note' && by !== 'due') throw usageError('--by needs "note" or "due".')
     const limit = Math.min(parseLimit(limitText, tasksMax), tasksMax)
-    const page = await readOr(context, { tasks: [], total: 0 }, (api) =>
-      api.call('GET /v1/tasks', { by, limit, dataNotes }),
+    // A device that is started only for this command would never get further.
+    const page = await readOr(context, { tasks: [], total: 0 }, (api, isOffline) =>
+      api.call('GET /v1/tasks', { by, limit, dataNotes, complete: complete ?? isOffline }),
     )
     const rows = page.tasks.map(({ noteId, noteTitle, text, due, dueTime, status }) =>
       context.out.isTerminal
@@ -193,7 +196,11 @@ export const tasks: Command<{
         : [noteId, due ?? '', noteTitle, text],
     )
     context.out.table(page.tasks, rows)
-    if (rows.length === 0) emptyNotice(context, 'No open tasks.')
+    if (rows.length === 0 && !page.unreadNotes) emptyNotice(context, 'No open tasks.')
+    for (const id of page.unreadNotes ?? [])
+      context.out.notice(
+        `The note ${displayId(context, id)} is still being read, so its tasks aren’t listed yet. Add --complete to wait for it.`,
+      )
     for (const id of page.cutNotes ?? [])
       context.out.notice(
         `Only the first ${formatCount(noteTasksMax, 'task')} of the note ${displayId(context, id)} were read.`,
@@ -208,12 +215,14 @@ export const tasks: Command<{
 function readOr<T>(
   context: Context,
   empty: NoInfer<T>,
-  read: (api: ApiClient) => Promise<T>,
+  read: (api: ApiClient, isOffline: boolean) => Promise<T>,
 ): Promise<T> {
-  return withDevice(context, ({ api }) => read(api)).catch((error: unknown) => {
-    if (error instanceof NoNotesYet) return empty
-    throw error
-  })
+  return withDevice(context, ({ api, isOffline }) => read(api, isOffline)).catch(
+    (error: unknown) => {
+      if (error instanceof NoNotesYet) return empty
+      throw error
+    },
+  )
 }
 
 function rowOf(context: Context, note: ListedNote): string[] {

@@ -13,6 +13,10 @@ export const noteFilter = {
   tag: tagArgument.optional().describe('Only notes with this tag, or one nested in it'),
 }
 
+export const completeness = {
+  complete: z.boolean().optional().describe('Wait for very long notes that are still being read'),
+}
+
 export const searchNotes = tool({
   name: 'search_notes',
   title: 'Search notes',

@@ -3,9 +3,10 @@ import { z } from 'zod'
 import { findSection } from '../../../../src-shared/links/anchors.ts'
 import { headingsOf } from '../../../../src-shared/markdown/structure.ts'
 import { choicesMax, pageLengthMax } from '../limits.ts'
-import { describeNote, fetchNote, findNote } from '../notes.ts'
+import { describeNote, describeUnread, fetchNote, findNote } from '../notes.ts'
 import { boundaryAt, pageOf, paging, withShortValues } from '../pages.ts'
 import { nameArgument, noteArgument, tool } from '../tool.ts'
+import { completeness } from './finding.ts'
 
 export const readNote = tool({
   name: 'read_note',
@@ -50,12 +51,13 @@ export const listBacklinks = tool({
   title: 'List backlinks',
   description: 'Lists the notes that link to a note, each with its first linking sentence.',
   effect: 'reads',
-  input: { note: noteArgument, ...paging },
-  async run({ note, ...page }, device) {
+  input: { note: noteArgument, ...completeness, ...paging },
+  async run({ note, complete, ...page }, device) {
     const { id } = await findNote(device, note)
-    const { backlinks } = await device.read('GET /v1/notes/{id}/links', { id, dataNotes: true })
+    const request = { id, dataNotes: true, ...device.completeness(complete) }
+    const { backlinks, unreadNotes } = await device.read('GET /v1/notes/{id}/links', request)
     const rows = backlinks.map(({ dataKind, ...row }) => ({ ...row, kind: dataKind }))
-    return pageOf(rows, page, { total: rows.length })
+    return pageOf(rows, page, { total: rows.length, ...describeUnread(unreadNotes) })
   },
 })
 

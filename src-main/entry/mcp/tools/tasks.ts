@@ -3,10 +3,10 @@ import { z } from 'zod'
 import { tasksLimitMax } from '../../../../src-shared/ipc/daily.ts'
 import { localTimeOf } from '../../../../src-shared/time/local-time.ts'
 import { ApiError } from '../../serve/api-client.ts'
-import { fetchNotes, findNote, findWritableNote } from '../notes.ts'
+import { describeUnread, fetchNotes, findNote, findWritableNote } from '../notes.ts'
 import { pageOf, paging } from '../pages.ts'
 import { dateArgument, noteArgument, tool } from '../tool.ts'
-import { noteFilter } from './finding.ts'
+import { completeness, noteFilter } from './finding.ts'
 
 const keyHint = 'Get the task’s current key from list_tasks, or for a done task from run_query.'
 
@@ -28,16 +28,18 @@ export const listTasks = tool({
     dueBy: dateArgument
       .optional()
       .describe('Only tasks that are due on or before this day, as YYYY-MM-DD'),
+    ...completeness,
     ...paging,
   },
-  async run({ note, notebook, tag, dueBy, ...page }, device) {
+  async run({ note, notebook, tag, dueBy, complete, ...page }, device) {
     const named = note === undefined ? null : await findNote(device, note)
     const notes = notebook || tag ? await fetchNotes(device, { notebook, tag }) : null
     const ids = notes && new Set(notes.map(({ id }) => id))
-    const { tasks, cutNotes } = await device.read('GET /v1/tasks', {
+    const { tasks, cutNotes, unreadNotes } = await device.read('GET /v1/tasks', {
       by: 'due',
       limit: tasksLimitMax,
       dataNotes: true,
+      ...device.completeness(complete),
     })
     const rows = tasks
       .filter(({ noteId }) => named === null || noteId === named.id)
@@ -60,7 +62,8 @@ export const listTasks = tool({
     const now = new Date()
     const weekday = now.toLocaleDateString('en', { weekday: 'long' })
     const today = localTimeOf(now).date
-    return pageOf(rows, page, { today, weekday, total: rows.length, partlyReadNotes: cutNotes })
+    const gaps = { partlyReadNotes: cutNotes, ...describeUnread(unreadNotes) }
+    return pageOf(rows, page, { today, weekday, total: rows.length, ...gaps })
   },
 })
 

@@ -1,4 +1,4 @@
-/** Links and renames. All wait until the link index is current, and leave out the trash. */
+/** Links and renames. All leave out the trash, and wait until the link index is current; backlinks wait for no slow note. */
 
 import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../../src-shared/basics/ids.ts'
@@ -122,13 +122,14 @@ export const linkOperations = [
     findSharedName(await indexOf(device), id),
   ),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
-    params: { id: note, dataNotes: flag, within },
+    params: { id: note, dataNotes: flag, complete: flag, within },
     output: noteLinks,
-    run: async ({ id, dataNotes }, device, { within }) => {
+    run: async ({ id, dataNotes, complete }, device, { within }) => {
       const { links, attachments } = await device.member()
-      await links.settled()
+      // A rename, or the repair of links, may itself be waiting for a slow note.
+      if ((await links.index.readAvailable({ complete })).length === 0) await links.settled()
       const locations = (text: string) => exportLocations({ ...links, attachments }, id, text)
-      const listed = await listLinks(links, { id, dataNotes }, locations)
+      const listed = await listLinks(links, { id, dataNotes, complete }, locations)
       return listed === null ? fail(noSuchNote) : ok(linksWithin(links, listed, within))
     },
   }),

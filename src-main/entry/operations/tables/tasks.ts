@@ -107,6 +107,7 @@ export const taskOperations = [
           by: oneOf('note', 'due'),
           limit: integer(1, tasksLimitMax, 1_000),
           dataNotes: flag,
+          complete: flag,
           inProgress: ignoredFlag,
           within,
         },
