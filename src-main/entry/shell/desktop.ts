@@ -76,8 +76,9 @@ export class DesktopApp {
   constructor(ports: DesktopPorts) {
     this.#ports = ports
     const { settings, built, notes } = ports
+    const link = this.#linked.promise
     this.#nextScript = prepareSession(join(built, 'renderer'), async (request) =>
-      (await this.#linked.promise).serveFile(request),
+      (await link).serveFile(request),
     )
     this.#windows = new Windows({
       preload: join(built, 'preload.cjs'),
