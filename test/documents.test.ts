@@ -108,13 +108,14 @@ test('every npm script that a document names exists', () => {
 
 test('every invariant is stated once, and every cited one is stated', () => {
   const stated = documents.flatMap((file) =>
-    [...read(file).matchAll(/^[-|] \**(\[[A-Z]\d+\])/gm)].map(([, id]) => id),
+    [...read(file).matchAll(/^[-|] \**(\[[A-Z]+\d+\])/gm)].map(([, id]) => id),
   )
   expect(stated.filter((id, at) => stated.indexOf(id) !== at)).toEqual([])
   const unknown = filesMatching(/\.tsx?$/).flatMap((file) =>
-    [...read(file).matchAll(/(?<=[\s'"`(])\[[A-Z]\d+\]/g)]
-      .filter(([id]) => !stated.includes(id))
-      .map(([id]) => `${file}: ${id}`),
+    [...read(file).matchAll(/(?<=[\s'"`(])\[([A-Z]{1,2}\d+(?:, [A-Z]{1,2}\d+)*)\]/g)]
+      .flatMap(([, ids = '']) => ids.split(', '))
+      .filter((id) => !stated.includes(`[${id}]`))
+      .map((id) => `${file}: ${id}`),
   )
   expect(unknown).toEqual([])
 })

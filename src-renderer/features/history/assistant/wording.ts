@@ -9,7 +9,7 @@ import {
   type NoteSide,
   type UndoResult,
 } from '../../../../src-shared/ipc/assistants.ts'
-import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
+import { type FieldName, fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { escapeBidi } from '../../../ui/bidi.ts'
 import { formatList } from '../../../ui/number-format.ts'
 
@@ -72,15 +72,20 @@ export function fieldChanges({ before, after }: NoteDifference): readonly string
   const old: NoteSide = before ?? { ...after, ...fieldsWithDefaults({}), tags: [], trashed: false }
   const added = after.tags.filter((tag) => !old.tags.includes(tag))
   const removed = old.tags.filter((tag) => !after.tags.includes(tag))
+  const fields: Record<FieldName, string | false | null> = {
+    notebook: notebookChange(old.notebook, after.notebook),
+    icon: old.icon !== after.icon && t('Icon changed'),
+    pinned: old.pinned !== after.pinned && (after.pinned ? t('Pinned') : t('Unpinned')),
+    archived: old.archived !== after.archived && (after.archived ? t('Archived') : t('Unarchived')),
+  }
+  const { notebook, ...others } = fields
   const lines = [
     old.title !== after.title &&
       t('Renamed from “{from}” to “{to}”', { from: old.title, to: after.title }),
-    notebookChange(old.notebook, after.notebook),
+    notebook,
     added.length > 0 && t('Tags added: {tags}', { tags: formatList(added) }),
     removed.length > 0 && t('Tags removed: {tags}', { tags: formatList(removed) }),
-    old.icon !== after.icon && t('Icon changed'),
-    old.pinned !== after.pinned && (after.pinned ? t('Pinned') : t('Unpinned')),
-    old.archived !== after.archived && (after.archived ? t('Archived') : t('Unarchived')),
+    ...Object.values(others),
     old.trashed !== after.trashed &&
       (after.trashed ? t('Moved to Trash') : t('Restored from Trash')),
   ]
