@@ -90,6 +90,35 @@ test('a member with a truncated log can recover alone when the others are lost',
   expect((await b.status()).trouble).toBe(null)
 })
 
+test('a recovery from a truncated log takes along an unsent rename and the notice of kept notes', async () => {
+  const dir = await household.newDir()
+  const a = await household.start('A')
+  let b = await household.start('B', dir)
+  await household.pair(a, b)
+  const { id } = applied(await a.notes.create({ body: 'Ferry', notebook: 'Trips' }, wait))
+  await until('B has it', async () => (await textOf(b, id)) === 'Ferry')
+  await household.stop(b)
+  await losing(dir, async () => {
+    b = await household.start('B', dir)
+    applied(await a.notes.putText(id, { body: 'Ferry at six', baseRev: null }, wait))
+    await until('B has it too', async () => (await textOf(b, id)) === 'Ferry at six')
+    await household.stop(a)
+    const { links, keptNotes, texts } = await b.member()
+    value(
+      await links.allRenames.rename({ what: 'notebook', from: 'Trips', to: 'Travel' }, { ms: 0 }),
+    )
+    keptNotes.add(await texts.note(id))
+    await keptNotes.settled()
+    await household.stop(b)
+  })
+  b = await household.start('B', dir)
+  expect((await b.status()).trouble).toContain('sync data is missing')
+  value(await b.group.recover('B'))
+  expect.soft((await b.status()).keptNotes).toMatchObject([{ id }])
+  const { renames } = await b.member()
+  expect([...renames.recent, ...renames.unsent][0]).toMatchObject({ from: 'Trips', to: 'Travel' })
+})
+
 test('a group of one with a truncated log refuses to start and points to doctor', async () => {
   const dir = await household.newDir()
   const device = await household.start('A', dir)

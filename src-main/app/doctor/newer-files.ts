@@ -1,34 +1,17 @@
 /** Finds the small files of a later release that a device cannot run without. A start calls this before it changes anything. */
 
-import { pendingJsonFiles } from '../../core/attachments/pending/formats.ts'
-import { chosenFile } from '../../core/cluster/chosen-voters.ts'
-import { lastingAddressesFile } from '../../core/cluster/discovery/lasting-addresses.ts'
-import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
-import { unconfirmedFile } from '../../core/cluster/unconfirmed-members.ts'
-import { informedFile } from '../../core/cluster/unmet-members.ts'
 import { settingsFile } from '../../core/data-dir/device-settings.ts'
 import { intentFile, joiningDir } from '../../core/data-dir/layout.ts'
-import { parentFile } from '../../core/data-dir/parent-file.ts'
-import { unsentMarkFile } from '../../core/data-dir/unsent-mark.ts'
-import { meaningsFile } from '../../core/link-keeping/meanings-file.ts'
-import { keptNotesFile } from '../../core/notes/documents/kept-notes.ts'
-import { overwrittenFile } from '../../core/notes/overwritten/overwritten-file.ts'
-import {
-  earlierEntriesFile,
-  earlierRequestsFile,
-  renameFiles,
-} from '../../core/notes/renaming/rename-log.ts'
 import { namesDir } from '../../core/notes/stored-list.ts'
 import { storedInvitationFile } from '../../features/pairing/invitation-file.ts'
-import { lostFile } from '../../features/pairing/lost/lost-devices.ts'
 import { queueFile } from '../../features/pairing/queue/queue-file.ts'
-import { upgradeNoticeFile } from '../../features/upgrade/upgrade-notice.ts'
 import { decodeEntry } from '../../logic/replicated/command-codec.ts'
 import { identityFile, newerIdentityVersion } from '../../network/identity/identity.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
 import { readSmallFile } from '../../storage/disk/durable.ts'
 import { isDeclaredBy, type JsonFile, newerVersionOf } from '../../storage/disk/json-file.ts'
+import { stores } from '../membership/stores.ts'
 
 export interface Newer {
   readonly file: string
@@ -41,22 +24,7 @@ const required: readonly JsonFile<unknown, never>[] = [
   intentFile,
   storedInvitationFile,
   queueFile,
-  peerRecordsFile,
-  chosenFile,
-  lostFile,
-  unconfirmedFile,
-  informedFile,
-  lastingAddressesFile,
-  parentFile,
-  unsentMarkFile,
-  upgradeNoticeFile,
-  earlierEntriesFile,
-  earlierRequestsFile,
-  keptNotesFile,
-  meaningsFile,
-  overwrittenFile,
-  ...pendingJsonFiles,
-  renameFiles,
+  ...stores.flatMap((store) => store.required ?? []),
 ]
 
 /** With a slash at the end, or empty for the top. */

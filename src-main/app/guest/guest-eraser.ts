@@ -4,6 +4,7 @@ import { isTransient, unlessTransient } from '../../storage/disk/durable.ts'
 import { HistoryIncomplete } from '../../storage/history-files/history-writer.ts'
 import { segmentsIn } from '../../storage/wal/scan.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'
+import { eraseStores } from '../membership/stores.ts'
 
 /** A scrub rewrites all notes, so the deletions of this time share one. The first of a run does not wait. */
 export const logScrubEveryMs = 10_000
@@ -92,8 +93,7 @@ export class GuestEraser {
 
   async #scrub(): Promise<void> {
     if (!(await this.#scrubber.isDue())) return
-    const eraseNames = () => this.#parts.links.keeper.eraseDeleted()
-    if (!(await this.#scrubber.scrub(eraseNames))) this.#isDue = true
+    if (!(await this.#scrubber.scrub(() => eraseStores(this.#parts)))) this.#isDue = true
     this.#notBefore = this.#parts.clock.now() + logScrubEveryMs
   }
 }

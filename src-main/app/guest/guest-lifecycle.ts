@@ -2,7 +2,8 @@ import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { LogFetcher } from '../../core/cluster/catch-up/log-fetcher.ts'
 import { toHaltFailure } from '../../core/cluster/failure.ts'
 import type { FeatureParts } from '../membership/feature-parts.ts'
-import { closeFiles, replayMs, startNotes } from '../membership/stored-notes.ts'
+import { replayMs, startNotes } from '../membership/stored-notes.ts'
+import { closeStores } from '../membership/stores.ts'
 import type { GuestEraser } from './guest-eraser.ts'
 import { GuestTicker } from './guest-ticker.ts'
 
@@ -147,7 +148,7 @@ export class GuestLifecycle {
     parts.attachments.close()
     await parts.links.settled()
     await parts.eraser.settled()
-    await closeFiles(parts)
+    await closeStores(parts)
   }
 
   #stop(): Promise<void> {

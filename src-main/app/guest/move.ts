@@ -2,6 +2,7 @@ import { assert } from '../../../src-shared/basics/assert.ts'
 import { bringUnsent } from '../../features/guests/bringing.ts'
 import { LostLog } from '../../features/guests/fork/lost-log.ts'
 import type { Greeting, LogCopy } from '../../features/guests/protocol.ts'
+import { handOverStores } from '../membership/stores.ts'
 import { otherDir, type StoredGuest } from './guest-file.ts'
 import type { GuestMembership } from './guest-membership.ts'
 import { type GuestPorts, type GuestWiring, openEmpty } from './guest-storage.ts'
@@ -68,6 +69,7 @@ export class Move {
     shared: number | null,
   ): Promise<StoredGuest> {
     const { member, stored } = this
+    await handOverStores(before, member)
     let hasMerged = false
     if (shared === null) await bringUnsent(before, member, brought)
     else hasMerged = await this.#lostLog.bringBack(shared, brought)

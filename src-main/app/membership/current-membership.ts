@@ -28,6 +28,7 @@ import { withRoom } from '../../storage/wal/reserve.ts'
 import { appVersion } from '../version.ts'
 import { type Membership, openMembership } from './membership.ts'
 import type { MemberEvents, MemberOptions } from './membership-options.ts'
+import { handOverStores } from './stores.ts'
 
 export interface MembershipsPorts
   extends Pick<
@@ -213,6 +214,7 @@ export class CurrentMembership {
     before.self.isLeaving = true
     try {
       await this.ports.guests?.leave(before, how.isErasing === true)
+      if (joining !== null && !how.isErasing) await handOverStores(before, joining)
       await how.bring?.(before)
       // Or the notes would stay behind in the old membership.
       if (joining?.proposer.isStopped)

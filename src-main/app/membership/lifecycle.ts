@@ -9,7 +9,8 @@ import type { Eraser } from '../../core/erasing/eraser.ts'
 import type { FeatureParts } from './feature-parts.ts'
 import type { GroupParts } from './group-parts.ts'
 import type { Leadership } from './leadership.ts'
-import { closeFiles, startNotes } from './stored-notes.ts'
+import { startNotes } from './stored-notes.ts'
+import { closeStores, stores } from './stores.ts'
 
 type Parts = FeatureParts & GroupParts & { readonly eraser: Eraser }
 
@@ -90,9 +91,7 @@ export class Lifecycle {
     await this.#savingFenced
     await parts.eraser.settled()
     await parts.links.settled()
-    await parts.logSamples.close()
-    await parts.overwritten.settled()
-    await closeFiles(parts)
+    await closeStores(parts)
   }
 
   /** Stops the member after a fatal error, and reports the reason. */
@@ -171,12 +170,12 @@ export class Lifecycle {
 
   /** The log lost entries that this member had acknowledged: stay read-only and offline. */
   async #startReadOnly(): Promise<void> {
-    const { self, options, files, proposer, documents, attachments } = this.#parts
+    const { self, options, files, proposer, documents } = this.#parts
     self.health.stop(logTruncated)
     self.isSilent = true
     proposer.stop()
     documents.resume(files.pending)
-    await attachments.pending.open() // Recover and joining bring the pending names along.
+    for (const { read } of stores) await read?.(this.#parts)
     options.log.error(`app: ${logTruncated.message}`)
     options.events.status()
   }

@@ -55,6 +55,11 @@ export class LinkKeeper implements NoteObserver {
     return this.#memory.open()
   }
 
+  /** In place of `open`: reads only what `takeOver` needs of a former keeper. */
+  read(): Promise<void> {
+    return this.#memory.read()
+  }
+
   /** Repairs begin once the membership is the device's own. */
   start(): void {
     this.#isStarted = true

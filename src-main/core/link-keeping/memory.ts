@@ -35,14 +35,18 @@ export class Memory {
     this.file = new StoredList(ports, meaningsFile)
   }
 
-  async open(): Promise<void> {
+  /** Reads the pins and the reports, but starts no repair. */
+  async read(): Promise<void> {
     await this.file.open()
-    const changes = this.file.items.flatMap((item) => {
+    for (const item of this.file.items) {
       if (item.kind === 'pins') this.unwrittenPins.set(item.id, item.pins)
       if (item.kind === 'reported') this.reported.set(item.id, item.targets)
-      return item.kind === 'note' || item.kind === 'file' ? item : []
-    })
-    this.begin(changes)
+    }
+  }
+
+  async open(): Promise<void> {
+    await this.read()
+    this.begin(this.file.items.filter((item) => item.kind === 'note' || item.kind === 'file'))
     this.begin()
     const { index, state } = this.ports.machine
     for (const note of state.notes.values())

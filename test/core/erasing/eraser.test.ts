@@ -1,6 +1,6 @@
 /** When a member erases, on whole simulated devices. */
 import { expect, test, vi } from 'vitest'
-import { storesMsMax } from '../../../src-main/app/membership/erased-stores.ts'
+import { storesMsMax } from '../../../src-main/app/membership/member-eraser.ts'
 import { eraseEveryMs, eraseTimes } from '../../../src-main/core/erasing/eraser.ts'
 import { encodeCommand } from '../../../src-main/logic/replicated/command-codec.ts'
 import { create as createCommand } from '../../logic/replicated/commands.ts'

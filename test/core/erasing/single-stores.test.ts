@@ -1,6 +1,6 @@
 /** [ER1] The states of single stores that the story of the marker words does not reach. */
 import { expect, test, vi } from 'vitest'
-import { storesMsMax } from '../../../src-main/app/membership/erased-stores.ts'
+import { storesMsMax } from '../../../src-main/app/membership/member-eraser.ts'
 import { overwrittenFile } from '../../../src-main/core/notes/overwritten/overwritten-file.ts'
 import { writeAll } from '../../../src-main/storage/disk/durable.ts'
 import { writeJsonFile } from '../../../src-main/storage/disk/json-file.ts'

@@ -46,22 +46,21 @@ export class KeptNotes {
     this.#save()
   }
 
+  /** Takes over the list of a former membership. Only its `state` knows what was deleted there. */
+  async adopt(former: KeptNotes, state: NotesState): Promise<void> {
+    const notes = withoutDeleted(former.all, state)
+    if (notes.length > 0) await this.#stored.update(() => notes)
+  }
+
   dismiss(): void {
     this.#added = []
     this.#isDismissed = true
     this.#save()
   }
 
-  /** Drops the notes that are purged by now. A title may be the first line of a deleted version, so it is renewed. False: the disk refuses. */
-  async eraseDeleted({ notes, purged }: NotesState): Promise<boolean> {
-    const erased = (entries: readonly KeptNote[]): readonly KeptNote[] =>
-      entries.flatMap((entry) => {
-        const note = notes.get(entry.id)
-        if (purged.has(entry.id)) return []
-        return note?.historyStart === undefined
-          ? entry
-          : { ...entry, title: headOfHeld(note).title }
-      })
+  /** False: the disk refuses. */
+  async eraseDeleted(state: NotesState): Promise<boolean> {
+    const erased = (entries: readonly KeptNote[]) => withoutDeleted(entries, state)
     await this.#stored.removeUnfinished()
     this.#added = erased(this.#added)
     if (isSameValue(erased(this.#stored.items), this.#stored.items)) return true
@@ -83,4 +82,16 @@ export class KeptNotes {
       return this.all
     })
   }
+}
+
+/** Drops the notes that are purged by now. A title may be the first line of a deleted version, so it is renewed. */
+function withoutDeleted(
+  entries: readonly KeptNote[],
+  { notes, purged }: NotesState,
+): readonly KeptNote[] {
+  return entries.flatMap((entry) => {
+    const note = notes.get(entry.id)
+    if (purged.has(entry.id)) return []
+    return note?.historyStart === undefined ? entry : { ...entry, title: headOfHeld(note).title }
+  })
 }

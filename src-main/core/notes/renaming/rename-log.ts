@@ -86,10 +86,16 @@ export class RenameLog {
     return Array.from(this.#stored.values(), ({ job }) => job)
   }
 
-  async open(): Promise<void> {
+  /** Fills `jobs` and `entries`, and writes nothing. */
+  async read(): Promise<void> {
     await this.#readJobs()
     await this.#readEarlierList(earlierEntriesFile, (entry) => ({ ...jobOf(entry, 'done'), entry }))
     await this.#readEarlierList(earlierRequestsFile, (request) => jobOf(request, 'requested'))
+    this.entries = this.jobs.flatMap(({ entry }) => entry ?? [])
+  }
+
+  async open(): Promise<void> {
+    await this.read()
     await this.#write(async () => undefined)
     this.isOpen = true
     this.#opening.resolve(this.jobs)
