@@ -20,7 +20,7 @@ export async function ask(
   // As a terminal, readline turns the echo off and echoes to its own output instead.
   const output = new Writable({ write: (_chunk, _encoding, done) => done() })
   const input = context.stdin() as NodeJS.ReadableStream
-  const reader = createInterface({ input, output, terminal: isSecret, historySize: 0 })
+  using reader = createInterface({ input, output, terminal: isSecret, historySize: 0 })
   let isInterrupted = false
   reader.on('SIGINT', () => {
     isInterrupted = true
@@ -28,17 +28,13 @@ export async function ask(
   })
   const lines = reader[Symbol.asyncIterator]()
   const answers: string[] = []
-  try {
-    for (const question of questions) {
-      stderr.write(`${question} `)
-      answers.push((await lines.next()).value ?? '')
-      if (isSecret) stderr.write('\n')
-      if (isInterrupted) throw new CommandError('Canceled.', interruptedCode)
-    }
-    return answers
-  } finally {
-    reader.close()
+  for (const question of questions) {
+    stderr.write(`${question} `)
+    answers.push((await lines.next()).value ?? '')
+    if (isSecret) stderr.write('\n')
+    if (isInterrupted) throw new CommandError('Canceled.', interruptedCode)
   }
+  return answers
 }
 
 export async function agrees(context: Context, question: string): Promise<boolean> {

@@ -126,7 +126,7 @@ export async function readPicked(
     ?.find((pick) => pick.has(key))
     ?.get(key)
   if (!found?.stats) return null
-  const file = await open(found.location).catch(() => null)
+  await using file = await open(found.location).catch(() => null)
   if (file === null) return null
   try {
     const bytes = new Uint8Array(length)
@@ -139,7 +139,5 @@ export async function readPicked(
     return size === found.stats.size && mtimeMs === found.stats.mtimeMs ? bytes : null
   } catch {
     return null // the page names the file in its report
-  } finally {
-    await file.close()
   }
 }

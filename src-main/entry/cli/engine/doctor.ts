@@ -130,15 +130,13 @@ function findingText(finding: JournalFinding): string {
 /** Never overwrites an existing file. */
 async function exportNotes(disk: Disk, path: string): Promise<string> {
   const { notes, files } = await salvageNotes(disk)
-  const file = await open(path, 'wx', 0o600)
+  await using file = await open(path, 'wx', 0o600)
   try {
     await writeFile(file, zipOfNotes(notes, files))
     await file.sync()
   } catch (cause) {
     await rm(path, { force: true })
     throw cause
-  } finally {
-    await file.close()
   }
   const { length } = notes.filter(({ dataKind }) => dataKind === undefined)
   return `Exported ${formatCount(length, 'note')} to ${path}`
