@@ -284,7 +284,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/views/editing': {
-    modules: ['src-shared/markdown', 'src-shared/ipc', 'src-shared/views'],
+    modules: [...basics, 'src-shared/markdown', 'src-shared/ipc', 'src-shared/views'],
     packages: ['yaml'],
   },
   'src-shared/time/chrono.ts': { modules: ['src-shared/time'], packages: ['chrono-node/en'] },
@@ -306,7 +306,7 @@ const rules: Readonly<Record<string, Rule>> = {
     packages: [],
   },
   'src-shared/members': { modules: basics, packages: [] },
-  'src-shared/html': { modules: [], packages: ['turndown'] },
+  'src-shared/html': { modules: ['src-shared/basics'], packages: ['turndown'] },
   'src-shared/ipc': {
     modules: [
       ...basics,
@@ -486,7 +486,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/history': deviceModule('history'),
   'src-main/features/files': deviceModule('files'),
   'src-main/core/subprocess': { modules: [], packages: ['node:*'] },
-  'src-main/features/attachment-text': deviceModule('attachment-text', 'pdfjs-dist'),
+  'src-main/features/attachment-text': deviceModule('attachment-text', 'pdfjs-dist', 'bmp-ts'),
   'src-main/features/export': deviceModule('export', 'yazl', 'fflate'),
   'src-main/features/replace': deviceModule('replace'),
   'src-main/features/tasks': deviceModule('tasks'),
@@ -520,7 +520,10 @@ const rules: Readonly<Record<string, Rule>> = {
     ...deviceModule('app'),
     modules: [...below('app'), 'src-main/app/version.ts'],
   },
-  'src-main/app/doctor': { ...deviceModule('app'), modules: below('app') },
+  'src-main/app/doctor': {
+    ...deviceModule('app'),
+    modules: [...below('app'), 'src-main/app/membership/stores.ts'],
+  },
   'src-main/app/threads': { ...deviceModule('app'), modules: below('app') },
   'src-main/entry/operations': deviceModule('operations', 'hono', '@hono/node-server'),
   'src-main/entry/collections': {
@@ -851,6 +854,12 @@ test('only the shell imports electron', () => {
       !/import type [^\n]*'electron'/.test(read(file)),
   )
   expect(importing).toEqual([])
+})
+
+test('code that a phone may run has no `using`, which Safari lacks and Node’s types declare', () => {
+  const isOnPhone = (file: string) => /^src-(?!main\/entry\/(?!phone|operations))/.test(file)
+  const disposing = /^\s*(await )?using \w+ =|DisposableStack/m
+  expect(tracked.filter((file) => isOnPhone(file) && disposing.test(read(file)))).toEqual([])
 })
 
 test('no code is packed into a tuple or a spread to save lines', () => {

@@ -1,4 +1,4 @@
-/** Detects a text's kind of line break, so that inserted lines match it. */
+/** A text's kind of line break, which inserted lines must match. */
 
 /** The text's first LF or CRLF; LF if it has neither. */
 export function lineBreakOf(text: string): string {
@@ -8,4 +8,8 @@ export function lineBreakOf(text: string): string {
 /** Like `lineBreakOf`, for formats in which a lone CR also ends a line. */
 export function lineBreakOrCrOf(text: string): string {
   return /\r\n?|\n/.exec(text)?.[0] ?? '\n'
+}
+
+export function withLineFeeds(text: string): string {
+  return text.replace(/\r\n?/g, '\n')
 }

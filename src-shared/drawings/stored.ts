@@ -3,7 +3,7 @@
 import lzString from 'lz-string'
 import { pushTo } from '../basics/collections.ts'
 import { isFields, isWithinDepth, jsonIn } from '../basics/json.ts'
-import { lineBreakOrCrOf } from '../basics/line-break.ts'
+import { lineBreakOrCrOf, withLineFeeds } from '../basics/line-break.ts'
 import { fail, type Outcome, ok } from '../basics/outcome.ts'
 import {
   byPrecedence,
@@ -95,8 +95,11 @@ export function parseDrawing(text: string): Outcome<StoredDrawing, Unreadable> {
 function withScene(text: string, scene: Scene): StoredDrawing {
   const layout = layoutOf(text)
   const lineEnd = lineBreakOrCrOf(text)
-  const typed = new Map(scene.elements.map((each) => [each.id, withLf(typedTextOf(each))]))
-  const sections = readSections(withLf(text.slice(layout.sections.from, layout.sections.to)), typed)
+  const typed = new Map(scene.elements.map((each) => [each.id, withLineFeeds(typedTextOf(each))]))
+  const sections = readSections(
+    withLineFeeds(text.slice(layout.sections.from, layout.sections.to)),
+    typed,
+  )
   const dropClaimed = (section: Section): Section => ({
     ...section,
     entries: section.entries.filter(([id]) => !typed.has(id)),
@@ -113,7 +116,9 @@ function withScene(text: string, scene: Scene): StoredDrawing {
       links: dropClaimed(sections.links),
     },
     listed: [...sections.texts.entries, ...sections.links.entries].map(([id]) => id),
-    opening: hasScene ? withLf(text.slice(layout.scene.from, layout.fenceAt)) : '%%\n## Drawing\n',
+    opening: hasScene
+      ? withLineFeeds(text.slice(layout.scene.from, layout.fenceAt))
+      : '%%\n## Drawing\n',
     tail: hasScene ? text.slice(layout.scene.to) : `${lineEnd}%%${lineEnd}`,
     lineEnd,
   }
@@ -121,10 +126,6 @@ function withScene(text: string, scene: Scene): StoredDrawing {
 
 function firstHeading(text: string, lineEnd: string): string {
   return `${/[\r\n]$/.test(text) ? '' : lineEnd}${lineEnd}# Excalidraw Data${lineEnd}${lineEnd}`
-}
-
-function withLf(text: string): string {
-  return text.replace(/\r\n?/g, '\n')
 }
 
 function decompress(source: string): string {
@@ -156,8 +157,7 @@ export function resolveElements(
   const texts = new Map<string, string[]>()
   for (const [id, text] of sections?.texts.entries ?? []) pushTo(texts, id, text)
   const links = new Map(sections?.links.entries)
-  const byId = new Map<string, DrawingElement[]>()
-  for (const element of elements) pushTo(byId, element.id, element)
+  const byId = Map.groupBy(elements, (element) => element.id)
   return [...byId].flatMap(([id, versions]) => {
     const listed = texts.get(id) ?? []
     const [winner, ...losers] = versions.sort(byPrecedence) as [DrawingElement, ...DrawingElement[]]
@@ -178,7 +178,7 @@ function versionsOfText(
   losers: readonly DrawingElement[],
   listed: readonly string[],
 ): readonly [DrawingElement, ...DrawingElement[]] {
-  const textOf = (element: DrawingElement) => withLf(typedTextOf(element))
+  const textOf = (element: DrawingElement) => withLineFeeds(typedTextOf(element))
   const texts = new Set(listed.length > 0 ? listed : [winner, ...losers].map(textOf))
   const [first = ''] = texts.has(textOf(winner)) ? [textOf(winner)] : texts
   texts.delete(first)
@@ -213,7 +213,7 @@ function sectionsOf({ elements, sections, listed }: StoredDrawing): Sections {
     return { ...section, entries: entries.sort((one, other) => placeOf(one) - placeOf(other)) }
   }
   const texts = live
-    .map((element): Entry => [element.id, withLf(typedTextOf(element))])
+    .map((element): Entry => [element.id, withLineFeeds(typedTextOf(element))])
     .filter(([id, text]) => (isUsualId(id) || places.has(id)) && canListText(text, ids))
   const links = live
     .map((element): Entry => [element.id, stringIn(element, 'link')])

@@ -48,7 +48,7 @@ export function linksIn(
   return [...new Set(Iterator.from(all).map(fileLinkOf))]
 }
 
-/** What `relinkingEdits` replaces: the destination, or the name of a wiki link. */
+/** What `targetEdit` replaces: the destination, or the name of a wiki link. */
 export function targetOf(link: MarkdownLink): Span & { readonly text: string } {
   return link.kind === 'wiki'
     ? { ...link.pathSpan, text: link.path }
@@ -73,20 +73,6 @@ export function byTarget(a: MarkdownLink, b: MarkdownLink): number {
 export function targetEdit(link: MarkdownLink, target: string): Edit {
   const { from, to } = targetOf(link)
   return { from, to, insert: escapeForQuote(target, link.quote) }
-}
-
-/** Replaces link targets. `change` gets each target as written, and returns null to keep it. */
-export function relinkingEdits(
-  text: string,
-  change: (target: string, link: MarkdownLink) => string | null,
-): readonly Edit[] {
-  return eachTarget(eachLink(text))
-    .flatMap((link) => {
-      const target = change(targetOf(link).text, link)
-      return target === null ? [] : [targetEdit(link, target)]
-    })
-    .toArray()
-    .sort((a, b) => a.from - b.from)
 }
 
 /** The Markdown link target for a path. Escapes only characters that would end the link or be misread. */

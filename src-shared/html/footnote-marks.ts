@@ -1,4 +1,5 @@
 /** Finds the marks that may refer to footnotes, and where the note of each begins. */
+import { percentDecodedOrNull } from '../basics/utf8.ts'
 import {
   ancestorsOf,
   classOf,
@@ -65,11 +66,7 @@ export function marksIn(root: HtmlElement): Mark[] {
 
 export function addressOf(link: HtmlElement): { page: string; fragment: string } {
   const [page = '', fragment = ''] = (link.getAttribute('href') ?? '').split('#')
-  try {
-    return { page, fragment: decodeURIComponent(fragment) }
-  } catch {
-    return { page, fragment }
-  }
+  return { page, fragment: percentDecodedOrNull(fragment) ?? fragment }
 }
 
 /** A link within the page that touches the word or number before it. */

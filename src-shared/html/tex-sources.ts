@@ -1,4 +1,5 @@
 /** Finds TeX that a page has outside MathML: in its text for a script to draw, or as the source of a picture. */
+import { percentDecodedOrNull } from '../basics/utf8.ts'
 import { classOf, type HtmlElement, type HtmlNode, isElement, remove, selectAll } from './dom.ts'
 
 export interface Formula {
@@ -105,10 +106,6 @@ export function texOfPicture(picture: HtmlElement): string | null {
     return description.replace(/^\$+|\$+$/g, '')
   const [, parameter] = /[?&](?:latex|tex|math|cht=tx&chl)=([^&]+)/.exec(address) ?? []
   const [, query = ''] = /latex[^?]*\?([^&]+)$/.exec(address) ?? []
-  try {
-    const tex = decodeURIComponent(parameter?.replaceAll('+', ' ') ?? query)
-    return /[\\^]/.test(tex) ? tex : null
-  } catch {
-    return null // not percent-encoded, so it stays a picture
-  }
+  const tex = percentDecodedOrNull(parameter?.replaceAll('+', ' ') ?? query)
+  return tex !== null && /[\\^]/.test(tex) ? tex : null
 }

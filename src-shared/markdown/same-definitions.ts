@@ -1,5 +1,4 @@
 /** Finds the definition in one text that says the same as one in another, whatever their labels. Pure. */
-import { pushTo } from '../basics/collections.ts'
 import { definitionsByKey, definitionText, type Label, renamingEdits } from './labels.ts'
 
 export interface Definition {
@@ -33,9 +32,8 @@ export function sameDefinitionFinder(
   here: Definitions,
   there: Definitions,
 ): (definition: Definition) => Definition | undefined {
-  const byWording = new Map<string, Definition[]>()
   const inOrder = [...there.values()].sort((a, b) => a.label.from - b.label.from)
-  for (const each of inOrder) pushTo(byWording, wordingOf(each), each)
+  const byWording = Map.groupBy(inOrder, (each) => wordingOf(each))
 
   const isSame = (definition: Definition, candidate: Definition): boolean => {
     // Footnotes may cite each other in a circle, so each pair is compared once.

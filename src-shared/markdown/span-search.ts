@@ -1,16 +1,10 @@
 /** Questions about ranges that are in order and do not overlap. */
+import { firstWhere } from '../basics/collections.ts'
 import type { Span } from './span.ts'
 
 /** The index of the first span that ends behind `at`. */
 function indexFrom(spans: readonly Span[], at: number): number {
-  let low = 0
-  let high = spans.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((spans[middle]?.to ?? 0) > at) high = middle
-    else low = middle + 1
-  }
-  return low
+  return firstWhere(spans, ({ to }) => to > at)
 }
 
 /** The span that holds the unit at this offset, or else the next one. */

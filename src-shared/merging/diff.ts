@@ -189,11 +189,24 @@ function spanOf(hunks: readonly Hunk[]): Hunk {
 }
 
 function toChanges(hunks: readonly Hunk[], before: string, after: string): Changes {
+  const edits = hunks.map(({ from, to, otherFrom, otherTo }) => ({
+    from,
+    to,
+    insert: after.slice(otherFrom, otherTo),
+  }))
+  return changesOf(edits, before.length)
+}
+
+/** For a text of this length. `edits` are in order and do not overlap. */
+export function changesOf(
+  edits: readonly { readonly from: number; readonly to: number; readonly insert: string }[],
+  length: number,
+): Changes {
   const sections: Section[] = []
-  let at = 0
-  for (const { from, to, otherFrom, otherTo } of hunks) {
-    sections.push(from - at, [to - from, after.slice(otherFrom, otherTo)])
-    at = to
+  let end = 0
+  for (const { from, to, insert } of edits) {
+    sections.push(from - end, [to - from, insert])
+    end = to
   }
-  return normalize([...sections, before.length - at])
+  return normalize([...sections, length - end])
 }

@@ -1,4 +1,5 @@
 /** Every task of one text, done or not, for Dataview's `TASK`. */
+import { firstWhere } from '../../../src-shared/basics/collections.ts'
 import { type Parse, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { tagsOf } from '../../../src-shared/markdown/tags.ts'
@@ -44,12 +45,5 @@ export function allTasksOf(text: string, parse: Parse = parseOnce()): readonly Q
 }
 
 function lineAt(lineEnds: readonly number[], offset: number): number {
-  let low = 0
-  let high = lineEnds.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((lineEnds[middle] ?? offset) < offset) low = middle + 1
-    else high = middle
-  }
-  return low
+  return firstWhere(lineEnds, (end) => end >= offset)
 }

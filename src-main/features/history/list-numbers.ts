@@ -7,9 +7,9 @@ import {
   numberedListsIn,
   renumbering,
 } from '../../../src-shared/markdown/list-numbers.ts'
+import { changesOf } from '../../../src-shared/merging/diff.ts'
 import { lineStart } from '../../../src-shared/merging/outline.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
-import { changesOf } from './replacements.ts'
 
 /** Of `lists`, the one that has an item on the line at `at`. */
 export function listAt(

@@ -6,7 +6,6 @@ import {
   type Changes,
   insertedTextOf,
   normalize,
-  type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
 import { composeAll } from '../../logic/edits/text.ts'
 
@@ -26,17 +25,6 @@ export function replacementsOf(text: string, changes: Changes): readonly Replace
   return toReplacements(changes, 0).flatMap(({ from, to, insert }) =>
     toReplacements(diff(text.slice(from, to), insert), from),
   )
-}
-
-/** `replacements` are in order and do not overlap. */
-export function changesOf(replacements: readonly Replacement[], length: number): Changes {
-  const sections: Section[] = []
-  let done = 0
-  for (const { from, to, insert } of replacements) {
-    sections.push(from - done, [to - from, insert])
-    done = to
-  }
-  return normalize([...sections, length - done])
 }
 
 /** Summarizes where an edit was made and how large it is. `gap` is the largest distance between two neighboring replacements. */

@@ -1,5 +1,9 @@
 /** Adds text to the end of a note without making it a part of the note's last block. ../README.md has the invariant. */
-import { lineBreakOf, lineBreakOrCrOf } from '../../../src-shared/basics/line-break.ts'
+import {
+  lineBreakOf,
+  lineBreakOrCrOf,
+  withLineFeeds,
+} from '../../../src-shared/basics/line-break.ts'
 import { parseBlocks } from '../../../src-shared/markdown/parse.ts'
 import { blockIdsOf } from '../../../src-shared/markdown/structure.ts'
 
@@ -20,10 +24,6 @@ export function appendixTo(note: string, text: string): string {
   )
   const end = isEnded && !lines.endsWith(lineBreak) ? lineBreak : ''
   return start + (isApart ? lineBreak : '') + lines + end
-}
-
-function withLineFeeds(text: string): string {
-  return text.replace(/\r\n?/g, '\n')
 }
 
 /** A blank line or a fence before an unindented line. That line begins a block, unless it is within code. */

@@ -1,5 +1,6 @@
 /** A canvas as React Flow's nodes and edges. What has not changed stays the same object, so that it is not drawn again. */
 
+import { byId, isSameList } from '../../../src-shared/basics/collections.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
 import { type Canvas, endsOf, type Item } from '../../../src-shared/canvas/canvas.ts'
 import { kindOf } from '../../../src-shared/canvas/cards.ts'
@@ -101,12 +102,4 @@ function hasBox({ position, width, height }: CardNode, box: Box): boolean {
 
 function withoutWords(item: Item): Item {
   return { ...item, text: '', label: '' }
-}
-
-function byId<T extends { readonly id: string }>(items: readonly T[]): ReadonlyMap<string, T> {
-  return new Map(items.map((item) => [item.id, item]))
-}
-
-function isSameList<T>(one: readonly T[], other: readonly T[]): boolean {
-  return one.length === other.length && one.every((each, at) => each === other[at])
 }

@@ -4,6 +4,7 @@ import type { EditorState } from '@codemirror/state'
 import { CaptureUpdateAction, hashElementsVersion } from '@excalidraw/excalidraw'
 import type { ExcalidrawElement } from '@excalidraw/excalidraw/element/types'
 import type { BinaryFileData, ExcalidrawImperativeAPI } from '@excalidraw/excalidraw/types'
+import { dataIn } from '../../../src-shared/basics/data-address.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Drawing } from '../../../src-shared/drawings/read.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -181,11 +182,6 @@ function markOf({ elements, background }: EditorScreen): string {
 /** `original` is the file that the user has added. A picture that was copied from another drawing has only its address. */
 function asFile({ dataURL, mimeType, original }: BinaryFileData & { original?: unknown }): File {
   const ending = /\/(?:x-)?(\w+)/.exec(mimeType)?.[1] ?? 'png'
-  const content = original instanceof Blob ? original : bytesAt(dataURL)
+  const content = original instanceof Blob ? original : dataIn(dataURL).bytes
   return new File([content], pastedPictureName(`.${ending}`))
-}
-
-function bytesAt(dataUrl: string): Uint8Array<ArrayBuffer> {
-  const binary = atob(dataUrl.slice(dataUrl.indexOf(',') + 1))
-  return Uint8Array.from(binary, (sign) => sign.charCodeAt(0))
 }

@@ -1,4 +1,5 @@
 /** What stands between the editor's elements and the note's text. It knows nothing of Excalidraw, of React or of time. */
+import { byId, isSameList } from '../../../src-shared/basics/collections.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import {
   changedKeys,
@@ -99,14 +100,6 @@ export class SceneSync {
 export function readable(text: string): Drawing | null {
   const read = isDrawing(text) ? readDrawing(text) : null
   return read?.ok ? read.value : null
-}
-
-function byId(elements: readonly DrawingElement[]): ReadonlyMap<string, DrawingElement> {
-  return new Map(elements.map((element) => [element.id, element]))
-}
-
-function isSameList<T>(one: readonly T[], other: readonly T[]): boolean {
-  return one.length === other.length && one.every((each, at) => each === other[at])
 }
 
 /** Not a text without words, nor a picture that is still being read or placed. */

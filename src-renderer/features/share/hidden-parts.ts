@@ -1,7 +1,8 @@
 /** Removes what a page holds but does not show, and lists what it shows in place of something else. */
+import { dataIn } from '../../../src-shared/basics/data-address.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { decodeEntities } from '../../../src-shared/markdown/entities.ts'
-import { dataUrlOf, fileOfDataUrl, rasterPicture } from './picture-files.ts'
+import { dataUrlOf, rasterPicture } from './picture-files.ts'
 import type { AddRemark } from './remarks.ts'
 import { trimCards } from './trim-cards.ts'
 
@@ -37,7 +38,7 @@ export async function removeHiddenParts(page: HTMLElement, remark: AddRemark): P
     image.alt = t('Diagram: {source}', { source: drawnWords(image.src) })
   // An SVG also has the targets of links, what other shapes cover, and the whole of a cropped picture.
   for (const image of all<HTMLImageElement>('.drawing > img')) {
-    image.src = dataUrlOf(await rasterPicture(fileOfDataUrl(image.src), image))
+    image.src = dataUrlOf(await rasterPicture(dataIn(image.src), image))
     await image.decode()
   }
   for (const sheet of all('.canvas-sheet')) await trimCards(sheet, remark)
@@ -45,7 +46,7 @@ export async function removeHiddenParts(page: HTMLElement, remark: AddRemark): P
 
 /** A diagram's source also has comments, and the names by which it knows its boxes. */
 function drawnWords(address: string): string {
-  const svg = new TextDecoder().decode(fileOfDataUrl(address).bytes)
+  const svg = new TextDecoder().decode(dataIn(address).bytes)
   const words = svg.replace(/<(style|title|desc)\b.*?<\/\1>/gs, '').replace(/<[^<>]*>/g, ' ')
   return decodeEntities(words).replace(/\s+/g, ' ').trim().slice(0, altLengthMax).toWellFormed()
 }

@@ -21,17 +21,6 @@ export function dataUrlOf({ bytes, type }: PictureFile): string {
   return `data:${type};base64,${bytes.toBase64()}`
 }
 
-/** The window's policy does not let it fetch such an address. */
-export function fileOfDataUrl(url: string): PictureFile {
-  const head = url.slice(0, url.indexOf(','))
-  const text = url
-    .slice(head.length + 1)
-    .replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
-  const binary = /;base64$/i.test(head) ? atob(text) : text
-  const bytes = new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at))
-  return { bytes, type: head.slice('data:'.length).replace(/;.*/, '').toLowerCase() }
-}
-
 async function load(file: PictureFile): Promise<HTMLImageElement> {
   const image = Object.assign(new Image(), { src: dataUrlOf(file) })
   await image.decode()

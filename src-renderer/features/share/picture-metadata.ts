@@ -1,8 +1,10 @@
 /** Removes what a picture's file says beside the picture: where and by whom it was taken, its captions, or the scene that it was drawn from. */
+
 import { concatBytes, viewOf } from '../../../src-shared/basics/bytes.ts'
+import { dataIn } from '../../../src-shared/basics/data-address.ts'
 import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { dataUrlOf, fileOfDataUrl } from './picture-files.ts'
+import { dataUrlOf } from './picture-files.ts'
 
 /** A picture's name or type says that it may have metadata which `withoutMetadata` cannot remove. */
 export function keepsMetadata({ type, path }: Pick<FileInfo, 'type' | 'path'>): boolean {
@@ -148,7 +150,7 @@ function bareSvg(file: Uint8Array): Uint8Array | null {
 function withBarePictures(svg: string): string | null {
   let isBare = true
   const changed = svg.replace(/data:image\/[\w.+-]+;base64,[^"')<]*/gi, (address) => {
-    const { bytes, type } = fileOfDataUrl(address.replace(/&#\w+;/g, ''))
+    const { bytes, type } = dataIn(address.replace(/&#\w+;/g, ''))
     const bare = withoutMetadata(bytes, type)
     isBare &&= bare !== null
     return bare === null ? '' : dataUrlOf({ bytes: bare, type })

@@ -1,8 +1,9 @@
 /** The pictures of a shared page as files. */
+import { dataIn } from '../../../src-shared/basics/data-address.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { dataUrlOf, fileOfDataUrl, type PictureFile, redrawn } from './picture-files.ts'
+import { dataUrlOf, type PictureFile, redrawn } from './picture-files.ts'
 import { withoutMetadata } from './picture-metadata.ts'
 import type { SharePorts } from './ports.ts'
 import type { AddRemark } from './remarks.ts'
@@ -31,7 +32,7 @@ export function pictureReader(
   const read = async (address: string): Promise<PictureFile> => {
     const file = files.get(address)
     const { bytes, type } =
-      file === undefined ? fileOfDataUrl(address) : { ...file, bytes: await ports.bytesOf(file) }
+      file === undefined ? dataIn(address) : { ...file, bytes: await ports.bytesOf(file) }
     if (bytes === null)
       throw new Error(t('{name} isn’t on this device.', { name: nameOf(address) }))
     const bare = withoutMetadata(bytes, type)

@@ -1,9 +1,11 @@
 /** Takes ranges out of a text, block by block. A block with words left keeps its marks, and one without goes with its lines. */
+
 import type { SyntaxNode, Tree } from '@lezer/common'
+import { lineBreakOrCrOf } from '../../basics/line-break.ts'
 import { applyEdits, type Edit } from '../edits.ts'
 import type { Span } from '../span.ts'
 import { isCovered, spanFrom, spansWithin } from '../span-search.ts'
-import { isBlank, lineBreakOf, lineEdits, lineStart } from './lines.ts'
+import { isBlank, lineEdits, lineStart } from './lines.ts'
 import { filler, wordsLeft } from './words.ts'
 
 interface Omission {
@@ -17,7 +19,13 @@ interface Omission {
 
 /** `cuts` are in order, and do not overlap. */
 export function omit(text: string, tree: Tree, cuts: readonly Span[]): string {
-  const omission: Omission = { text, cuts, lineBreak: lineBreakOf(text), edits: [], emptied: [] }
+  const omission: Omission = {
+    text,
+    cuts,
+    lineBreak: lineBreakOrCrOf(text),
+    edits: [],
+    emptied: [],
+  }
   if (!cutContainer(omission, tree.topNode, true)) return ''
   const emptied = omission.emptied.toSorted((a, b) => a.from - b.from)
   const result = applyEdits(text, [...omission.edits, ...lineEdits(text, tree, emptied)])

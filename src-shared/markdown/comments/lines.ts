@@ -1,5 +1,7 @@
 /** Takes out whole lines, so that the blocks above and below them stay what they are. */
+
 import type { SyntaxNode, Tree } from '@lezer/common'
+import { lineBreakOrCrOf } from '../../basics/line-break.ts'
 import type { Edit } from '../edits.ts'
 import type { Span } from '../span.ts'
 import { closestNode } from '../syntax-nodes.ts'
@@ -24,10 +26,6 @@ function lineAbove(text: string, from: number): Span {
   return { from: lineStart(text, from - (text.endsWith('\r\n', from) ? 2 : 1)), to: from }
 }
 
-export function lineBreakOf(text: string): string {
-  return /\r\n?|\n/.exec(text)?.[0] ?? '\n'
-}
-
 /** Nothing but the marks of quotes. */
 export function isBlank(source: string): boolean {
   return /^[\s>]*$/.test(source)
@@ -49,7 +47,7 @@ export function lineEdits(text: string, tree: Tree, blocks: readonly Span[]): re
     if (last === undefined || !isBlank(text.slice(last.to, from))) gaps.push({ from, to, margin })
     else gaps[gaps.length - 1] = { from: last.from, to, margin: shallower(last.margin, margin) }
   }
-  const lineBreak = lineBreakOf(text)
+  const lineBreak = lineBreakOrCrOf(text)
   return gaps.map((gap) => closeGap(text, tree, gap, lineBreak))
 }
 

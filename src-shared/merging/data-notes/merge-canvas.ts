@@ -1,5 +1,6 @@
 /** Three-way merge of a canvas, by item and then by key. The rules are in README.md. */
 
+import { byId } from '../../basics/collections.ts'
 import { isSameValue } from '../../basics/json.ts'
 import {
   type Canvas,
@@ -212,10 +213,6 @@ function isReordered(base: ById, side: ById): boolean {
   const before = [...base.keys()].filter((id) => side.has(id))
   const after = [...side.keys()].filter((id) => base.has(id))
   return before.some((id, at) => id !== after[at])
-}
-
-function byId(items: readonly Item[]): ById {
-  return new Map(items.map((item) => [item.id, item]))
 }
 
 function valueAt(fields: Fields, key: string): unknown {

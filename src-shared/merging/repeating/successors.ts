@@ -1,5 +1,5 @@
 /** Finds what one side has made of each occurrence of the base. */
-import { firstWhere, pushTo } from '../../basics/collections.ts'
+import { firstWhere } from '../../basics/collections.ts'
 import type { Hunk } from '../align.ts'
 import { shareOfShorter } from '../likeness.ts'
 import { lowerCaseWordsIn } from '../tokens.ts'
@@ -36,8 +36,7 @@ export function successorsOf(
   const free = new Set(side)
   const pairBy = (lines: readonly Occurrence[], partsOf: (line: Occurrence) => unknown[]) => {
     const keyOf = (line: Occurrence) => [line.isOpen, ...partsOf(line)].join('\n')
-    const waiting = new Map<string, Occurrence[]>()
-    for (const line of free) pushTo(waiting, keyOf(line), line)
+    const waiting = Map.groupBy(free, (line) => keyOf(line))
     for (const old of lines) {
       const line = of.has(old) ? undefined : waiting.get(keyOf(old))?.shift()
       if (line !== undefined && free.delete(line)) of.set(old, [line])

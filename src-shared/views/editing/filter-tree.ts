@@ -1,6 +1,7 @@
 /** A view spec's `filters` as the filter panel holds them: incomplete rows are allowed, and untouched rows keep their original form. */
+import { isFields } from '../../basics/json.ts'
 import { type Condition, readCondition, writeCondition } from './conditions.ts'
-import { inlineText, isFields, itemsIn, keysOf } from './yaml-data.ts'
+import { inlineText, itemsIn, keysOf } from './yaml-data.ts'
 
 export type Conjunction = 'and' | 'or' | 'not'
 

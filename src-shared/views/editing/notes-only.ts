@@ -1,5 +1,6 @@
 /** The filter that keeps attachments out of a view spec. The toolbar shows it as a checkbox, apart from the user's own filters. */
-import { fieldsIn, isFields, keysOf } from './yaml-data.ts'
+import { isFields } from '../../basics/json.ts'
+import { fieldsIn, keysOf } from './yaml-data.ts'
 
 const notesOnlyFilter = 'file.ext == "md"'
 

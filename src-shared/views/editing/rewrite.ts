@@ -4,6 +4,7 @@
  * [Y1] The new text reads as exactly the new data, or there is no new text.
  * [Y2] An entry whose data stays keeps its bytes, also when it moves. So do the comments between entries.
  */
+
 import {
   isMap,
   isScalar,
@@ -13,6 +14,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml'
+import { isFields } from '../../basics/json.ts'
 import { withoutLoneCr } from '../../markdown/yaml/values.ts'
 import {
   blockText,
@@ -21,7 +23,6 @@ import {
   fieldsIn,
   inlineText,
   isBlock,
-  isFields,
   isSameData,
   itemsIn,
   itemText,

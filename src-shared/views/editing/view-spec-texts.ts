@@ -1,9 +1,10 @@
 /** Changes the texts in a view spec, and the view specs in a note, without an editor. */
 
+import { isFields } from '../../basics/json.ts'
 import { applyEdits, type Edit } from '../../markdown/edits.ts'
 import { viewSpecFencesIn } from '../../markdown/view-fences.ts'
 import { fenceEdits } from './fence-edits.ts'
-import { type Fields, fieldsIn, isFields, isSameData, readData } from './yaml-data.ts'
+import { type Fields, fieldsIn, isSameData, readData } from './yaml-data.ts'
 
 const expressionPaths = /^\.(?:views\.filters|filters|formulas|summaries)(?:\.|$)/
 

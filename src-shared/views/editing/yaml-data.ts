@@ -1,5 +1,7 @@
 /** YAML as plain data, and plain data as YAML. */
+
 import { parseDocument, stringify, visit } from 'yaml'
+import { isFields } from '../../basics/json.ts'
 import { baseLengthMax } from '../../ipc/views.ts'
 import { isNestedDeeper } from '../../markdown/yaml/depth.ts'
 import { withoutLoneCr } from '../../markdown/yaml/values.ts'
@@ -7,10 +9,6 @@ import { yamlDepthMax } from '../limits.ts'
 
 /** A key whose value is undefined is absent. */
 export type Fields = Readonly<Record<string, unknown>>
-
-export function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
 
 /** Empty for anything but a map. */
 export function fieldsIn(value: unknown): Fields {

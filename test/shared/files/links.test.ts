@@ -1,14 +1,17 @@
 import { expect, test } from 'vitest'
 import type { FileRecord } from '../../../src-shared/files/file.ts'
 import {
+  eachTarget,
   FileNames,
   homeOf,
   linksIn,
   linkTo,
   pathIn,
-  relinkingEdits,
+  targetEdit,
+  targetOf,
 } from '../../../src-shared/files/links.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { resolveInFolder } from '../../../src-shared/markdown/paths.ts'
 
 function record(source: string, path: string): FileRecord {
@@ -17,8 +20,16 @@ function record(source: string, path: string): FileRecord {
   return { ...named, ...added, state: 'active' }
 }
 
-function relinked(...args: Parameters<typeof relinkingEdits>): string {
-  return applyEdits(args[0], relinkingEdits(...args))
+/** `change` gets each target as written, and returns null to keep it. */
+function relinked(
+  text: string,
+  change: (target: string, link: MarkdownLink) => string | null,
+): string {
+  const edits = eachTarget(eachLink(text)).flatMap((link) => {
+    const target = change(targetOf(link).text, link)
+    return target === null ? [] : [targetEdit(link, target)]
+  })
+  return applyEdits(text, edits.toArray())
 }
 
 test('links are found in every supported syntax', () => {

@@ -2,7 +2,6 @@
  * An addition is the pending name of a new attachment that its author has shared with peers, so that any of them can propose it. They do
  * not coordinate: each decides from the file table alone whether to propose it, and under which name [P6].
  */
-import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import {
@@ -80,7 +79,5 @@ function isFrom(record: FileRecord, { client, at }: Addition): boolean {
 }
 
 function groupByHash(table: FileTable): Map<string, FileRecord[]> {
-  const groups = new Map<string, FileRecord[]>()
-  for (const record of table.values()) pushTo(groups, record.hash, record)
-  return groups
+  return Map.groupBy(table.values(), ({ hash }) => hash)
 }

@@ -4,7 +4,6 @@
  * replacements into the notes. README.md lists the cases.
  */
 
-import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
@@ -272,8 +271,7 @@ export class Conversion implements Job {
   /** Merges this device's pending replacements into their notes. The leader cannot, because only this device knows their bases. */
   async #mergeReplacements(): Promise<void> {
     const { pending, dataFiles, dataWriter } = this.#parts
-    const queues = new Map<string, Replacement[]>()
-    for (const each of pending.replacements.pending) pushTo(queues, fileKey(each.file), each)
+    const queues = Map.groupBy(pending.replacements.pending, (each) => fileKey(each.file))
     for (const [key, queue] of queues) {
       const { files } = this.#ports.state()
       const file = dataFiles.at(key)

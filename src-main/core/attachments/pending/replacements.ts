@@ -115,8 +115,7 @@ export class Replacements implements Store {
   /** Takes over the pending replacements of this device's former membership. */
   async adopt(replacements: readonly Replacement[]): Promise<void> {
     // Only the first ones of a name can be committed already. A later one may merely go back to the content that the name has now.
-    const queues = new Map<string, Replacement[]>()
-    for (const each of replacements) pushTo(queues, fileKey(each.file), each)
+    const queues = Map.groupBy(replacements, (each) => fileKey(each.file))
     for (const [key, queue] of queues) {
       const { files } = this.#ports.state()
       while (!this.#byName.has(key) && isFirstCarriedOut(files, queue)) queue.shift()

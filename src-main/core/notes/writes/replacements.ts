@@ -3,13 +3,8 @@
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
 import { disjointEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
-import { diffLines } from '../../../../src-shared/merging/diff.ts'
+import { changesOf, diffLines } from '../../../../src-shared/merging/diff.ts'
 import { bodyBytesMax, sectionsMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import {
-  type Changes,
-  normalize,
-  type Section,
-} from '../../../../src-shared/notes/replicated/splice.ts'
 import { type Document, dataKindOfDocument } from '../../../logic/edits/document.ts'
 import { pushEdit } from './based-edit.ts'
 import type { Edited } from './planned-edit.ts'
@@ -70,16 +65,6 @@ function countFitting(edits: readonly TextEdit[]): number {
     count++
   }
   return count
-}
-
-function changesOf(edits: readonly TextEdit[], length: number): Changes {
-  const sections: Section[] = []
-  let end = 0
-  for (const { from, to, insert } of edits) {
-    sections.push(from - end, [to - from, insert])
-    end = to
-  }
-  return normalize([...sections, length - end])
 }
 
 /** The document's Markdown: its text, or the cards of a canvas. */

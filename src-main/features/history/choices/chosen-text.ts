@@ -5,11 +5,12 @@
 
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { changesOf } from '../../../../src-shared/merging/diff.ts'
 import { indentOf } from '../../../../src-shared/merging/segments.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import { type CountedList, firstNumberAt, renumberLists } from '../list-numbers.ts'
-import { changesOf, composeChanges, type Replacement } from '../replacements.ts'
+import { composeChanges, type Replacement } from '../replacements.ts'
 import { isBlock } from './disputes.ts'
 import { completeRow } from './groups.ts'
 import { reapplyEdits, separatorAt, withGaps, withNumberOf } from './passage-edits.ts'

@@ -3,9 +3,9 @@
 import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { diff } from '../../../../src-shared/merging/diff.ts'
+import { changesOf, diff } from '../../../../src-shared/merging/diff.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { changesOf, type Replacement, replacementsOf } from '../replacements.ts'
+import { type Replacement, replacementsOf } from '../replacements.ts'
 
 export interface PassageEdit extends Replacement {
   /** Tells the edits of one conflict from those of others. */

@@ -9,11 +9,12 @@ import { isDrawing, layoutOf } from '../../../../src-shared/drawings/layout.ts'
 import { parseDrawing, printDrawing } from '../../../../src-shared/drawings/stored.ts'
 import { countsUp } from '../../../../src-shared/markdown/list-numbers.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
-import { diff } from '../../../../src-shared/merging/diff.ts'
+import { changesOf, diff } from '../../../../src-shared/merging/diff.ts'
+import { lineStart } from '../../../../src-shared/merging/outline.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import { firstNumberAt, listAt, renumberLists } from '../list-numbers.ts'
-import { changesOf, composeChanges, type Replacement, replacementsOf } from '../replacements.ts'
+import { composeChanges, type Replacement, replacementsOf } from '../replacements.ts'
 import { reinsertRows } from './row-reinsertion.ts'
 
 interface Insertion {
@@ -190,10 +191,6 @@ function trimSpan(text: string, { from, to }: Span): Span {
 
 function linesAround(text: string, { from, to }: Span): Span {
   return { from: lineStart(text, from), to: lineEnd(text, to) }
-}
-
-function lineStart(text: string, at: number): number {
-  return at === 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1
 }
 
 function lineEnd(text: string, at: number): number {

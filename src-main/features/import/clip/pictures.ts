@@ -1,11 +1,11 @@
 /** Downloads an article's pictures within the limits of one clip, and writes them into its text. */
+import { dataIn } from '../../../../src-shared/basics/data-address.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { mediaKindOf, typeOf } from '../../../../src-shared/files/media.ts'
 import { escapeMarkdown, linkDestination } from '../../../../src-shared/html/escape.ts'
 import { causeOf, type Text } from '../../../../src-shared/i18n/fields.ts'
 import { isPageAddress } from '../../../../src-shared/ipc/clips.ts'
 import type { Result } from '../../../core/requests/errors.ts'
-import { dataIn } from '../text/data-address.ts'
 import { withExtension } from '../text/note-paths.ts'
 import type { Article, Picture } from './article.ts'
 

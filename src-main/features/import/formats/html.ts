@@ -1,6 +1,7 @@
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { type HtmlElement, remove, selectAll } from '../../../../src-shared/html/dom.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { isNoteFile } from '../../../../src-shared/notes/file-names.ts'
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'
@@ -15,7 +16,7 @@ import type { Importer, ImportItem, InputEntry } from '../importer.ts'
 import { convertHtml, declaredEncoding } from '../text/html-note.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import { convertIsolated, readText, sniff } from '../text/reading.ts'
-import { Addresses, isWebAddress, Missing, percentDecoded } from '../text/rewriting.ts'
+import { Addresses, isWebAddress, Missing } from '../text/rewriting.ts'
 
 const htmlName = /\.x?html?$/i
 
@@ -89,7 +90,7 @@ function* convert(
       if (isWebAddress(address) || /^[#?]/.test(address)) return null
       const target = pages.find(entry.path, address)
       if (target !== undefined) return relativeLink(path, target)
-      missing[element.nodeName === 'A' ? 'notes' : 'files'].add(percentDecoded(address))
+      missing[element.nodeName === 'A' ? 'notes' : 'files'].add(decodePercents(address))
       return null
     },
   })

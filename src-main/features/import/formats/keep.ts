@@ -1,4 +1,5 @@
 import { jsonIn } from '../../../../src-shared/basics/json.ts'
+import { withLineFeeds } from '../../../../src-shared/basics/line-break.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { linkDestination, linkLabel } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -26,7 +27,7 @@ import {
   readJson,
   sniff,
 } from '../text/reading.ts'
-import { Missing, withLineFeeds } from '../text/rewriting.ts'
+import { Missing } from '../text/rewriting.ts'
 
 const withoutExtension = (path: string): string => joinPath(folderOf(path), stemOf(path))
 const isLabels = ({ path }: InputEntry): boolean => fileNameOf(path) === 'Labels.txt'

@@ -1,4 +1,6 @@
+import { withLineFeeds } from '../../../../src-shared/basics/line-break.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { joinPath, stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
@@ -23,9 +25,7 @@ import {
   isWebAddress,
   Missing,
   outsideCode,
-  percentDecoded,
   relink,
-  withLineFeeds,
   withProperties,
 } from '../text/rewriting.ts'
 import { orgToOutline } from './org.ts'
@@ -110,7 +110,7 @@ export const logseq: Importer = {
 
 /** Older graphs wrote `/` as a dot. */
 function titleOfFile(stem: string, hasOldNames: boolean): string {
-  return percentDecoded(
+  return decodePercents(
     (hasOldNames ? stem.replace(/(?<=\p{L})\.(?=\p{L})/gu, '/') : stem).replaceAll('___', '/'),
   )
 }
@@ -216,7 +216,7 @@ function* convert(
       if (kind === 'wiki' || isWebAddress(destination)) return null
       const file = findFile(destination)
       if (file === undefined && destination.includes('assets/'))
-        missing.files.add(percentDecoded(destination))
+        missing.files.add(decodePercents(destination))
       return file === undefined ? null : relativeLink(path, file)
     },
   )

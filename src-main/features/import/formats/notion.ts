@@ -1,6 +1,8 @@
+import { withLineFeeds } from '../../../../src-shared/basics/line-break.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { parseHtml } from '../../../../src-shared/html/dom.ts'
 import { escapeMarkdown, linkLabel, markdownTable } from '../../../../src-shared/html/escape.ts'
+import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
 import { stemOf } from '../../../../src-shared/notes/file-path.ts'
 import { timeFrom } from '../../../core/note-files/reading/dates.ts'
 import { notebookPath } from '../../../core/note-files/reading/notebook-path.ts'
@@ -23,9 +25,7 @@ import {
   isWebAddress,
   Missing,
   outsideCode,
-  percentDecoded,
   relink,
-  withLineFeeds,
   withProperties,
 } from '../text/rewriting.ts'
 import { type PageProperties, prepareNotionPage } from './notion-html.ts'
@@ -84,7 +84,7 @@ export const notion: Importer = {
       } else if (isIndex(entry)) yield knownParts([entry])
       else {
         const owner = `${fileNameOf(folderOf(entry.path))}\n${entry.checksum}`
-        const path = entryPath(entry, owner, percentDecoded(fileNameOf(entry.path)))
+        const path = entryPath(entry, owner, decodePercents(fileNameOf(entry.path)))
         files.set(entry.path, path)
         yield attachmentFrom(entry, path)
       }
@@ -135,7 +135,7 @@ async function withoutForeignFiles(entries: readonly InputEntry[]): Promise<read
     for (const piece of (await headOf(page, documentBytesMax)).split(/[\s/"<>]|\]\(/)) {
       if (!piece.includes('.')) continue
       const name = piece.slice(0, 1024).replace(/[),.]+$/, '')
-      strays.delete(percentDecoded(name).normalize())
+      strays.delete(decodePercents(name).normalize())
     }
   }
   return entries.filter((entry) => isOwn(entry) || !strays.has(fileNameOf(entry.path).normalize()))
@@ -191,7 +191,7 @@ function* convert(
     const target =
       (isWeb ? undefined : files.find(entry.path, address)) ?? pages.get(id ?? '')?.path
     if (target !== undefined) return relativeLink(path, target)
-    const name = percentDecoded(fileNameOf(address))
+    const name = decodePercents(fileNameOf(address))
     if (!isWeb && id === undefined) missing.files.add(name)
     else if (!isWeb) missing.notes.add(withoutIds(stemOf(name)))
     return null

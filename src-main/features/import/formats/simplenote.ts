@@ -1,3 +1,4 @@
+import { withLineFeeds } from '../../../../src-shared/basics/line-break.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { joinPath } from '../../../../src-shared/notes/file-path.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
@@ -14,7 +15,7 @@ import {
   readText,
   sniff,
 } from '../text/reading.ts'
-import { Missing, outsideCode, withLineFeeds } from '../text/rewriting.ts'
+import { Missing, outsideCode } from '../text/rewriting.ts'
 
 /** Simplenote shows a checkbox only at the start of a line. */
 const notATask = /(?<=^[ \t]{0,20}- - )\[[ xX]\]/gm

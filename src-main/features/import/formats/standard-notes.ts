@@ -1,4 +1,5 @@
 import { jsonIn } from '../../../../src-shared/basics/json.ts'
+import { withLineFeeds } from '../../../../src-shared/basics/line-break.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { escapeMarkdown, fenceCode, markdownTable } from '../../../../src-shared/html/escape.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
@@ -24,7 +25,7 @@ import {
   readJson,
   sniff,
 } from '../text/reading.ts'
-import { Missing, withLineFeeds } from '../text/rewriting.ts'
+import { Missing } from '../text/rewriting.ts'
 import { escapeHtml, lexicalToHtml, type References } from './lexical.ts'
 
 /** A backup is a `.txt` file. Only this many, the largest near the top, are looked into. */

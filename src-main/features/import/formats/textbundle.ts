@@ -1,5 +1,6 @@
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
 import { frontMatterLengthMax } from '../../../../src-shared/markdown/front-matter.ts'
 import { headingsOf } from '../../../../src-shared/markdown/structure.ts'
 import { joinPath, stemOf } from '../../../../src-shared/notes/file-path.ts'
@@ -31,7 +32,7 @@ import {
   readJson,
   readText,
 } from '../text/reading.ts'
-import { Addresses, isWebAddress, Missing, percentDecoded, relink } from '../text/rewriting.ts'
+import { Addresses, isWebAddress, Missing, relink } from '../text/rewriting.ts'
 import { fromBear } from './bear-markup.ts'
 
 const bearKey = 'net.shinyfrog.bear'
@@ -186,9 +187,9 @@ function* convert(
     const target =
       name === undefined
         ? (find(destination) ?? find(`assets/${destination}`))
-        : targets.get(percentDecoded(name))
+        : targets.get(decodePercents(name))
     if (target !== undefined) return relativeLink(path, target)
-    missing[destination.startsWith('assets/') ? 'files' : 'notes'].add(percentDecoded(destination))
+    missing[destination.startsWith('assets/') ? 'files' : 'notes'].add(decodePercents(destination))
     return null
   })
   const metadata = frontMatterMetadataOf(text)

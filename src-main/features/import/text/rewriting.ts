@@ -3,6 +3,7 @@
 import { stringify } from 'yaml'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
+import { decodePercents } from '../../../../src-shared/markdown/destination.ts'
 import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../../src-shared/markdown/front-matter.ts'
 import { eachLink, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
@@ -63,10 +64,6 @@ export function withProperties(
     : text.replace(/\r\n?|\n/, (end) => end + yaml)
 }
 
-export function withLineFeeds(text: string): string {
-  return text.replace(/\r\n?/g, '\n')
-}
-
 /** Finds what a relative address in a file of an export means. */
 export class Addresses<T> {
   readonly #byPath = new Map<string, T>()
@@ -80,7 +77,7 @@ export class Addresses<T> {
   /** `address` is as written: it may be percent-encoded, or really hold a percent sign. */
   find(from: string, address: string): T | undefined {
     const bare = address.replace(/[?#].*/s, '')
-    for (const spelling of [percentDecoded(bare), bare, percentDecoded(address), address]) {
+    for (const spelling of [decodePercents(bare), bare, decodePercents(address), address]) {
       const path = resolveInFolder(folderOf(from), spelling.replaceAll('\\', '/'))
       if (spelling === '' || path === null) continue
       const found = this.#byPath.get(path) ?? this.#byPath.get(path.normalize().toLowerCase())
@@ -88,12 +85,6 @@ export class Addresses<T> {
     }
     return undefined
   }
-}
-
-export function percentDecoded(text: string): string {
-  return text.replace(/(%[0-9a-f]{2})+/gi, (run) =>
-    Buffer.from(run.replaceAll('%', ''), 'hex').toString(),
-  )
 }
 
 export function isWebAddress(address: string): boolean {

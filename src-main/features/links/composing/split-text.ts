@@ -1,4 +1,5 @@
 /** Splits a text into a selection and the rest. Each part gets the footnotes and link definitions that it uses. Pure. */
+
 import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { applyEdits, type Edit, withBlocks } from '../../../../src-shared/markdown/edits.ts'
@@ -12,6 +13,7 @@ import {
 } from '../../../../src-shared/markdown/labels.ts'
 import { parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
+import { lineStart } from '../../../../src-shared/merging/outline.ts'
 
 export interface SplitText {
   /** What has left the text. */
@@ -68,10 +70,6 @@ export function splitText(
     rest: withBlocks(rest, needed.filter(isSelected).map(sourceOf), lineBreak),
     link: { from, to: from + link.length },
   })
-}
-
-function lineStart(text: string, at: number): number {
-  return at === 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1
 }
 
 /** Without white space at its ends. Several lines take the first one's marks along, which the live preview hides. */

@@ -5,6 +5,7 @@ import { foldCase } from '../../../../src-shared/basics/fold.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { fileNameOf, folderOf } from '../../../../src-shared/basics/paths.ts'
+import { sleep } from '../../../../src-shared/basics/time-slices.ts'
 import {
   addressOf,
   type FileRecord,
@@ -102,7 +103,7 @@ export class AttachmentRenames {
     return {
       untilPossible: async () => {
         while ((await this.#ports.led()) && !(await renames.reachGroup())) {
-          await new Promise<void>((resolve) => this.#ports.clock.after(proposeAgainMs, resolve))
+          await sleep(this.#ports.clock, proposeAgainMs)
         }
       },
       plan: async () => {
