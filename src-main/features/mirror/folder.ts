@@ -1,5 +1,7 @@
 /** The mirror's folder, which other programs use too. A file is replaced or removed only if it is still what Quire expects. */
 import { join, posix } from 'node:path'
+import { foldCase } from '../../../src-shared/basics/fold.ts'
+import { folderOf } from '../../../src-shared/basics/paths.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { isLeftOut, isSystemFolder, manifestName } from '../../../src-shared/notes/file-names.ts'
@@ -12,6 +14,8 @@ import {
   type FileSystem,
   isMissing,
   nullIfMissing,
+  type Watch,
+  type WatchEvents,
 } from './file-system.ts'
 
 /** Holds each device's mark, and a folder with its staged and kept files. Without the mark, the folder counts as unplugged. */
@@ -83,8 +87,13 @@ export class MirrorFolder {
     await this.claim(token)
   }
 
-  /** The paths of the ordinary files. Links are not followed. */
-  async *paths(onLeftOut: OnLeftOut, dir = ''): AsyncGenerator<string> {
+  /** The paths of the ordinary files. Links are not followed. `enter` is called before each folder is listed. */
+  async *paths(
+    onLeftOut: OnLeftOut,
+    enter?: (dir: string) => Promise<void>,
+    dir = '',
+  ): AsyncGenerator<string> {
+    await enter?.(dir)
     const leaveOut = (error: Unreadable): null => {
       onLeftOut(error.path, causeOf(error), true)
       return null
@@ -101,13 +110,26 @@ export class MirrorFolder {
       if (isIgnoredName(name)) continue
       // Windows lists a cloud placeholder as a link.
       const type = entry.isSymbolicLink() ? await this.#lstat(path).catch(leaveOut) : entry
-      if (type?.isDirectory()) yield* this.paths(onLeftOut, path)
+      if (type?.isDirectory()) yield* this.paths(onLeftOut, enter, path)
       else if (isIgnored(path)) continue
       else if (name !== entry.name) onLeftOut(path, onlyInCloud, true)
       else if (type?.isFile()) yield path
       else if (type !== null)
         onLeftOut(path, message('mirror.not-file', 'It is a link or a special file.'), false)
     }
+  }
+
+  /** Changes when another folder takes its place. */
+  async identityOf(dir: string): Promise<string> {
+    const { dev, ino, birthtimeMs } = await this.#files.stat(join(this.root, dir))
+    return `${dev} ${ino} ${birthtimeMs}`
+  }
+
+  watch(dir: string, events: WatchEvents): Promise<Watch | null> {
+    return this.#files.watch(join(this.root, dir), {
+      ...events,
+      onChange: (path, isInPlace) => events.onChange(posix.join(dir, path), isInPlace),
+    })
   }
 
   /** [I3] Whether no folder around the path is a link. */
@@ -272,8 +294,18 @@ export function isIgnored(path: string): boolean {
   )
 }
 
-function isIgnoredName(name: string): boolean {
+export function isIgnoredName(name: string): boolean {
   return name.startsWith('.') || backupSetName.test(name) || isSystemFolder(name)
+}
+
+export function spellingKey(path: string): string {
+  return foldCase(path.normalize())
+}
+
+/** Whether the path or a folder around it is one of `keys`. */
+export function isAmong(keys: ReadonlySet<string>, path: string): boolean {
+  if (keys.size === 0 || path === '') return false
+  return keys.has(spellingKey(path)) || isAmong(keys, folderOf(path))
 }
 
 /** Null: nothing is at the path. */

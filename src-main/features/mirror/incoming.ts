@@ -21,6 +21,7 @@ import {
 import type { Content } from './record-codec.ts'
 import { type Difference, Scanner } from './scanner.ts'
 import type { Session } from './session.ts'
+import type { FolderWatcher } from './watcher.ts'
 
 /** A scan is a runaway if it would create or rewrite more notes than this, and more than half as many as there are. */
 export const runawayNotesMin = 200
@@ -46,11 +47,11 @@ export class Incoming {
   /** The runaway that waits for the user: its number of notes, and the differences that it consists of. */
   held: { readonly notes: number; readonly differences: string } | null = null
 
-  constructor(session: Session, clock: Clock) {
+  constructor(session: Session, clock: Clock, watcher: FolderWatcher) {
     this.#session = session
     this.#clock = clock
     this.#late = new LateWrites(session)
-    this.scanner = new Scanner(session, clock)
+    this.scanner = new Scanner(session, clock, watcher)
   }
 
   get hasDoubts(): boolean {
@@ -132,6 +133,11 @@ export class Incoming {
     for (const path of missing) if (!records.contents.has(path)) this.scanner.doubts.delete(path)
     await this.#late.scan()
     return lookedMs
+  }
+
+  /** No watcher reports a write to a file that has lost its name. */
+  scanKeptFiles(): Promise<void> {
+    return this.#late.scan()
   }
 
   /** [I14] While a missing canvas or view spec is about to become a note, the new ones wait, so that this note can follow its file. */

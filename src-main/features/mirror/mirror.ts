@@ -29,15 +29,11 @@ import type { MirroredNotes } from './mirrored-notes.ts'
 import { writeChanges } from './outgoing.ts'
 import { OverdueFiles, unwrittenFiles } from './overdue-files.ts'
 import { Records } from './records.ts'
+import { ScanSchedule, settleMs } from './scan-schedule.ts'
 import { Session } from './session.ts'
 import type { MirrorSettings } from './settings.ts'
+import { FolderWatcher } from './watcher.ts'
 
-/** From an edit to its file, and between two checks of a file that is changing. */
-const settleMs = 500
-/** The folder is scanned this often, or more seldom if that would take over a fiftieth of the time. */
-const scanMs = 1_500
-const scanMsMax = 15_000
-const scanShare = 50
 const retryMs = 3_000
 /** After a start or a join, the notes of the records get this long to arrive. Otherwise their files become new notes. */
 const foreignNotesMs = 30_000
@@ -81,6 +77,8 @@ export class Mirror {
   readonly #found = new Set<NoteId>()
   readonly #ports: MirrorPorts
   readonly #stopping = new AbortController()
+  readonly #watcher: FolderWatcher
+  readonly #schedule: ScanSchedule
   readonly #running: Promise<void>
   /** Whoever holds it may change the records. */
   readonly #lock = new Lock()
@@ -101,12 +99,13 @@ export class Mirror {
   #reported = ''
   #isBehind = true
   #hasNews = false
-  #scanAt = 0
   #wake: () => void = () => undefined
 
   constructor(ports: MirrorPorts) {
     this.#ports = ports
     this.#isAdopting = ports.settings.state === 'adopting'
+    this.#watcher = new FolderWatcher(ports.folder, ports.clock, () => this.#wake())
+    this.#schedule = new ScanSchedule(this.#watcher, ports.clock)
     this.#running = this.#run()
   }
 
@@ -150,7 +149,7 @@ export class Mirror {
 
   confirm(): void {
     this.#isConfirmed = Boolean(this.#open?.incoming.held)
-    this.#scanAt = 0
+    this.#schedule.scanNow()
     this.onChanged([])
   }
 
@@ -161,7 +160,7 @@ export class Mirror {
       await saveChosenEncoding(disk, ['mirror', settings.token], encoding)
       this.#encoding = encoding
       this.#open?.session.skipped.encodingChanged()
-      this.#scanAt = 0
+      this.#schedule.scanNow()
       this.onChanged([])
     })
   }
@@ -218,6 +217,7 @@ export class Mirror {
     this.#wake()
     await this.#running
     await this.#lock.settled()
+    this.#watcher.close()
   }
 
   async #run(): Promise<void> {
@@ -230,11 +230,9 @@ export class Mirror {
       if (status !== this.#reported) changed()
       this.#reported = status
       const began = clock.now()
-      const isDue = () =>
-        clock.now() - began >=
-        (this.#hasNews && this.#error === null ? Math.min(waitMs, settleMs) : waitMs)
-      while (!signal.aborted && !isDue())
-        await this.#sleep(Math.min(waitMs, this.#hasNews ? settleMs : waitMs))
+      const isUrgent = () => (this.#hasNews || this.#schedule.hasReports) && this.#error === null
+      const leftMs = () => began + (isUrgent() ? Math.min(waitMs, settleMs) : waitMs) - clock.now()
+      for (let ms = leftMs(); ms > 0 && !signal.aborted; ms = leftMs()) await this.#sleep(ms)
     }
   }
 
@@ -247,6 +245,7 @@ export class Mirror {
     } catch (error) {
       // The next round starts from the records, as after a crash.
       this.#open = null
+      this.#watcher.close()
       if (!this.#stopping.signal.aborted) this.#error = messageOf(error, this.#ports.folder.root)
       return retryMs
     }
@@ -264,7 +263,7 @@ export class Mirror {
 
   /** Returns how long to wait for the next one. */
   async #round(): Promise<number> {
-    const { folder, files, settings, clock } = this.#ports
+    const { folder, files, settings } = this.#ports
     this.#isBehind ||= this.#hasNews
     this.#hasNews = false
     const ensureAvailable = () => folder.ensureAvailable(settings.fileSystem, settings.token)
@@ -277,18 +276,15 @@ export class Mirror {
     const pause = () => session.pause()
     await session.layout.update(pause)
     const hasForeign = await this.#dropForeign(open)
-    if (clock.now() >= this.#scanAt) {
+    if (await this.#schedule.isDue(incoming)) {
       await this.checkGroups()
       // That has waited for a change of groups to end, and these are the notes of the former one.
       if (this.#open !== open) return 0
       const isConfirmed = this.#isConfirmed
-      const lastScanMs = await incoming.scan(isConfirmed || this.#isAdopting)
+      await this.#schedule.poll(incoming, isConfirmed || this.#isAdopting)
       if (isConfirmed) this.#isConfirmed = false
       // If the disk went away during the scan, its files only seemed deleted.
       await ensureAvailable()
-      const idleMs = Math.min(scanMsMax, Math.max(scanMs, scanShare * lastScanMs))
-      this.#scanAt =
-        clock.now() + (incoming.hasDoubts && incoming.held === null ? settleMs : idleMs)
       await session.records.expire()
       await session.layout.update(pause)
       // What the first scan finds is taken in by the second.
@@ -321,7 +317,8 @@ export class Mirror {
       layout.dirty.size > 0 ||
       [...records.contents.keys()].some((path) => !layout.has(path)) ||
       unwrittenFiles(session).length > 0
-    return hasMore ? 0 : Math.max(0, this.#scanAt - clock.now())
+    this.#schedule.setAtRest(!this.#isBehind && scanner.isAtRest)
+    return hasMore ? 0 : this.#schedule.waitMs
   }
 
   /** Returns whether records of unknown notes are left. */
@@ -380,8 +377,9 @@ export class Mirror {
       encoding,
     })
     const overdue = new OverdueFiles(session, clock)
-    this.#open = { session, incoming: new Incoming(session, clock), overdue, since: clock.now() }
-    this.#scanAt = 0
+    const incoming = new Incoming(session, clock, this.#watcher)
+    this.#open = { session, incoming, overdue, since: clock.now() }
+    this.#schedule.scanNow()
     return this.#open
   }
 }

@@ -1,16 +1,25 @@
 /** [I4] Finds the files that differ from their records, and reports each once it has stopped changing. */
 import type { Clock } from '../../../src-shared/basics/clock.ts'
-import { foldCase } from '../../../src-shared/basics/fold.ts'
-import { folderOf } from '../../../src-shared/basics/paths.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { ignoreFileProblem, onlyInCloud } from './errors.ts'
-import { type FoundFile, isIgnored, type OnLeftOut, partsOf } from './folder.ts'
+import {
+  type FoundFile,
+  isAmong,
+  isIgnored,
+  type OnLeftOut,
+  partsOf,
+  spellingKey,
+} from './folder.ts'
+import type { Content } from './record-codec.ts'
 import type { Session } from './session.ts'
+import type { FolderWatcher } from './watcher.ts'
 
 /** A program may create or empty a file long before it writes to it. */
 export const emptyFileMs = 30_000
 /** A file that has lost half its bytes may still be growing. */
 export const shrunkFileMs = 5_000
+/** Files that are looked at together on a local disk. A share that hangs gets one, so that it cannot hold all of Node's threads. */
+const localLooksMax = 64
 
 export interface Difference {
   readonly path: string
@@ -23,21 +32,49 @@ export interface Difference {
 export class Scanner {
   readonly #session: Session
   readonly #clock: Clock
+  readonly #watcher: FolderWatcher
   /** The differences that are not dealt with yet, and since when each has its stamp. */
   doubts = new Map<string, { readonly stamp: string | null; readonly since: number }>()
   /** What the last scan passed over. */
   leftOut = new Map<string, { readonly reason: Text; readonly isError: boolean }>()
   /** The errors among those, by `spellingKey`. */
   #unreadable = new Set<string>()
+  /** The last scan has listed every recorded file that is there, and could look at everything. */
+  #isAllWatched = false
 
-  constructor(session: Session, clock: Clock) {
+  constructor(session: Session, clock: Clock, watcher: FolderWatcher) {
     this.#session = session
     this.#clock = clock
+    this.#watcher = watcher
+  }
+
+  /** Nothing is left to be found but what changes from now on. */
+  get isAtRest(): boolean {
+    return this.#isAllWatched && this.doubts.size === 0
+  }
+
+  /** Whether a reported path needs a scan. Quire's own writes do not. For a file, this is the first of the two looks of I4. */
+  async hasReportedChange(): Promise<boolean> {
+    const { folder, records } = this.#session
+    let hasChange = false
+    for (const path of this.#watcher.takeReports()) {
+      const file = await folder.find(path).catch(ignoreFileProblem)
+      const recorded = records.contents.get(path)
+      if (file && (isIgnored(path) || file.stamp === recorded?.stamp)) continue
+      hasChange = true
+      if (file) this.doubts.set(path, { stamp: file.stamp, since: this.#clock.now() })
+    }
+    return hasChange
   }
 
   async scan(): Promise<readonly Difference[]> {
-    const found = await this.#differences()
     const last = this.doubts
+    let found: ReadonlyMap<string, FoundFile | null> = new Map()
+    await this.#watcher.during(async () => {
+      const wasAllWatched = this.#isAllWatched
+      found = await this.#differences()
+      return wasAllWatched ? [...found.keys()].filter((path) => !last.has(path)) : []
+    })
     const now = this.#clock.now()
     for (const [path, { stamp }] of last) {
       // What was wrong with a file says nothing about the path that it has left.
@@ -95,20 +132,27 @@ export class Scanner {
       return undefined
     }
     const listed = new Set<string>()
-    for await (const path of folder.paths(onLeftOut)) listed.add(path)
+    const enter = (dir: string) => this.#watcher.enter(dir)
+    for await (const path of folder.paths(onLeftOut, enter)) listed.add(path)
     /** Recorded files that the folder lists under another spelling, because it ignores case. */
     const respelled = new Set<string>()
-    for (const [path, content] of records.contents) {
+    const compare = (path: string, content: Content, file: FoundFile | null | undefined): void => {
       const { stamp, inode } = content
-      const file = await find(path)
       if (file !== undefined && file?.stamp !== stamp) found.set(path, file)
-      if (!file) continue
+      if (!file) return
       if (file.stamp === stamp) {
         // Some disks number their files anew when they are mounted.
         if (file.inode !== inode) records.contents.set(path, { ...content, inode: file.inode })
         present.add(file.inode)
       }
       if (!listed.has(path)) respelled.add(spellingKey(path))
+    }
+    const recorded = [...records.contents]
+    const together = this.#watcher.isWorking ? localLooksMax : 1
+    for (let from = 0; from < recorded.length; from += together) {
+      const some = recorded.slice(from, from + together)
+      const files = await Promise.all(some.map(([path]) => find(path)))
+      for (const [at, [path, content]] of some.entries()) compare(path, content, files[at])
     }
     // [I23] A file that Quire has under a hidden or temporary name can only be written once the one that is there is taken in.
     for (const path of [...layout.notePaths.values(), ...layout.files.keys()]) {
@@ -122,18 +166,9 @@ export class Scanner {
     }
     this.leftOut = leftOut
     this.#unreadable = unreadable
+    this.#isAllWatched = unreadable.size === 0 && respelled.size === 0
     return found
   }
-}
-
-function spellingKey(path: string): string {
-  return foldCase(path.normalize())
-}
-
-/** Whether the path or a folder around it is one of `keys`. */
-function isAmong(keys: ReadonlySet<string>, path: string): boolean {
-  if (keys.size === 0 || path === '') return false
-  return keys.has(spellingKey(path)) || isAmong(keys, folderOf(path))
 }
 
 /** Some sync clients leave a file that is only in the cloud without bytes. A program that empties a file also changes its time. */

@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { test } from 'vitest'
 import { cases, scaledList } from '../../support/volume.ts'
 import { Model } from './support/model.ts'
-import { cloudSteps, disk, steps } from './support/model-steps.ts'
+import { cloudSteps, disk, steps, watching } from './support/model-steps.ts'
 
 test.for([
   ['no word is lost, no note doubles, and an idle mirror writes nothing', steps],
@@ -13,6 +13,15 @@ test.for([
 ] as const)('%s', { timeout: 3_600_000 }, ([, input]) =>
   fc.assert(
     fc.property(disk, input, (kind, all) => Model.run(kind, all)),
+    cases(100),
+  ),
+)
+
+test('[I26] nor does a watcher that loses notifications', { timeout: 3_600_000 }, () =>
+  fc.assert(
+    fc.property(disk, fc.oneof(steps, cloudSteps), watching, (kind, all, how) =>
+      Model.run(kind, all, how),
+    ),
     cases(100),
   ),
 )

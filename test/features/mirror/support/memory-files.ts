@@ -1,5 +1,6 @@
 /** A file system in memory, with open files that outlive their names. */
 import { posix, sep } from 'node:path'
+import { MemoryWatches } from './memory-watches.ts'
 
 /** `blind` ignores case. `exfat` does too, has no hard links, and numbers each spelling of a name differently. */
 export type DiskKind = 'sensitive' | 'blind' | 'exfat'
@@ -32,6 +33,7 @@ export class MemoryFiles {
   listsLinks = false
   /** The unreadable files that the mirror has replaced, moved or removed. */
   readonly harmed: string[] = []
+  readonly watches = new MemoryWatches()
   readonly kind: DiskKind
   readonly #wallMs: () => number
 
@@ -76,6 +78,9 @@ export class MemoryFiles {
     this.#lastMs = Math.max(this.#lastMs + 0.01, this.#wallMs())
     inode.bytes = Buffer.from(content)
     inode.mtimeMs = mtimeMs ?? this.#lastMs
+    if (this.watches.open.size === 0) return
+    for (const each of this.#entries.values())
+      if (each.inode === inode) this.#report(each.path, true)
   }
 
   rename(from: string, to: string): void {
@@ -85,11 +90,12 @@ export class MemoryFiles {
     this.#existing(posix.dirname(to))
     this.remove(from)
     this.#link(to, inode)
-    for (const [, child] of children) this.#link(to + child.path.slice(from.length), child.inode)
+    for (const [, child] of children) this.#place(to + child.path.slice(from.length), child.inode)
   }
 
   remove(path: string): void {
     const key = this.#key(path)
+    if (this.#entries.has(key)) this.#report(this.#entries.get(key).path)
     for (const each of [...this.#entries.keys()])
       if (each === key || each.startsWith(`${key}/`)) this.#entries.delete(each)
   }
@@ -151,6 +157,8 @@ export class MemoryFiles {
         },
         true,
       ),
+      watch: async (dir: string, events) =>
+        this.watches.add(this.#existing(fromSystem(dir)), events, isDead),
       lstatSync: sync('lstatSync', (path) => this.inode(path) && this.#stats(path)),
       linkSync: sync(
         'linkSync',
@@ -187,12 +195,21 @@ export class MemoryFiles {
     return { ino: ++this.#inodes, bytes, mtimeMs: 0 }
   }
 
-  /** The folders keep their spelling. */
+  #report(path: string, isInPlace = false): void {
+    this.watches.report(path, isInPlace, (dir) => this.inode(dir))
+  }
+
   #link(path: string, inode: Inode): Inode {
+    this.#place(path, inode)
+    this.#report(this.#entries.get(this.#key(path)).path)
+    return inode
+  }
+
+  /** The folders keep their spelling. */
+  #place(path: string, inode: Inode): void {
     const dir = this.#entries.get(this.#key(posix.dirname(path)))
     if (dir === undefined) throw failure('ENOENT')
     this.#entries.set(this.#key(path), { path: posix.join(dir.path, posix.basename(path)), inode })
-    return inode
   }
 
   #existing(path: string): Inode {

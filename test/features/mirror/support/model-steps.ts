@@ -35,6 +35,11 @@ const step = fc.record({
   race: fc.oneof(fc.constant(0), fc.nat(40)),
 })
 export const disk = fc.constantFrom('sensitive', 'blind', 'exfat')
+/** A watcher that loses no notification, some, or all. */
+export const watching = fc.record({
+  kind: fc.constantFrom('folders', 'deep'),
+  losses: fc.oneof(fc.constantFrom([false], [true]), fc.array(fc.boolean(), { minLength: 1 })),
+})
 const lengths = { minLength: 1, maxLength: 40, size: 'max' } as const
 export const steps = fc.array(step, lengths)
 

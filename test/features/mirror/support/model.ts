@@ -3,8 +3,10 @@
  * is, and each saved word `wNz` is unique; titles and other lines repeat.
  */
 import { expect } from 'vitest'
+import { pollMsMin, pollsPerScan } from '../../../../src-main/features/mirror/scan-schedule.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import type { DiskKind, Inode } from './memory-files.ts'
+import type { WatchKind } from './memory-watches.ts'
 import { MirroredDesk, root } from './mirrored-desk.ts'
 
 const titles = ['Meeting', 'meeting', 'Plan', 'Books to read']
@@ -24,6 +26,12 @@ export interface Step {
   readonly race: number
   /** What the cloud does next. */
   readonly cloud?: string
+}
+
+export interface Watching {
+  readonly kind: WatchKind
+  /** Whether each notification is lost, over and over. The probe's always arrive, so the mirror trusts them. */
+  readonly losses: readonly boolean[]
 }
 
 /** `maybe`: another program overwrote it, perhaps before Quire saw it. */
@@ -61,6 +69,8 @@ export class Model {
   readonly #replaced = new Map<string, boolean>()
   /** [I22] How often a note's old text was saved where its file no longer was. Each such save may become a note of its own. */
   readonly #strays = new Map<string, number>()
+  /** A notification was lost since the mirror last settled. */
+  #hasLoss = false
   #crashIn = 0
   #race: { calls: number; run(): void } | null = null
 
@@ -81,8 +91,9 @@ export class Model {
     }
   }
 
-  static async run(kind: DiskKind, steps: readonly Step[]): Promise<void> {
+  static async run(kind: DiskKind, steps: readonly Step[], watching?: Watching): Promise<void> {
     const model = new Model(await MirroredDesk.open(kind))
+    if (watching) model.#watch(watching)
     try {
       await model.#run(steps)
     } catch (error) {
@@ -92,11 +103,23 @@ export class Model {
     }
   }
 
+  #watch({ kind, losses }: Watching): void {
+    const { watches } = this.#device.files
+    let count = 0
+    watches.kind = kind
+    watches.isLost = (path) => {
+      const isLost = !path.includes('/.') && losses[count++ % losses.length] === true
+      this.#hasLoss ||= isLost
+      return isLost
+    }
+  }
+
   async #run(steps: readonly Step[]): Promise<void> {
     const device = this.#device
     for (const n of [0, 1]) await device.create(this.#newText(n))
     device.files.save(`${root}/Plan.md`, this.#newText(2))
     await this.#settle()
+    if (device.files.watches.kind !== 'none') await device.pass(2 * pollMsMin)
     for (const step of steps) {
       this.trace.push(`${step.op} (then ${step.ms} ms)`)
       await (this.#inQuire(step) ?? this.#outside(step))
@@ -106,6 +129,8 @@ export class Model {
     }
     await this.#settle()
     this.#check()
+    // The probe comes at the first poll after the mirror is up to date.
+    if (device.files.watches.kind !== 'none') await device.pass(2 * pollMsMin)
     const writes = () => [device.files.changes, device.desk.disk.files(), device.desk.machine.index]
     const before = writes()
     await device.pass(5_000)
@@ -377,7 +402,9 @@ export class Model {
     for (const { finish } of this.#writers) finish()
     await this.#device.pass(1)
     if (this.#device.mirror.status === null) await this.#device.choose(root)
+    if (this.#hasLoss) await this.#device.pass(pollsPerScan * pollMsMin)
     await this.#device.settle()
+    this.#hasLoss = false
     this.#unseen.clear()
     this.#held.clear()
     this.#replaced.clear()
