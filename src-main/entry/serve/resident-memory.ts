@@ -24,11 +24,17 @@ export const busyGrowthPercent = 50
 /** A still larger heap grows by the same number of bytes, but at least by this much. */
 export const busyGrowthPercentMin = 12
 
+/** Other work, such as a join or a backup, is followed by a collection if the process has stayed this much larger. */
+export const grownBytesMin = 24 * 1024 * 1024
+/** V8 frees the collected buffers in another thread, which gets this long, in ms. */
+const sweepingMs = 1_000
+
 /** Schedules garbage collections. Returns the function to call whenever a note changes. */
 export function keepMemorySmall(
   clock: Clock,
   collect = collectGarbage,
   activeMs = (): number => performance.eventLoopUtilization().active,
+  residentBytes = process.memoryUsage.rss,
 ): () => void {
   let changedAt = Number.NEGATIVE_INFINITY
   let isDue = false
@@ -38,24 +44,36 @@ export function keepMemorySmall(
     if (isDue) clock.after(pauseMs, attempt)
     else if (!isWaitingForRest) collect()
   }
-  for (const ms of settledMs) clock.after(ms, () => isDue || attempt())
-  const collectAtRest = (pauses: number, activeBefore: number): void => {
-    isWaitingForRest = pauses < restingPausesMin
-    limitGrowth(isWaitingForRest)
-    if (!isWaitingForRest) return void (isDue || attempt())
-    clock.after(pauseMs, () => {
-      const active = activeMs()
-      collectAtRest(active - activeBefore > restingActiveMsMax ? 0 : pauses + 1, active)
-    })
-  }
+  const settling = settledMs.map((ms) => clock.after(ms, () => isDue || attempt()))
+  let pauses = 0
+  let activeBefore = activeMs()
+  let leastBytes = residentBytes()
+  clock.every(pauseMs, () => {
+    const active = activeMs()
+    pauses = active - activeBefore > restingActiveMsMax ? 0 : pauses + 1
+    activeBefore = active
+    const bytes = residentBytes()
+    leastBytes = Math.min(leastBytes, bytes)
+    if (isWaitingForRest) limitGrowth(pauses < restingPausesMin)
+    if (pauses < restingPausesMin) return
+    if (!isWaitingForRest && bytes - leastBytes < grownBytesMin) return
+    // This collection leaves nothing for those of the start.
+    for (const cancel of settling) cancel()
+    leastBytes = Number.POSITIVE_INFINITY
+    isWaitingForRest = false
+    if (!isDue) attempt()
+  })
   let changes = 0
   return () => {
     const now = clock.now()
     changes = now - changedAt < pauseMs ? changes + 1 : 1
     changedAt = now
-    if (changes === manyChangesMin && !isWaitingForRest) collectAtRest(0, activeMs())
+    if (changes === manyChangesMin) {
+      isWaitingForRest = true
+      pauses = 0
+    }
     // An import's heap becomes large well within one pause.
-    else if (changes % manyChangesMin === 0) limitGrowth(isWaitingForRest)
+    if (changes % manyChangesMin === 0) limitGrowth(isWaitingForRest)
   }
 }
 
@@ -84,4 +102,24 @@ function collectGarbage(): void {
   setFlagsFromString('--compact-on-every-full-gc')
   if (typeof collect === 'function') collect()
   setFlagsFromString('--no-compact-on-every-full-gc')
+  setTimeout(returnFreedMemory, sweepingMs).unref()
+}
+
+/** glibc keeps freed memory that lies between live blocks, which is tens of MiB after a transfer. False: there is no glibc, or no `node:ffi`. */
+export function returnFreedMemory(): boolean {
+  if (process.platform !== 'linux') return false
+  const { emitWarning } = process
+  // That the module is experimental means nothing to a user: without it, the memory only stays.
+  process.emitWarning = () => undefined
+  try {
+    const libc = process.getBuiltinModule('node:ffi').dlopen(null, {
+      malloc_trim: { arguments: ['pointer'], return: 'i32' },
+    })
+    libc.functions.malloc_trim(0n)
+    return true
+  } catch {
+    return false
+  } finally {
+    process.emitWarning = emitWarning
+  }
 }
