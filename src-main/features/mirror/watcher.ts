@@ -107,6 +107,8 @@ export class FolderWatcher {
       this.#probe = await this.#watch(ownDir, (reported) => {
         if (reported !== path || this.#state !== 'probed') return
         this.#state = 'working'
+        // On Windows it would keep the folder from being renamed.
+        this.#probe?.close()
         // Some systems begin to watch only after a while.
         this.#reported = null
       })

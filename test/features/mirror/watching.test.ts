@@ -1,5 +1,8 @@
 /** [I26] A watched folder is scanned seldom, and polled again as soon as watching cannot be relied on. */
-import { describe, expect, test } from 'vitest'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { nodeFileSystem } from '../../../src-main/features/mirror/file-system.ts'
 import { MirrorFolder } from '../../../src-main/features/mirror/folder.ts'
 import { pollMsMin, pollsPerScan } from '../../../src-main/features/mirror/scan-schedule.ts'
@@ -91,7 +94,7 @@ describe.for(['folders', 'deep'] as const)('with watches for %s', (kind) => {
 
   test('stopping closes every watch', async () => {
     const { device, files } = await watched(kind)
-    expect(files.watches.open.size).toBe(kind === 'deep' ? 2 : 3)
+    expect(files.watches.open.size).toBe(kind === 'deep' ? 1 : 2)
     await device.choose(null)
     expect(files.watches.open.size).toBe(0)
   })
@@ -197,3 +200,30 @@ test.runIf(process.platform === 'linux')(
     expect(await nodeFileSystem.watch('/proc', events)).toBeNull()
   },
 )
+
+test('on a real local disk, the probe and a file in a notebook are reported', async ({ skip }) => {
+  const dir = mkdtempSync(join(tmpdir(), 'quire-test-'))
+  const folder = new MirrorFolder(nodeFileSystem, dir, 'one')
+  const watcher = new FolderWatcher(folder, systemClock, () => undefined)
+  onTestFinished(() => {
+    watcher.close()
+    rmSync(dir, { recursive: true, force: true })
+  })
+  const ignore = () => undefined
+  const trial = await folder.watch('', { onChange: ignore, onOverflow: ignore, onError: ignore })
+  trial?.close()
+  skip(trial === null, 'The temp folder is not on a local disk.')
+  await folder.claim('token')
+  mkdirSync(join(dir, 'Trip'))
+  const patience = { timeout: 20_000 }
+  const isComplete = async () => {
+    await watcher.during(async () => {
+      for (const each of ['', 'Trip']) await watcher.enter(each)
+      return []
+    })
+    return watcher.isComplete()
+  }
+  await expect.poll(isComplete, patience).toBe(true)
+  writeFileSync(join(dir, 'Trip/Plan.md'), 'Plan')
+  await expect.poll(() => watcher.takeReports(), patience).toContain('Trip/Plan.md')
+})
