@@ -3,10 +3,12 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect } from '@playwright/test'
+import { fail } from '../../src-shared/basics/outcome.ts'
 import { Household, until, value } from '../app/support/devices.ts'
 import { openSettings } from './settings-states.ts'
 import { AxeBuilder } from './support/axe.ts'
 import { test } from './support/device-fixture.ts'
+import { nearbyPi } from './support/group-statuses.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'quire-mirror-'))
 test.afterAll(() => rmSync(root, { recursive: true, force: true }))
@@ -140,4 +142,36 @@ test('the folder for new attachments is stored as it is typed, unless its name i
   await field.fill('../Out')
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('can’t have this name')
   expect(device.api.files.folder.get()).toBe('Attachments')
+})
+
+test('a device with a mirror names its folder before it shows a code, and before it merges notes', async ({
+  page,
+  device,
+}) => {
+  const folder = join(root, 'own vault')
+  await device.add({ body: 'Diary\n' })
+  value(await device.api.mirror.choose(folder))
+  device.proxy.responses['devices/nearby'] = () => [nearbyPi]
+  device.proxy.responses['devices/add'] = () =>
+    fail({ kind: 'newcomer-has-notes', message: 'It has notes.' })
+  await page.goto(device.open)
+  await page.getByRole('button', { name: 'Manage devices' }).click()
+  const showCode = page.getByRole('button', { name: 'Show a code' })
+  const question = page.getByRole('dialog', { name: 'Write the other device’s notes' })
+  const invitation = page.getByText('Enter this code on a device that has your notes.')
+  await showCode.click()
+  await expect(question).toContainText('own vault')
+  await question.getByRole('button', { name: 'Cancel' }).click()
+  await expect(invitation).toBeHidden()
+
+  await page.getByRole('button', { name: 'Add…' }).click()
+  await page.keyboard.type('123 456')
+  await page.keyboard.press('Enter')
+  const merging = page.getByRole('dialog', { name: 'The new device already has notes' })
+  await expect(merging).toContainText('own vault')
+  await merging.getByRole('button', { name: 'Cancel' }).click()
+
+  await showCode.click()
+  await question.getByRole('button', { name: 'Show a code' }).click()
+  await expect(invitation).toBeVisible()
 })

@@ -23,7 +23,7 @@ import { CodeField, isWhole } from './code-field.tsx'
 import { isDeadlocked, usePairing } from './devices-store.ts'
 import { CollectionsLine, MismatchAdvice, MismatchButtons } from './other-collection.tsx'
 import { PairingStall } from './pairing-code.tsx'
-import { ReadableThere, SyncProgress } from './parts.tsx'
+import { MirroredHere, ReadableThere, SyncProgress } from './parts.tsx'
 import { TooLate } from './too-late.tsx'
 
 /** Whether the device that shows the code is added to this one's group, or this one joins it. */
@@ -154,6 +154,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
       >
         <CollectionsLine of={step.error} />
         <p>{fieldText(step.error, 'leaving')}</p>
+        <MirroredHere />
         <p>
           {t(
             'To add the other device to this group instead, cancel, choose “Show a code” on it, and enter that code here. If you have recovered your group on that device, leave and join it.',
@@ -178,6 +179,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
             'The notes on the new device will be added to all your devices, with their version history. If you cancel, nothing changes.',
           )}
         </p>
+        <MirroredHere />
       </Confirm>
     )
   }

@@ -5,7 +5,9 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
 import { formatJoinProgress } from '../../../src-shared/ipc/join-progress.ts'
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
+import { Confirm } from '../../ui/confirm.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { Explained } from '../../workspace/manual-link.tsx'
@@ -13,7 +15,7 @@ import { JoinByCode } from './add-device.tsx'
 import { usePairing } from './devices-store.ts'
 import { CollectionsLine } from './other-collection.tsx'
 import { PairingCode, PairingEnded, PairingStall } from './pairing-code.tsx'
-import { Problem, SyncProgress } from './parts.tsx'
+import { MirroredHere, Problem, SyncProgress } from './parts.tsx'
 
 /** Why this device would show a code. Null on a member, for the place that shows only the progress and the result. */
 export type JoinReason = keyof typeof invitations
@@ -53,6 +55,11 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   const pairing = current?.isHost ? null : current
   const [problem, setProblem] = useState<string | null>(null)
   const open = async (): Promise<void> => setProblem(await store.showCode('open'))
+  // The other reasons lead back to notes that this device has had.
+  const meetsOtherNotes = reason === 'new' || reason === 'alone'
+  const mirror = useStatus()?.mirror
+  const [isAsking, setAsking] = useState(false)
+  const start = (): void => (meetsOtherNotes && mirror ? setAsking(true) : void open())
   // An earlier success is not shown if the device has since been removed or left alone.
   const isJoined = pairing?.state === 'joined' && reason === null
   const confirmation = useScrollIntoView<HTMLElement>(isJoined)
@@ -90,13 +97,23 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
           {pairing === null || pairing.state === 'joined' ? null : (
             <PairingEnded pairing={pairing} />
           )}
-          <Button variant={reason === 'new' ? 'main' : 'plain'} onClick={() => void open()}>
+          <Button variant={reason === 'new' ? 'main' : 'plain'} onClick={start}>
             {t('Show a code')}
           </Button>
-          {reason === 'new' || reason === 'alone' ? null : <JoinByCode />}
+          {meetsOtherNotes ? null : <JoinByCode />}
         </>
       )}
       <Problem text={problem} />
+      {isAsking ? (
+        <Confirm
+          title={t('Write the other device’s notes to your folder?')}
+          confirmLabel={t('Show a code')}
+          onConfirm={() => void open()}
+          onClose={() => setAsking(false)}
+        >
+          <MirroredHere />
+        </Confirm>
+      ) : null}
     </section>
   )
 }

@@ -6,6 +6,8 @@ import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { deviceNameLengthMax } from '../../../src-shared/members/member.ts'
 import { useBridge } from '../../bridge/bridge.ts'
+import { useStatus } from '../../bridge/status.ts'
+import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
@@ -124,5 +126,19 @@ export function ReadableThere() {
   if (useBridge().lock?.get()?.isEncrypted !== true) return null
   return (
     <p>{t('Your notes are readable on that device unless you turn on encryption there too.')}</p>
+  )
+}
+
+/** The mirror's folder may be the user's own vault, so whoever agrees to merge notes must know that it gets them too. */
+export function MirroredHere() {
+  const mirror = useStatus()?.mirror
+  if (!mirror) return null
+  return (
+    <p>
+      {t(
+        'The mirror will write the other device’s notes to {folder}. To keep them out of that folder, stop mirroring first.',
+        { folder: escapeBidi(mirror.folder) },
+      )}
+    </p>
   )
 }
