@@ -30,10 +30,10 @@ jobs:
           - npm run sim -- alone --runs 500
           - npm run sim -- renames --runs 500
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm

@@ -29,7 +29,7 @@ jobs:
       QUIRE_REQUIRE_ELECTRON: '1'
     steps:
       # The upgrade tests build earlier releases from the history.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - name: Let root read the history
