@@ -27,7 +27,9 @@ export async function fetchRuntime({
   print,
   silentMs = silentMsMax,
 }: Fetching): Promise<Outcome<null, string>> {
-  const { downloadArtifact } = await import('@electron/get')
+  const { downloadArtifact, initializeProxy } = await import('@electron/get')
+  // Without this, the library ignores HTTP_PROXY and HTTPS_PROXY.
+  initializeProxy()
   const read = (name: string) => JSON.parse(readFileSync(join(packageDir, name), 'utf8'))
   const hasRemoteSums =
     env.electron_use_remote_checksums ?? env.npm_config_electron_use_remote_checksums
@@ -62,7 +64,7 @@ export async function fetchRuntime({
   const installed = spawnSync(process.execPath, [join(packageDir, 'install.js')], {
     cwd: packageDir,
     // Pin the architecture: under Rosetta the installer would silently download a different archive.
-    env: { ...env, npm_config_arch: arch, force_no_cache: '' },
+    env: { ...env, npm_config_arch: arch, force_no_cache: '', ELECTRON_GET_USE_PROXY: 'true' },
     stdio: ['ignore', 'ignore', 'inherit'],
   })
   return installed.status === 0 ? ok(null) : fail('it could not be unpacked')

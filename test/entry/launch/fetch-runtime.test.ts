@@ -1,17 +1,22 @@
 import { createHash } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type RequestListener, type Server } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { type AddressInfo, connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { pipeline } from 'node:stream'
 import { setTimeout as wait } from 'node:timers/promises'
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { fetchRuntime, progressLine } from '../../../src-main/entry/launch/fetch-runtime.ts'
 
 const archive = Buffer.alloc(40_000, 'electron')
 const name = `electron-v45.0.0-${process.platform}-${process.arch}.zip`
 const folders: string[] = []
 const servers: Server[] = []
+beforeEach(() => {
+  for (const variable of ['http_proxy', 'HTTP_PROXY', 'no_proxy', 'NO_PROXY'])
+    vi.stubEnv(variable, undefined)
+})
 afterEach(() => {
   vi.unstubAllEnvs()
   for (const server of servers.splice(0)) server.closeAllConnections()
@@ -55,6 +60,27 @@ test('a slow download continues as long as data arrives', async () => {
     response.end()
   }, silentMs)
   expect(response).toEqual({ ok: true, value: null })
+})
+
+test('a download goes through the proxy that the environment names', async () => {
+  const asked: string[] = []
+  // A client may ask for a tunnel, or for the whole address.
+  const proxy = createServer((request, response) => {
+    asked.push(request.url)
+    response.end(archive)
+  })
+  proxy.on('connect', (request, socket) => {
+    asked.push(request.url)
+    socket.write('HTTP/1.1 200 OK\r\n\r\n')
+    const server = connect(Number(request.url.split(':')[1]), '127.0.0.1')
+    pipeline(socket, server, socket, () => undefined)
+  })
+  servers.push(proxy)
+  await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve))
+  vi.stubEnv('HTTP_PROXY', `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`)
+  const response = await fetched((_request, response) => response.end(archive), 60_000)
+  expect(response).toEqual({ ok: true, value: null })
+  expect(asked).toEqual([expect.stringContaining('127.0.0.1:')])
 })
 
 test('a download times out whether the server never responds or stalls midway', async () => {
