@@ -24,13 +24,29 @@ export function openingCommand(firewall: LocalFirewall, port: number, program: s
   }
 }
 
-/** For an administrator's Command Prompt. A canceled firewall prompt leaves rules that block the program and beat any that allow it. */
+/**
+ * For an administrator's Command Prompt. Quire's own program is allowed on every port, as Windows' prompt would do, because phones and
+ * other collections have ports of their own. Node runs other programs too, so it gets only our ports.
+ */
 function windowsCommand(port: number, program: string): string {
-  const netsh = 'netsh advfirewall firewall'
-  const allow = `${netsh} add rule name=Quire dir=in action=allow program="${program}"`
-  return [
-    `${netsh} delete rule name=all dir=in program="${program}"`,
-    `${allow} protocol=TCP localport=${port}`,
-    `${allow} protocol=UDP localport=5353`,
-  ].join(' & ')
+  const allow = `netsh advfirewall firewall add rule name=Quire dir=in action=allow program="${program}"`
+  const isNode = /\bnode\.exe$/i.test(program)
+  const allowing = isNode
+    ? [`${allow} protocol=TCP localport=${port}`, `${allow} protocol=UDP localport=5353`]
+    : [allow]
+  return [...allowing, unblockingCommand(program)].join(' & ')
+}
+
+/** A canceled prompt leaves rules that block the program, and those beat any that allow it. netsh cannot select rules by their action. */
+function unblockingCommand(program: string): string {
+  // PowerShell also ends a string at a typographic apostrophe.
+  const quoted = program.replace(/['‘’]/g, '$&$&')
+  const steps = [
+    `Get-NetFirewallApplicationFilter -Program '${quoted}'`,
+    'Get-NetFirewallRule',
+    'Where-Object Direction -eq Inbound',
+    'Where-Object Action -eq Block',
+    'Remove-NetFirewallRule',
+  ]
+  return `powershell -Command "${steps.join(' | ')}"`
 }

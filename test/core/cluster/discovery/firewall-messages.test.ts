@@ -1,13 +1,25 @@
 import { expect, test } from 'vitest'
 import { openingCommand } from '../../../../src-main/core/cluster/discovery/firewall-messages.ts'
+import { needsAdministrator } from '../../../../src-shared/ipc/firewall.ts'
 
-test('the Windows command deletes the rules of a canceled prompt, then allows the port and discovery', () => {
-  const program = String.raw`program="C:\Program Files\Quire\Quire.exe"`
-  const command = openingCommand('windows', 4711, String.raw`C:\Program Files\Quire\Quire.exe`)
+const allow = 'netsh advfirewall firewall add rule name=Quire dir=in action=allow'
+
+test('the Windows command allows Quire on every port, and deletes only the rules of a canceled prompt', () => {
+  const program = String.raw`C:\Program Files\Quire\Quire.exe`
+  const command = openingCommand('windows', 4711, program)
+  expect(needsAdministrator(command)).toBe(true)
   expect(command.split(' & ')).toEqual([
-    `netsh advfirewall firewall delete rule name=all dir=in ${program}`,
-    `netsh advfirewall firewall add rule name=Quire dir=in action=allow ${program} protocol=TCP localport=4711`,
-    `netsh advfirewall firewall add rule name=Quire dir=in action=allow ${program} protocol=UDP localport=5353`,
+    `${allow} program="${program}"`,
+    `powershell -Command "Get-NetFirewallApplicationFilter -Program '${program}' | Get-NetFirewallRule | Where-Object Direction -eq Inbound | Where-Object Action -eq Block | Remove-NetFirewallRule"`,
+  ])
+})
+
+test('for Node it allows only the port and discovery, and quotes apostrophes for PowerShell', () => {
+  const program = String.raw`C:\Users\O'Neil’s\node.exe`
+  expect(openingCommand('windows', 4711, program).split(' & ')).toEqual([
+    `${allow} program="${program}" protocol=TCP localport=4711`,
+    `${allow} program="${program}" protocol=UDP localport=5353`,
+    expect.stringContaining(String.raw` -Program 'C:\Users\O''Neil’’s\node.exe' | `),
   ])
 })
 
