@@ -35,6 +35,14 @@ const discovery = new Discovery({
   },
 })
 discovery.start()
+// As the app does while it lists nearby devices.
+discovery.watch(Number.POSITIVE_INFINITY)
+let interfaces = JSON.stringify(localInterfaces())
+hastyClock.every(2_000, () => {
+  const before = interfaces
+  interfaces = JSON.stringify(localInterfaces())
+  if (interfaces !== before) discovery.renew()
+})
 discovery.announce({
   clusterId: 'a'.repeat(32),
   state: 'waiting',

@@ -26,7 +26,7 @@ export interface NetworkInterface {
 /**
  * Multicast DNS through bonjour-service. By default the library uses only the interface of the default route, which with a VPN
  * is the tunnel. So we create one instance per interface and address family. The library also caches a service for eight hours
- * and misses address changes. So every query uses a new browser, and the caller replaces its session regularly.
+ * and misses address changes. So every query uses a new browser, and the caller replaces its session when the networks change.
  */
 export function bonjourMulticast(
   interfaces: () => readonly NetworkInterface[],

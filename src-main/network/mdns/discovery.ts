@@ -17,15 +17,16 @@ import type { Multicast, MulticastFailure, MulticastSession, Seen } from './mult
 export const foundMax = 64
 export const foundPerSenderMax = 4
 export const txtBytesMax = 256
-/** Query interval. A device that misses three queries is forgotten. */
+/** The query interval while somebody watches, or an answer is missing. A device that misses three queries is forgotten. */
 export const questionMs = 10_000
-export const forgetMs = 35_000
+export const forgetMs = 2.5 * questionMs
+/** Otherwise the interval begins at a second, and doubles up to an hour (RFC 6762 §5.2). New and returning devices announce themselves. */
+const intervalMsMin = 1_000
+export const intervalMsMax = 3_600_000
 /** A goodbye can be forged, so the device gets this long to answer a new query. */
 export const goodbyeMs = 3_000
-/** Sockets are reopened at this interval, to join the multicast group on new interfaces and announce new addresses. */
-export const sessionMs = 60_000
-/** Seconds after which a new session queries again: a network that was just joined loses the first packets (RFC 6762 §5.2). */
-const requeryAfterSeconds: readonly number[] = [1, 3]
+/** After an interval this long, the sockets are reopened too, in case one has failed or left the multicast group. */
+const sessionMs = 60_000
 
 /** An announcement's TXT record: version, cluster id, state, name, and the host if that is a loopback address. */
 const txtSchema = z.object({
@@ -85,6 +86,7 @@ interface Entry {
   readonly found: FoundDevice
   readonly instance: string
   readonly sender: string
+  /** Infinite, unless a query is unanswered. */
   forgetAt: number
 }
 
@@ -100,7 +102,11 @@ export class Discovery {
   #announcement: Announcement | null = null
   #session: MulticastSession | null = null
   #nextRef = 1
-  #secondsQueried = 0
+  #intervalMs = intervalMsMin
+  /** When the doubling interval ends. */
+  #dueAt = 0
+  #queriedAt = 0
+  #watchedUntil = 0
   /** Keyed by interface and error code: IPv4 and IPv6 may fail for different reasons. */
   readonly #failures = new Map<string, MulticastFailure>()
   /** A goodbye has arrived. One query follows within a second, however many goodbyes arrive. */
@@ -112,13 +118,8 @@ export class Discovery {
   }
 
   start(): void {
-    const { clock } = this.#options
     this.#renew()
-    this.#stops.push(
-      clock.every(questionMs, () => this.#query()),
-      clock.every(sessionMs, () => this.#renew()),
-      clock.every(1_000, () => this.#requery()),
-    )
+    this.#stops.push(this.#options.clock.every(1_000, () => this.#tick()))
   }
 
   /** Null stops the announcement. */
@@ -150,6 +151,11 @@ export class Discovery {
     if (this.#session !== null) this.#renew()
   }
 
+  /** Somebody relies on the list: for this long, queries are regular, so that a device that is gone leaves it. */
+  watch(ms: number): void {
+    this.#watchedUntil = Math.max(this.#watchedUntil, this.#options.clock.now() + ms)
+  }
+
   /** Sends an mDNS goodbye. */
   async close(): Promise<void> {
     for (const stop of this.#stops.splice(0)) stop()
@@ -159,10 +165,19 @@ export class Discovery {
   }
 
   #renew(): void {
+    this.#startInterval(intervalMsMin)
+    this.#reopen()
+  }
+
+  #startInterval(ms: number): void {
+    this.#intervalMs = ms
+    this.#dueAt = this.#options.clock.now() + ms
+  }
+
+  #reopen(): void {
     const { multicast, log } = this.#options
     const before = this.#session
     this.#failures.clear()
-    this.#secondsQueried = 0
     this.#session = multicast.open((failure) => this.#onFailure(failure))
     before?.close(false).catch((error: unknown) => log.info(`net: multicast: ${String(error)}`))
     this.#advertise()
@@ -190,6 +205,9 @@ export class Discovery {
 
   #query(): void {
     this.#hasGoodbye = false
+    this.#queriedAt = this.#options.clock.now()
+    for (const entry of this.#entries.values())
+      entry.forgetAt = Math.min(entry.forgetAt, this.#queriedAt + forgetMs)
     this.#session?.browse({
       seen: (seen) => this.#onSeen(seen),
       onGoodbye: (instance) => this.#onGoodbye(instance),
@@ -201,7 +219,7 @@ export class Discovery {
     const read = readSeen(seen, this.#localSenders.has(seen.sender))
     if (read === null) return
     const key = `${seen.sender} ${seen.instance}`
-    const forgetAt = this.#options.clock.now() + forgetMs
+    const forgetAt = Number.POSITIVE_INFINITY
     const before = this.#entries.get(key)
     if (before === undefined && !this.#hasRoomFor(seen.sender)) return
     const ref = before?.found.ref ?? this.#refOf(seen.instance, read) ?? `found-${this.#nextRef++}`
@@ -225,7 +243,7 @@ export class Discovery {
   #mergeEntries(entries: readonly Entry[]): FoundDevice {
     const now = this.#options.clock.now()
     // An entry that missed the last query may be unreachable now.
-    const isLate = ({ forgetAt }: Entry) => Number(forgetAt - now < forgetMs - 1.5 * questionMs)
+    const isLate = ({ forgetAt }: Entry) => Number(forgetAt - now < forgetMs - questionMs / 2)
     const sorted = [...entries].sort((a, b) => isLate(a) - isLate(b)).map(({ found }) => found)
     const [first, ...others] = sorted
     assert(first !== undefined, 'a device that is listed has an entry')
@@ -252,10 +270,17 @@ export class Discovery {
     }
   }
 
-  #requery(): void {
+  #tick(): void {
     this.#forget()
-    this.#secondsQueried += 1
-    if (this.#hasGoodbye || requeryAfterSeconds.includes(this.#secondsQueried)) this.#query()
+    const now = this.#options.clock.now()
+    if (now >= this.#dueAt) {
+      const isSessionOld = this.#intervalMs >= sessionMs
+      this.#startInterval(Math.min(2 * this.#intervalMs, intervalMsMax))
+      return isSessionOld ? this.#reopen() : this.#query()
+    }
+    const lacksAnswer = this.#entries.values().some(({ forgetAt }) => Number.isFinite(forgetAt))
+    const isRegular = lacksAnswer || now < this.#watchedUntil
+    if (this.#hasGoodbye || (isRegular && now - this.#queriedAt >= questionMs)) this.#query()
   }
 
   #forget(): void {

@@ -6,9 +6,9 @@ import {
   foundMax,
   foundPerSenderMax,
   goodbyeMs,
+  intervalMsMax,
   isJoinable,
   questionMs,
-  sessionMs,
   txtBytesMax,
 } from '../../../src-main/network/mdns/discovery.ts'
 import type { Advertised, Multicast, Seen } from '../../../src-main/network/mdns/multicast.ts'
@@ -105,19 +105,59 @@ test('a responding device is listed with name, state and address, and reported o
   expect(changes()).toBe(1)
 })
 
-test('[44] a crashed device is dropped after three unanswered queries', () => {
-  const { answer, discovery, clock, changes } = scene()
-  answer()
-  for (let ms = 0; ms < 60_000; ms += questionMs) {
-    clock.advance(questionMs)
+test('[44] while somebody watches, a crashed device is dropped after three unanswered queries', () => {
+  const { answer, discovery, clock, changes, sessions } = scene()
+  const queries = () => sessions.reduce((sum, { questions }) => sum + questions, 0)
+  for (let second = 0; second < 600; second++) {
+    clock.advance(1_000)
     answer()
   }
-  expect(discovery.list()).toHaveLength(1)
-  clock.advance(forgetMs - 1_000)
+  const before = queries()
+  discovery.watch(2_000)
+  clock.advance(forgetMs)
   expect(discovery.list()).toHaveLength(1)
   clock.advance(1_000)
   expect(discovery.list()).toEqual([])
+  expect(queries() - before).toBe(3)
   expect(changes()).toBe(2)
+})
+
+/** The seconds at which a query is sent, while one device answers each. */
+function querySeconds({ sessions, clock, answer }: ReturnType<typeof scene>, seconds: number) {
+  const queries = () => sessions.reduce((sum, { questions }) => sum + questions, 0)
+  const found: number[] = []
+  for (let second = 1; second <= seconds; second++) {
+    const before = queries()
+    answer()
+    clock.advance(1_000)
+    if (queries() > before) found.push(second)
+  }
+  return found
+}
+
+test('the interval between queries doubles up to an hour, as RFC 6762 §5.2 asks, and a device that answers stays', () => {
+  const one = scene()
+  const hour = intervalMsMax / 1_000
+  const doubling = [1, 3, 7, 15, 31, 63, 127, 255, 511, 1_023, 2_047, 4_095]
+  expect(querySeconds(one, 4 * hour)).toEqual([...doubling, 4_095 + hour, 4_095 + 2 * hour])
+  expect(one.changes()).toBe(1)
+})
+
+test('a device that returns asks at once, and one that has waited for hours hears it at once', () => {
+  const one = scene()
+  querySeconds(one, 5_000)
+  one.answer({ instance: 'f'.repeat(16), sender: '10.77.0.3', addresses: ['10.77.0.3'] })
+  expect(one.found).toHaveLength(2)
+  one.discovery.renew()
+  expect(one.sessions.at(-1)?.questions).toBe(1)
+  expect(querySeconds(one, 8)).toEqual([1, 3, 7])
+})
+
+test('queries are regular only as long as somebody watches', () => {
+  const one = scene()
+  querySeconds(one, 600)
+  one.discovery.watch(3 * questionMs)
+  expect(querySeconds(one, 300)).toEqual([1, 11, 21])
 })
 
 test('[45] an address that changed is seen with the next answer, under the same name', () => {
@@ -129,7 +169,7 @@ test('[45] an address that changed is seen with the next answer, under the same 
   expect(one.found).toHaveLength(2)
 })
 
-test('[46] every minute a new socket joins the interfaces that are there now, and announces anew', () => {
+test('[46] after a long interval or a change of network, a new socket joins the interfaces that are there now, and announces anew', () => {
   const { discovery, sessions, clock } = scene()
   discovery.announce({
     clusterId: clusterA,
@@ -138,7 +178,7 @@ test('[46] every minute a new socket joins the interfaces that are there now, an
     host: '10.77.0.1',
     port: 5,
   })
-  clock.advance(sessionMs)
+  clock.advance(127_000)
   expect(sessions).toHaveLength(2)
   expect(sessions[0]?.closed).toBe(false)
   expect(sessions[1]?.advertised).toEqual(sessions[0]?.advertised.slice(-1))

@@ -16,11 +16,11 @@ import { localFirewall } from '../../../storage/host/local-firewall.ts'
 import { localInterfaces, localNetworks, nearHosts } from '../../../storage/host/local-hosts.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
 import type { Roster } from '../roster.ts'
-import { DiscoverySwitch } from './discovery-switch.ts'
+import { DiscoverySwitch, searchMs } from './discovery-switch.ts'
 import type { FirewallInfo } from './doctor.ts'
 import { firewallNames, openingCommand } from './firewall-messages.ts'
 import type { DiagnosisInput } from './network-diagnosis.ts'
-import { UnreachedMembers } from './unreached-members.ts'
+import { UnreachedMembers, unreachablePollMs } from './unreached-members.ts'
 
 /** What discovery needs of the current membership. */
 interface DiscoveringMember {
@@ -67,7 +67,12 @@ export class DiscoveryState {
       new DiscoverySwitch({ clock, start: () => discovery.start(), stop: () => discovery.close() })
     this.#unreachable = new UnreachedMembers({
       clock,
-      unlinked: () => this.#listUnlinked(),
+      unlinked: () => {
+        const unlinked = this.#listUnlinked()
+        // Such a member may have gone to sleep without a goodbye.
+        if (unlinked.length > 0) discovery?.watch(unreachablePollMs)
+        return unlinked
+      },
       changed,
     })
   }
@@ -97,6 +102,7 @@ export class DiscoveryState {
 
   /** Call before reading what was discovered: a device that is alone looks for others only on request. */
   async search(): Promise<void> {
+    this.#discovery?.watch(searchMs)
     await this.#switch?.search()
   }
 
