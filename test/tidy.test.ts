@@ -626,7 +626,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'src-main/logic/evaluator/properties.ts',
       'src-main/logic/evaluator/values.ts',
     ],
-    packages: ['@modelcontextprotocol/sdk', 'zod', 'node:crypto', 'node:stream', 'node:timers'],
+    packages: ['@modelcontextprotocol/server', 'zod', 'node:crypto', 'node:stream', 'node:timers'],
   },
   // Every command loads these files, so they reach a device only through the API or `loadEngine`.
   'src-main/entry/cli': {

@@ -4,6 +4,8 @@
 export const textLengthMax = 1_000_000
 /** Of the name of a note, a heading or a view. Percent-encoded, it must fit into a request's head. */
 export const nameLengthMax = 1_250
+/** A higher limit is checked, but is not in a tool's schema: older builds of llama.cpp cannot turn it into a grammar. */
+export const publishedLengthMax = 1_999
 /** Two texts fit, even with every character escaped. A longer message ends the connection. */
 export const messageBytesMax = 16 * 1024 * 1024
 /** Including the one that runs. */

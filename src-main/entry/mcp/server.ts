@@ -1,24 +1,24 @@
 /** Offers the table of tools over the Model Context Protocol. Only `quire mcp` loads this module. */
-import type { Readable, Writable } from 'node:stream'
+import { PassThrough, type Readable, type Writable } from 'node:stream'
 import { finished } from 'node:stream/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { Server } from '@modelcontextprotocol/sdk/server/index.js'
-import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
 import {
-  CallToolRequestSchema,
   type CallToolResult,
-  ErrorCode,
+  CLIENT_INFO_META_KEY,
+  type Implementation,
   type Tool as ListedTool,
-  ListToolsRequestSchema,
-  McpError,
-} from '@modelcontextprotocol/sdk/types.js'
+  ProtocolError,
+  ProtocolErrorCode,
+  Server,
+} from '@modelcontextprotocol/server'
+import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio'
 import { z } from 'zod'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { validateNotebook } from '../../../src-shared/notes/fields.ts'
 import { appVersion } from '../../app/version.ts'
 import { limitNotebooksMax } from '../../core/requests/notebook-limit.ts'
 import { type CallPorts, Calls } from './calls.ts'
-import { messageBytesMax } from './limits.ts'
+import { messageBytesMax, publishedLengthMax } from './limits.ts'
 import { notebookName, type Tool } from './tool.ts'
 import { tools } from './tool-table.ts'
 
@@ -34,14 +34,25 @@ const readOnly = 'This connection is read-only. The user can allow changes with 
 export async function serveTools(options: ServerOptions): Promise<boolean> {
   const { input, output, warn } = options
   const calls = new Calls(options)
-  const server = createServer(options, calls)
-  server.onerror = (error) => warn(`Couldn’t handle a message: ${error.message}`)
-  const ended = new Promise<boolean>((resolve) => {
-    server.onclose = () => resolve(false)
-    finished(input).then(() => resolve(true), server.onclose)
+  // At the end of its input, the SDK would drop the calls that are not answered yet.
+  const endless = input.pipe(new PassThrough(), { end: false })
+  const transport = new StdioServerTransport(endless, output, { maxBufferSize: messageBytesMax })
+  serveStdio(() => createServer(options, calls), {
+    transport,
+    onerror: (error) => warn(`Couldn’t handle a message: ${error.message}`),
   })
-  await server.connect(new StdioServerTransport(input, output, { maxBufferSize: messageBytesMax }))
-  const isComplete = await ended
+  const isComplete = await new Promise<boolean>((resolve) => {
+    const { onclose } = transport
+    transport.onclose = () => {
+      onclose?.()
+      resolve(false)
+    }
+    finished(input).then(
+      () => resolve(true),
+      () => resolve(false),
+    )
+  })
+  input.unpipe()
   // The SDK passes on a request, and later its answer, within one turn each.
   await nextTurn()
   await calls.settled()
@@ -63,17 +74,21 @@ function createServer(options: ServerOptions, calls: Calls): Server {
     { name: 'quire', title: 'Quire', version: appVersion },
     { capabilities: { tools: {} }, instructions: instructionsFor(options) },
   )
-  server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: offered.map(describeTool) }))
-  server.setRequestHandler(CallToolRequestSchema, async ({ params }, { signal }) => {
+  server.setRequestHandler('tools/list', () => ({ tools: offered.map(describeTool) }))
+  server.setRequestHandler('tools/call', async ({ params }, { mcpReq }) => {
     const tool = tools.find(({ name }) => name === params.name)
     if (tool === undefined)
-      throw new McpError(
-        ErrorCode.InvalidParams,
+      throw new ProtocolError(
+        ProtocolErrorCode.InvalidParams,
         `Unknown tool. Use one of: ${offered.map(({ name }) => name).join(', ')}.`,
       )
     if (!offered.includes(tool)) return refusal(readOnly)
-    const { title, name = '' } = server.getClientVersion() ?? {}
-    return calls.run({ tool, args: params.arguments ?? {}, client: title || name, signal }).then(
+    const { signal, envelope } = mcpReq
+    // From 2026-07-28 on, each request names its client. Before, the handshake does.
+    const client: Implementation | undefined =
+      Reflect.get(envelope ?? {}, CLIENT_INFO_META_KEY) ?? server.getClientVersion()
+    const name = client?.title || client?.name || ''
+    return calls.run({ tool, args: params.arguments ?? {}, client: name, signal }).then(
       (text) => ({ content: [{ type: 'text', text }] }),
       (error: unknown) => refusal(error instanceof Error ? error.message : String(error)),
     )
@@ -87,7 +102,12 @@ function refusal(text: string): CallToolResult {
 
 function describeTool({ name, title, description, effect, isIdempotent, input }: Tool): ListedTool {
   // Clients differ in the drafts that they know, and these schemas fit them all.
-  const { $schema: _draft, ...schema } = z.toJSONSchema(input, { io: 'input' })
+  const { $schema: _draft, ...schema } = z.toJSONSchema(input, {
+    io: 'input',
+    override({ jsonSchema }) {
+      if ((jsonSchema.maxLength ?? 0) > publishedLengthMax) delete jsonSchema.maxLength
+    },
+  })
   return {
     name,
     title,

@@ -133,6 +133,48 @@ test('calls before the end of the input are answered, and a stray line is only r
   expect([code, stderr]).toEqual([0, expect.stringContaining('Couldn’t handle a message')])
 })
 
+/** The answers to these requests, which are followed by a new note. Checks that its change bears the client's name. */
+async function answersTo(requests: readonly object[], meta: object = {}) {
+  const dir = await house.newDir()
+  const params = { name: 'create_note', arguments: { text: 'Log' }, ...meta }
+  const stdin = [...requests, { method: 'tools/call', params }]
+    .map((request, id) => `${JSON.stringify({ jsonrpc: '2.0', id, ...request })}\n`)
+    .join('')
+  const { lines, stderr } = await quire(['--data-dir', dir, 'mcp', '--write'], { stdin })
+  expect(stderr).toBe('')
+  expect((await quire(['--data-dir', dir, 'mcp', '--undo'])).stderr).toContain('changes of Büro')
+  return lines.map((line) => JSON.parse(line).result)
+}
+
+const clientInfo = { name: 'Büro', version: '1' }
+const saved = { content: [{ text: expect.stringContaining('Saved') }] }
+
+test('a client that speaks only 2026-07-28 discovers the server, and names itself in each request', async () => {
+  const _meta = {
+    'io.modelcontextprotocol/protocolVersion': '2026-07-28',
+    'io.modelcontextprotocol/clientInfo': clientInfo,
+    'io.modelcontextprotocol/clientCapabilities': {},
+  }
+  const requests = ['server/discover', 'tools/list'].map((method) => ({
+    method,
+    params: { _meta },
+  }))
+  expect(await answersTo(requests, { _meta })).toMatchObject([
+    { supportedVersions: expect.arrayContaining(['2026-07-28']), instructions: expect.any(String) },
+    { tools: expect.arrayContaining([expect.objectContaining({ name: 'create_note' })]) },
+    saved,
+  ])
+})
+
+test.each(['2024-11-05', '2025-03-26', '2025-06-18', '2025-11-25'])(
+  'a client of %s gets its own version in the handshake',
+  async (protocolVersion) => {
+    const params = { protocolVersion, capabilities: {}, clientInfo }
+    const answers = await answersTo([{ method: 'initialize', params }])
+    expect(answers).toMatchObject([{ protocolVersion }, saved])
+  },
+)
+
 test('a mistyped notebook is reported once on standard error, and calls are answered as usual', async () => {
   const dir = await house.newDir()
   await quire(['--data-dir', dir, 'add', 'Log', '--notebook', 'Work/Plans'])

@@ -1,5 +1,5 @@
 /** `--notebook`. The calls follow from the listed tools' schemas, so a new tool is covered as it is. */
-import type { Tool } from '@modelcontextprotocol/sdk/types.js'
+import type { Tool } from '@modelcontextprotocol/client'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { limitNotebooksMax } from '../../../src-main/core/requests/notebook-limit.ts'

@@ -1,12 +1,11 @@
 /** Connects the SDK's client to `quire mcp`. */
 import { PassThrough } from 'node:stream'
-import { Client } from '@modelcontextprotocol/sdk/client/index.js'
+import { Client, type Transport } from '@modelcontextprotocol/client'
 import {
   StdioClientTransport,
   type StdioServerParameters,
-} from '@modelcontextprotocol/sdk/client/stdio.js'
-import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
-import type { Transport } from '@modelcontextprotocol/sdk/shared/transport.js'
+} from '@modelcontextprotocol/client/stdio'
+import { StdioServerTransport } from '@modelcontextprotocol/server/stdio'
 import { quire } from '../cli/support.ts'
 
 export type Assistant = Awaited<ReturnType<typeof connectClient>>

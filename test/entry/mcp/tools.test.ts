@@ -1,14 +1,13 @@
 /** Each tool, through the SDK's client, beside a running device. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import {
+import { 
   choicesMax,
   nameLengthMax,
   pageLengthMax,
   pageRowsDefault,
-  pageRowsMax,
+  pageRowsMax,publishedLengthMax, textLengthMax, 
   textLengthMax,
-  valueLengthMax,
-} from '../../../src-main/entry/mcp/limits.ts'
+  valueLengthMax,} from '../../../src-main/entry/mcp/limits.ts'
 import { pageOf } from '../../../src-main/entry/mcp/pages.ts'
 import { Household } from '../../app/support/devices.ts'
 import { connectAssistant } from './support.ts'
@@ -69,6 +68,16 @@ test('a search finds other forms unless it is told not to, and offers near match
     results: [],
     partialMatches: [{ title: 'Ada', missing: ['zebra'] }],
   })
+})
+
+test('no schema has a length that older builds of llama.cpp reject, and the limit holds all the same', async () => {
+  // They refuse a grammar with 2,000 repetitions or more: MAX_REPETITION_THRESHOLD in src/llama-grammar.cpp.
+  const { tools } = await assistant.client.listTools()
+  const lengths = [...JSON.stringify(tools).matchAll(/"max(?:Length|Items)":(\d+)/g)]
+  expect(lengths.length).toBeGreaterThan(10)
+  expect(lengths.filter(([, length]) => Number(length) > publishedLengthMax)).toEqual([])
+  const text = 'a'.repeat(textLengthMax + 1)
+  expect(await assistant.refusal('create_note', { text })).toContain(String(textLengthMax))
 })
 
 test('tools carry hints, and each schema is a plain object that names its arguments', async () => {
