@@ -67,6 +67,8 @@ export function followLock(transport: Transport): LockableTransport {
         },
         (error: unknown) => {
           throwIfRefusal(error)
+          // Electron's words for a call that the device dropped, as when it locked or closed meanwhile.
+          if (String(error).includes('reply was never sent')) throw new LostConnection('No reply')
           throw error
         },
       )

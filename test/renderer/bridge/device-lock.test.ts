@@ -42,6 +42,16 @@ test('a refusal that comes before the event locks the page, and other answers pa
   expect(bridge.lock.get()?.isLocked).toBe(true)
 })
 
+test('a call that the device dropped counts as lost, also before the page knows of the lock', async () => {
+  const { device, bridge } = await connect()
+  // As ReplyChannel in Electron's shell/common/gin_helper/reply_channel.cc words it.
+  const dropped = new Error("Error invoking remote method 'call': reply was never sent")
+  const other = new Error("Error invoking remote method 'call': no such call")
+  device.answer.mockRejectedValueOnce(dropped).mockRejectedValueOnce(other)
+  await expect(bridge.call('notes/open', {})).rejects.toThrow(LostConnection)
+  await expect(bridge.call('notes/open', {})).rejects.toBe(other)
+})
+
 test('the lock outlasts a lost connection, and is asked for again with the next one', async () => {
   const { device, connection, bridge } = await connect()
   connection.set({ kind: 'lost', attempt: 1 })
