@@ -63,6 +63,10 @@ export class Preferences {
   apply(): void {
     if (this.#isApplied) return
     this.#isApplied = true
+    // On Wayland the desktop answers later. Before Electron had this event, `register` gave the answer.
+    globalShortcut.on?.('registration-resolved', (_accelerator, isBound) => {
+      if (!isBound && this.#wantsShortcut) void this.#giveUpShortcut()
+    })
     if (this.#wantsShortcut) this.#registerShortcut()
     if (isLoginItemStale(platform)) void this.#openAtLogin(true)
     this.#showMenu()
@@ -91,6 +95,11 @@ export class Preferences {
       if (!this.#wantsShortcut || globalShortcut.isRegistered(quickNote.accelerator)) return
       this.#registerShortcut()
     }
+  }
+
+  async #giveUpShortcut(): Promise<void> {
+    await this.turn('quickNoteKeys', false)
+    await showQuestion(shortcutUnavailable(), this.#ports.windows.front)
   }
 
   get options(): DesktopOptions {
@@ -176,7 +185,7 @@ export class Preferences {
     }
   }
 
-  /** False: another app has the shortcut, or a Wayland desktop cannot identify this app. Electron gives no reason. */
+  /** False: another app may have the shortcut; Electron gives no reason. On Wayland, true means only that the desktop was asked. */
   #registerShortcut(): boolean {
     return globalShortcut.register(quickNote.accelerator, () => this.#ports.windows.openQuick())
   }

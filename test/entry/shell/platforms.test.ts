@@ -27,6 +27,7 @@ import { currentLocale, setLanguage } from '../../../src-shared/i18n/translate.t
 import {
   app,
   BrowserWindow,
+  globalShortcut,
   safeStorage,
   system,
   systemPreferences,
@@ -190,6 +191,25 @@ test('the packaged app takes its About icon from outside the archive', () => {
   expect(app.setAboutPanelOptions).toHaveBeenLastCalledWith(
     expect.objectContaining({ iconPath: join('/opt/Quire/resources/icon.png') }),
   )
+})
+
+test('a shortcut that a Wayland desktop refuses later is turned off, and the user is told', async () => {
+  const settings = new SettingsFile(mkdtempSync(join(folder, 'shortcut-')))
+  settings.change({ quickNoteKeys: true })
+  const front = new BrowserWindow()
+  onTestFinished(() => {
+    front.destroy()
+    system.questions.length = 0
+    globalShortcut.removeAllListeners()
+  })
+  new Preferences({ settings, windows: { front, all: [] }, notes: folder, built: folder }).apply()
+  const [accelerator] = globalShortcut.register.mock.lastCall
+  globalShortcut.emit('registration-resolved', accelerator, true)
+  expect(settings.get().quickNoteKeys).toBe(true)
+  globalShortcut.emit('registration-resolved', accelerator, false)
+  expect(settings.get().quickNoteKeys).toBe(false)
+  expect(globalShortcut.unregister).toHaveBeenCalledWith(accelerator)
+  await expect.poll(() => system.questions).toHaveLength(1)
 })
 
 test('web images use the proxy that the system names', async () => {

@@ -160,3 +160,9 @@ export const protocol = { handle: vi.fn() }
 export const systemPreferences = { setUserDefault: vi.fn() }
 
 export const shell = { showItemInFolder: (_path: string): void => {} }
+
+/** As on Wayland, by Electron's page on globalShortcut: `register` only asks the desktop, whose answer is `registration-resolved`. */
+export const globalShortcut = Object.assign(new EventEmitter(), {
+  register: vi.fn(() => true),
+  unregister: vi.fn(),
+})
