@@ -1,4 +1,4 @@
-/** Reminders as the system's notifications. Linux gives Electron no buttons, so a click on one asks what to do. */
+/** Reminders as the system's notifications. Not every Linux desktop draws their buttons, so a click on one asks what to do. */
 import { type NativeImage, Notification, type NotificationConstructorOptions } from 'electron'
 import { currentLocale, t, tIn } from '../../../src-shared/i18n/translate.ts'
 import type { ListedTask } from '../../../src-shared/ipc/daily.ts'

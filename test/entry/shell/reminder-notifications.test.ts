@@ -81,6 +81,16 @@ test.each(['darwin', 'win32'])('on %s the notification has the three buttons', (
   expect(chosen).toEqual(['open', 'done', 'later'])
 })
 
+test('on Linux it has them too, and says that a click offers the same', () => {
+  const { chosen, notification } = remind('linux')
+  expect(notification?.options).toMatchObject({
+    body: expect.stringContaining('Click for Open, Done or Later.'),
+    actions: [{ text: 'Open' }, { text: 'Done' }, { text: 'Later' }],
+  })
+  notification?.emit('action', { actionIndex: 1 })
+  expect(chosen).toEqual(['done'])
+})
+
 test('after a click a question offers them', async () => {
   const { chosen, asked, notification } = remind('darwin')
   notification?.emit('click')
