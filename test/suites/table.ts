@@ -39,6 +39,7 @@ const quick = [
   'entry/shell/arguments.test.ts',
   'entry/shell/closing.test.ts',
   'entry/shell/context-menu.test.ts',
+  'entry/shell/create-window.test.ts',
   'entry/shell/desktop-settings.test.ts',
   'entry/shell/file-dialogs.test.ts',
   'entry/shell/flushing.test.ts',

@@ -10,12 +10,15 @@ export const windowOrigin = `${windowScheme}://window`
 export const fileScheme = 'quire-file'
 export const inlineFilesUrl = `${fileScheme}://content/`
 
-/** Gives a page's process the system's locale for dates, which the first screen needs. */
-export const regionSwitch = '--quire-region='
-/** Tells a page that the device keeps its local storage. */
-export const keptStorageSwitch = '--quire-kept-storage'
-/** Gives the lock window the shell's language. */
-export const localeSwitch = '--quire-locale='
+/** What a page needs at once, as the query of its address. A window with `additionalArguments` would not get Electron's spare renderer. */
+export const pageFacts = {
+  /** The system's locale for dates. */
+  region: 'region',
+  /** Present if the device keeps the page's local storage. */
+  keptStorage: 'kept-storage',
+  /** The shell's language, for the lock window. */
+  locale: 'locale',
+} as const
 
 /** One channel for all calls. The first argument is the call's name, which the main process validates. */
 export const callChannel = 'call'

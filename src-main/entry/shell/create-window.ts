@@ -1,24 +1,31 @@
 import { app, BrowserWindow } from 'electron'
 import { currentLocale } from '../../../src-shared/i18n/translate.ts'
-import { appId, keptStorageSwitch, localeSwitch, regionSwitch } from './channels.ts'
+import { appId, pageFacts } from './channels.ts'
 import { systemTimeLocale } from './language.ts'
-import { mayNavigate } from './navigation.ts'
+import { lockAddress, mayNavigate } from './navigation.ts'
 import { pageSession, storagePlace } from './page-session.ts'
 import { focusWhenRestored } from './window-focus.ts'
 
 /** A window for the app's page. */
-export function createWindow(
-  options: Electron.BrowserWindowConstructorOptions,
-  page: 'notes' | 'lock' = 'notes',
-): BrowserWindow {
-  const additionalArguments = [`${regionSwitch}${systemTimeLocale()}`]
-  if (page === 'lock') additionalArguments.push(localeSwitch + currentLocale())
-  else if (storagePlace() !== 'profile') additionalArguments.push(keptStorageSwitch)
-  const webPreferences = { ...options.webPreferences, additionalArguments, session: pageSession() }
+export function createWindow(options: Electron.BrowserWindowConstructorOptions): BrowserWindow {
+  const webPreferences = { ...options.webPreferences, session: pageSession() }
   const window = withWindowClass({ ...options, webPreferences })
   fence(window)
   focusWhenRestored(window)
   return window
+}
+
+/** It is read once: with another query, opening a note would load the page again. */
+let region: string | undefined
+
+/** The address with its `pageFacts`. */
+export function withFacts(address: string): string {
+  const url = new URL(address)
+  region ??= systemTimeLocale()
+  url.searchParams.set(pageFacts.region, region)
+  if (address === lockAddress) url.searchParams.set(pageFacts.locale, currentLocale())
+  else if (storagePlace() !== 'profile') url.searchParams.set(pageFacts.keptStorage, '')
+  return url.href
 }
 
 /**

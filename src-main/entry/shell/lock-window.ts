@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { passphraseLengthMax } from '../../../src-shared/ipc/backup-passphrase.ts'
 import type { LockView } from '../../../src-shared/ipc/desktop.ts'
 import { channels } from './channels.ts'
-import { createWindow } from './create-window.ts'
+import { createWindow, withFacts } from './create-window.ts'
 import { handleFromApp } from './ipc.ts'
 import { lockAddress } from './navigation.ts'
 import { bringToFront, showNew } from './window-focus.ts'
@@ -64,16 +64,13 @@ export class LockWindow {
 
   #open(appearance: Appearance): void {
     const { preload, icon, failed } = this.#ports
-    const window = createWindow(
-      {
-        ...windowOptions(preload, lockSize, nativeTheme.shouldUseDarkColors),
-        icon,
-        autoHideMenuBar: true,
-        maximizable: false,
-        fullscreenable: false,
-      },
-      'lock',
-    )
+    const window = createWindow({
+      ...windowOptions(preload, lockSize, nativeTheme.shouldUseDarkColors),
+      icon,
+      autoHideMenuBar: true,
+      maximizable: false,
+      fullscreenable: false,
+    })
     this.#window = window
     this.#pending = appearance
     window.on('close', (event) => {
@@ -84,7 +81,9 @@ export class LockWindow {
     window.webContents.on('render-process-gone', () =>
       setImmediate(() => window.isDestroyed() || window.webContents.reload()),
     )
-    window.loadURL(lockAddress).catch((error: unknown) => window.isDestroyed() || failed(error))
+    window
+      .loadURL(withFacts(lockAddress))
+      .catch((error: unknown) => window.isDestroyed() || failed(error))
   }
 
   #reveal(): void {

@@ -19,10 +19,12 @@ import {
   eventChannel,
   inlineFilesUrl,
   isEventName,
-  keptStorageSwitch,
-  localeSwitch,
-  regionSwitch,
+  pageFacts,
 } from './channels.ts'
+
+/** This script runs in the page, but is checked with the main process's types. */
+declare const location: { readonly search: string }
+const facts = new URLSearchParams(location.search)
 
 /** A page that is still loading has no unsaved edits. */
 let handOver = async (): Promise<Unconfirmed> => null
@@ -75,8 +77,8 @@ const desktop: DesktopBridge = {
     pauseShortcuts: (isPaused) => ipcRenderer.invoke(channels.pauseShortcuts, isPaused),
   },
   filesAt: inlineFilesUrl,
-  region: switchValue(regionSwitch),
-  keptStorage: process.argv.includes(keptStorageSwitch)
+  region: facts.get(pageFacts.region),
+  keptStorage: facts.has(pageFacts.keptStorage)
     ? {
         items: () => ipcRenderer.invoke(channels.storageItems),
         change: (key, value) => ipcRenderer.invoke(channels.storageChange, key, value),
@@ -125,7 +127,7 @@ const desktop: DesktopBridge = {
     moveNotes: (dataDir, request) => ipcRenderer.invoke(channels.moveNotes, dataDir, request),
   },
   lockWindow: {
-    locale: switchValue(localeSwitch),
+    locale: facts.get(pageFacts.locale),
     get: () => ipcRenderer.invoke(channels.lockView),
     subscribe: (listener) =>
       void listen(channels.lockViewChanged, (view) => listener(view as LockView)),
@@ -153,10 +155,6 @@ const desktop: DesktopBridge = {
     early = null
     return onCommand(listener)
   },
-}
-
-function switchValue(name: string): string | null {
-  return process.argv.find((each) => each.startsWith(name))?.slice(name.length) ?? null
 }
 
 function onCommand(listener: (id: CommandId) => void): () => void {

@@ -5,7 +5,7 @@ import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { channels } from './channels.ts'
-import { createWindow } from './create-window.ts'
+import { createWindow, withFacts } from './create-window.ts'
 import { passEarlyKeys } from './early-keys.ts'
 import { addressOf, noteAt, quickNoteAddress } from './navigation.ts'
 import { bringToFront, showNew } from './window-focus.ts'
@@ -195,7 +195,7 @@ export class Windows {
     const window = this.#main
     if (window === null) return this.open({ note, offset })
     // Only the fragment changes, which Electron may report as a failed load.
-    window.webContents.loadURL(addressOf(note, offset)).catch(() => undefined)
+    window.webContents.loadURL(withFacts(addressOf(note, offset))).catch(() => undefined)
     bringToFront(window)
   }
 
@@ -339,7 +339,7 @@ export class Windows {
       this.#ports.closed(id)
     })
     this.#ports.opened(window)
-    window.loadURL(address).catch((error: Error) => {
+    window.loadURL(withFacts(address)).catch((error: Error) => {
       // Closing the window or opening a note also aborts a load; that is not a failure.
       const isReplaced = error.message.includes('ERR_ABORTED')
       if (!isReplaced && !window.isDestroyed()) {

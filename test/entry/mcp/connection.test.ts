@@ -120,9 +120,10 @@ test('--undo takes back the latest connection that changed something, once', asy
   await quit()
 })
 
-test('calls before the end of the input are answered, and a stray line is only reported', async () => {
+test('calls before the end of the input are answered, and a stray message is only reported', async () => {
   const params = { name: 'create_note', arguments: { text: 'Log' } }
-  const stdin = `hello\n${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params })}\n`
+  // The SDK skips a line that is no JSON.
+  const stdin = `hello\n{"hello":1}\n${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'tools/call', params })}\n`
   const { code, lines, stderr } = await quire(
     ['--data-dir', await house.newDir(), 'mcp', '--write'],
     { stdin },

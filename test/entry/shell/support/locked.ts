@@ -36,7 +36,7 @@ export function contentsOf(folder: string): Record<string, string> {
 
 export function lockPage(app: App): Promise<Page> {
   return app.until('the lock page', async () =>
-    (await app.pages()).find((page) => page.url().endsWith('/lock.html')),
+    (await app.pages()).find((page) => page.url().includes('/lock.html?')),
   )
 }
 
