@@ -1,13 +1,15 @@
 /** Each tool, through the SDK's client, beside a running device. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { 
+import {
   choicesMax,
   nameLengthMax,
   pageLengthMax,
   pageRowsDefault,
-  pageRowsMax,publishedLengthMax, textLengthMax, 
+  pageRowsMax,
+  publishedLengthMax,
   textLengthMax,
-  valueLengthMax,} from '../../../src-main/entry/mcp/limits.ts'
+  valueLengthMax,
+} from '../../../src-main/entry/mcp/limits.ts'
 import { pageOf } from '../../../src-main/entry/mcp/pages.ts'
 import { Household } from '../../app/support/devices.ts'
 import { connectAssistant } from './support.ts'

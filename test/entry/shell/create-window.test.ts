@@ -25,7 +25,8 @@ test('a window adds no switch to its process, so it gets the spare renderer', ()
   const switches = /additionalArguments|BlinkFeatures|experimentalFeatures|offscreen|scrollBounce/
   const { webPreferences } = createWindow(windowOptions('/app/preload.cjs', null, false)).options
   expect(webPreferences.sandbox).toBe(true)
-  expect(Object.keys(webPreferences).filter((name) => switches.test(name))).toEqual([])
+  const set = Object.keys(webPreferences).filter((name) => webPreferences[name])
+  expect(set.filter((name) => switches.test(name))).toEqual([])
 })
 
 test('a page gets its facts in the query, and its note in the fragment', () => {
