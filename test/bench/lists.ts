@@ -10,6 +10,7 @@ type Print = (line: object) => void
 type Request = readonly [method: string, path: string, body?: object]
 
 const release = 'b384247'
+const requestsMin = 9
 const requestsMax = 60
 const sampleMs = 200
 
@@ -17,7 +18,7 @@ let days = 0
 const nextDay = () => new Date(Date.UTC(2030, 0, ++days)).toISOString().slice(0, 10)
 
 const rows: Record<string, () => Request> = {
-  'a note by its title': () => ['GET', '/v1/lookup?name=Note%201234'],
+  'a note by its title': () => ['GET', '/v1/lookup?name=Note%20123'],
   tags: () => ['GET', '/v1/tags'],
   notebooks: () => ['GET', '/v1/notebooks'],
   'today’s note': () => ['POST', '/v1/daily', {}],
@@ -49,9 +50,11 @@ async function startWith(host: DeviceHost, notes: number) {
 
 async function growth(builds: Record<string, DeviceHost>, print: Print): Promise<void> {
   const sizes = noteCounts([2_000, 20_000])
-  const started = await forEachOf(builds, (host) =>
-    Promise.all(sizes.map((notes) => startWith(host, notes))),
-  )
+  const starting = Object.entries(builds).map(async ([name, host]) => [
+    name,
+    await Promise.all(sizes.map((notes) => startWith(host, notes))),
+  ])
+  const started = Object.fromEntries(await Promise.all(starting))
   const all = Object.values(started).flat()
   try {
     await quiet(
@@ -76,9 +79,14 @@ async function growth(builds: Record<string, DeviceHost>, print: Print): Promise
 }
 
 async function medianCpuMs(device: HeadlessDevice, request: () => Request, edited: string | null) {
+  // The first request of its kind sorts all notes once.
+  for (let warming = 0; warming < 3; warming++) await device.call(...request())
   const samples: number[] = []
   const end = performance.now() + sampleMs
-  while (samples.length < 3 || (samples.length < requestsMax && performance.now() < end)) {
+  while (
+    samples.length < requestsMin ||
+    (samples.length < requestsMax && performance.now() < end)
+  ) {
     if (edited !== null) await device.call('POST', `${edited}/append`, { text: 'more' })
     const before = cpuMsOf([device.pid])
     const { status } = await device.call(...request())
@@ -92,7 +100,7 @@ async function longNote(builds: Record<string, DeviceHost>, print: Print): Promi
   const line = 'Some *words* with a [[Note 7]] and `code`, as people write them. #tag\n\n'
   const body = `- [ ] Read it\n\n${line.repeat(7_000_000 / line.length)}`
   const waits = await forEachOf(builds, async (host) => {
-    const { device, edited, close } = await startWith(host, 2_000)
+    const { device, edited, close } = await startWith(host, 200)
     const timed = async (path: string) => {
       const began = performance.now()
       await device.call('GET', path)
