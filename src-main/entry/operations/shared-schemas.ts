@@ -44,6 +44,19 @@ export function withBytes<T extends { readonly bytes: string }>({
   return { ...rest, bytes: Buffer.from(bytes, 'base64') }
 }
 
+/**
+ * The chunks of a request's body, each valid until the next is asked for. Then its memory is freed, because V8 would otherwise scan
+ * the whole heap for every 30 MB of them.
+ */
+export async function* bodyChunks(request: {
+  iterator(options: { destroyOnReturn: boolean }): AsyncIterable<Uint8Array<ArrayBuffer>>
+}): AsyncGenerator<Uint8Array> {
+  for await (const chunk of request.iterator({ destroyOnReturn: false })) {
+    yield chunk
+    if (chunk.length === chunk.buffer.byteLength) chunk.buffer.transfer(0)
+  }
+}
+
 /** The `state` of a change that is saved only on this device so far. */
 export const saved = z.literal('saved').optional()
 

@@ -13,8 +13,9 @@ export const chunkBytes = 256 * 1024
 /** Whether the content exists and matches its hash. Read-only. */
 export async function isSoundIn(disk: Disk, hash: string): Promise<boolean> {
   const running = createHash('sha256')
+  const into = new Uint8Array(chunkBytes)
   for (let at = 0; ;) {
-    const bytes = await readIfThere(disk, fileOf(hash), at, at + chunkBytes)
+    const bytes = await readIfThere(disk, fileOf(hash), at, at + chunkBytes, into)
     if (bytes === null) return false
     if (bytes.length === 0) return running.digest('hex') === hash
     running.update(bytes)

@@ -17,8 +17,9 @@ import {
 } from '../disk/durable.ts'
 import { chunksOf, contentsDir, damagedDir, fileOf, isSoundIn, newDir } from './content-file.ts'
 import { IncomingContent } from './incoming-content.ts'
-import { decodeName, encodeName, NewFile } from './new-file.ts'
+import { decodeName, encodeName, gathered, NewFile } from './new-file.ts'
 
+/** A chunk may be overwritten or freed once the next is asked for. */
 export type ByteChunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
 export interface Content {
@@ -137,9 +138,13 @@ export class Contents {
       const resumeAt = found === undefined || found.size > size ? 0 : found.size
       if (found !== undefined && resumeAt === 0) await removeIfThere(this.#disk, temporary)
       // An earlier run's bytes are written again: after a failed fsync they are in the page cache alone (see `rewrite`).
-      for await (const chunk of chunksOf(this.#disk, temporary, 0, resumeAt)) {
-        if (this.#written.has(hash)) file.count(chunk)
-        else await file.append(chunk)
+      try {
+        for await (const chunk of chunksOf(this.#disk, temporary, 0, resumeAt)) {
+          if (this.#written.has(hash)) file.count(chunk)
+          else await file.append(chunk)
+        }
+      } finally {
+        await file.settled()
       }
       this.#written.add(hash)
       const commit = async () => {
@@ -241,15 +246,17 @@ export class Contents {
     const file = this.#newFile(temporary)
     const head: Uint8Array[] = []
     try {
-      for await (const chunk of bytes) {
+      for await (const chunk of gathered(bytes)) {
         const { size } = file
         if (size + chunk.length > this.#bytesMax) return fail({ kind: 'too-large' })
-        if (size < kindBytes) head.push(chunk.slice(0, kindBytes - size))
+        if (size < kindBytes) head.push(new Uint8Array(chunk.subarray(0, kindBytes - size)))
         await file.append(chunk)
       }
     } catch (cause) {
       if (cause instanceof DiskFailed) throw cause
       return fail({ kind: 'broken-off' }) // the stream failed, not the disk
+    } finally {
+      await file.settled()
     }
     return ok({ hash: file.hash(), size: file.size, type: typeOf(Buffer.concat(head)) })
   }

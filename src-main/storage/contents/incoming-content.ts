@@ -39,13 +39,19 @@ export class IncomingContent {
     return this.at >= this.#ports.size
   }
 
-  append(bytes: Uint8Array, isSynced = false): Promise<void> {
-    return this.#file.append(bytes, isSynced)
+  append(bytes: Uint8Array, syncStepBytes?: number): Promise<void> {
+    return this.#file.append(bytes, syncStepBytes)
+  }
+
+  /** Call after the last `append`, also one that has failed. Rejects if a sync has failed. */
+  settled(): Promise<void> {
+    return this.#file.settled()
   }
 
   /** Returns false and discards the bytes if size or hash is wrong. */
   async finish(): Promise<boolean> {
     const { disk, temporary, hash, size, commit } = this.#ports
+    await this.settled()
     if (size === 0) await writeAll(disk, temporary, 0, new Uint8Array(0))
     if (this.at !== size || this.#file.hash() !== hash) {
       await this.discard()

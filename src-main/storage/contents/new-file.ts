@@ -1,14 +1,41 @@
 import { createHash, type Hash } from 'node:crypto'
 import type { Disk } from '../disk/disk.ts'
 import { writeAll } from '../disk/durable.ts'
+import type { ByteChunks } from './contents.ts'
 
 /**
  * Bytes written between fsyncs. Otherwise the kernel flushes half a minute of dirty pages at once, and the fsync of each
  * keystroke waits for that (0.7 s seen on Linux 6, ext4).
  */
-export const syncStepBytes = 16 * 1024 * 1024
+export const syncStepBytes = 8 * 1024 * 1024
+/** The size of one write of a large file that arrives in smaller chunks. */
+export const gatheredBytes = 1024 * 1024
 
-/** An append-only file with a running hash. Its tail may not be synced yet. */
+/**
+ * The same bytes in fewer chunks, each valid until the next is asked for. The first `gatheredBytes` pass as they come, so that a
+ * small file needs no buffer.
+ */
+export async function* gathered(chunks: ByteChunks): AsyncGenerator<Uint8Array> {
+  let size = 0
+  let buffer: Uint8Array | undefined
+  let filled = 0
+  for await (const chunk of chunks) {
+    size += chunk.length
+    if (buffer && filled > 0 && filled + chunk.length > gatheredBytes) {
+      yield buffer.subarray(0, filled)
+      filled = 0
+    }
+    if (size <= gatheredBytes || chunk.length >= gatheredBytes) yield chunk
+    else {
+      buffer ??= new Uint8Array(gatheredBytes)
+      buffer.set(chunk, filled)
+      filled += chunk.length
+    }
+  }
+  if (buffer && filled > 0) yield buffer.subarray(0, filled)
+}
+
+/** An append-only file with a running hash. It is synced in the background, one step behind the writes. */
 export class NewFile {
   readonly #disk: Disk
   readonly #name: string
@@ -16,6 +43,7 @@ export class NewFile {
   readonly #running: Hash = createHash('sha256')
   #size = 0
   #synced = 0
+  #syncing = Promise.resolve()
 
   constructor(disk: Disk, name: string, sync: (name: string) => Promise<void>) {
     this.#disk = disk
@@ -27,13 +55,20 @@ export class NewFile {
     return this.#size
   }
 
-  /** `isSynced`: syncs at once, which is slower in all but holds up no other sync for long. */
-  async append(bytes: Uint8Array, isSynced = false): Promise<void> {
+  /** A smaller `stepBytes` is slower in all, but holds up no other sync for long. */
+  async append(bytes: Uint8Array, stepBytes = syncStepBytes): Promise<void> {
     await writeAll(this.#disk, this.#name, this.#size, bytes)
     this.count(bytes)
-    if (!isSynced && this.#size - this.#synced < syncStepBytes) return
-    await this.#sync(this.#name)
+    if (this.#size - this.#synced < stepBytes) return
+    await this.#syncing
     this.#synced = this.#size
+    this.#syncing = this.#sync(this.#name)
+    this.#syncing.catch(() => undefined) // the next step or `settled` reports it
+  }
+
+  /** Waits for the sync in the background, and rejects if it has failed [P4]. Call before the file is committed, removed or left. */
+  settled(): Promise<void> {
+    return this.#syncing
   }
 
   /** Adds bytes that are already in the file to the size and the hash. */

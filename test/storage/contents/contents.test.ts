@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { type Content, Contents } from '../../../src-main/storage/contents/contents.ts'
-import { syncStepBytes } from '../../../src-main/storage/contents/new-file.ts'
+import { gatheredBytes, syncStepBytes } from '../../../src-main/storage/contents/new-file.ts'
 import { LyingDisk, luck } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 import { firstSeed } from '../../support/volume.ts'
@@ -155,10 +155,73 @@ test('[P4] no content is accepted after a failed fsync in the middle of a large 
   const arriving = await contents.receive(hashOf('a'), 2 * syncStepBytes)
   disk.fault = ({ verb }) => (verb === 'sync' ? { kind: 'fail', failure: 'broken' } : null)
   await arriving?.append(new Uint8Array(syncStepBytes - 1))
-  await expect(arriving?.append(new Uint8Array(1))).rejects.toThrow('sync')
-  arriving?.release()
+  await arriving?.append(new Uint8Array(1))
+  await expect(arriving?.settled()).rejects.toThrow('sync')
   disk.fault = () => null
+  await expect(arriving?.append(new Uint8Array(syncStepBytes))).rejects.toThrow('sync')
+  await expect(arriving?.finish()).rejects.toThrow('sync')
+  arriving?.release()
   expect(await contents.receive(hashOf('a'), 2 * syncStepBytes)).toBeNull()
+})
+
+test('[P1] an addition fails if a sync in its middle has failed, although later ones succeed', async () => {
+  const disk = new LyingDisk()
+  const { contents } = open(disk)
+  let syncs = 0
+  disk.fault = ({ verb }) =>
+    verb === 'sync' && ++syncs === 1 ? { kind: 'fail', failure: 'broken' } : null
+  const added = await contents.add('film', [new Uint8Array(syncStepBytes), new Uint8Array(1)])
+  expect(added).toMatchObject({ error: { kind: 'disk', failure: 'broken' } })
+  expect([...disk.files().keys()]).toEqual([])
+})
+
+test('a large file that arrives in small chunks takes few writes', async () => {
+  const disk = new LyingDisk()
+  let writes = 0
+  disk.fault = ({ verb }) => {
+    if (verb === 'write') writes++
+    return null
+  }
+  const small = Array.from({ length: 5 * 64 }, () => new Uint8Array(gatheredBytes / 64))
+  expect(await open(disk).contents.add('film', small)).toMatchObject({ ok: true })
+  expect(writes).toBe(1 + 64 + 4)
+})
+
+test('[P1] chunks of any sizes, in a buffer that their source reuses, are stored as they came', async () => {
+  const sizes = [
+    0,
+    1,
+    65_536,
+    gatheredBytes / 2,
+    gatheredBytes - 1,
+    gatheredBytes,
+    gatheredBytes + 1,
+  ]
+  for (let seed = 0; seed < 12; seed++) {
+    const random = seededRandom(firstSeed(0) + seed)
+    const parts = Array.from({ length: 8 }, (_, n) =>
+      Buffer.alloc(sizes[random.below(sizes.length)] ?? 0, `${n} `),
+    )
+    const reused = Buffer.alloc(gatheredBytes + 1)
+    function* source(): Generator<Uint8Array> {
+      for (const part of parts) yield reused.subarray(0, part.copy(reused))
+    }
+    const whole = Buffer.concat(parts)
+    const { contents } = open(new LyingDisk())
+    const hash = createHash('sha256').update(whole).digest('hex')
+    expect(await contents.add('film', source())).toMatchObject({ value: { hash } })
+    expect(whole.equals((await contents.read(hash, 0, whole.length)) ?? Buffer.of(0))).toBe(true)
+  }
+})
+
+test('the type of a file is found although its first chunk is overwritten', async () => {
+  function* source(): Generator<Uint8Array> {
+    const reused = Buffer.from('\x89PNG\r\n\x1a\n', 'latin1')
+    yield reused
+    yield reused.fill(0)
+  }
+  const added = await open(new LyingDisk()).contents.add('a', source())
+  expect(added).toMatchObject({ value: { type: 'image/png' } })
 })
 
 test('a fetch from another device resumes where it stopped and is verified by hash', async () => {

@@ -34,6 +34,7 @@ import { call, fallible, guest, nothing, route } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
 import {
+  bodyChunks,
   chunk,
   dataNotesOption,
   file,
@@ -241,7 +242,7 @@ export const fileOperations = [
           'too-large',
           `The file is larger than ${fileBytesMax / 2 ** 30} GiB.`,
         )
-      const bytes = http.env.incoming.iterator({ destroyOnReturn: false })
+      const bytes = bodyChunks(http.env.incoming)
       const { info, state } = unwrap(await files.put(path, bytes, wait, replace === true))
       return {
         ...publicFile(info),

@@ -17,7 +17,7 @@ import { openChoicesOf } from '../../../features/import/open-choices.ts'
 import { call, fallible, nothing, route } from '../operation.ts'
 import { fileName, flag, invalid, type Parameter, segment } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
-import { chunk, runSchema as run, withBytes } from '../shared-schemas.ts'
+import { bodyChunks, chunk, runSchema as run, withBytes } from '../shared-schemas.ts'
 
 const filesPerRequestMax = 50_000
 const archiveTypes = /^application\/(zip|x-zip-compressed|octet-stream|x-tar|gzip)\s*(;|$)/i
@@ -106,7 +106,7 @@ export const importOperations = [
       if (Number(req.header('content-length')) > uploadBytesMax)
         throw new ProblemError('too-large', uploadTooLarge.text)
       const language = /^[a-z]{2,3}(-\w{2,8}){0,3}/i.exec(req.header('accept-language') ?? '')?.[0]
-      const bytes = env.incoming.iterator({ destroyOnReturn: false })
+      const bytes = bodyChunks(env.incoming)
       const imported = await (await transfer.importing()).upload(bytes, {
         ...from,
         language,

@@ -10,6 +10,7 @@ import {
 import { arrived, arrivingNote } from '../../../features/moving/arriving-note.ts'
 import { fallible, route } from '../operation.ts'
 import { fileName } from '../parameters.ts'
+import { bodyChunks } from '../shared-schemas.ts'
 
 export const moveRequest = chosenNotesSchema.extend({
   isCopy: boolean,
@@ -27,8 +28,7 @@ export const moveOperations = [
     params: { name: fileName((text) => text ?? '') },
     consumes: '*/*',
     output: object(() => ({ path: string })),
-    run: ({ name }, { files }, { http }) =>
-      files.add(null, name, http.env.incoming.iterator({ destroyOnReturn: false })),
+    run: ({ name }, { files }, { http }) => files.add(null, name, bodyChunks(http.env.incoming)),
   }),
   route('POST /v1/arrivals', 'Add notes from another collection', {
     body: z.strictObject({ notes: z.array(arrivingNote).max(notesPerRequestMax) }),
