@@ -16,6 +16,7 @@ import { serveContents } from './content-requests.ts'
 import { Conversion } from './data-notes/conversion.ts'
 import { DataFiles, isDataFile } from './data-notes/data-files.ts'
 import { DataWriter } from './data-notes/data-writer.ts'
+import { pipedBytesMin } from './downloads.ts'
 import type { ExportedFiles } from './exported-files.ts'
 import { Fetcher } from './fetcher.ts'
 import { FileMarks } from './file-marks.ts'
@@ -176,7 +177,7 @@ export class Attachments {
   /** Call after a command has been applied to a note. */
   onNoteApplied(note: Note): void {
     this.links.onApplied(note)
-    this.fetcher.downloads.throttle()
+    this.fetcher.downloads.onEdit()
   }
 
   /** Call after a file command has been applied. */
@@ -186,6 +187,8 @@ export class Attachments {
     for (const { state, hash } of result.changed) if (state === 'purged') this.purges.add(hash)
     this.purges.rescue(result.changed)
     this.#onTableChanged(result.index)
+    // Large files come in no bursts that the scan should wait for.
+    if (result.changed.some(({ size }) => size >= pipedBytesMin)) this.fetcher.scheduleScan(0)
   }
 
   /** Call after the whole state was replaced (at start, or by a snapshot): files may have been purged meanwhile. */

@@ -1,7 +1,6 @@
-/** Reads the bytes of one content from one peer. It slows down while notes are being edited. */
+/** Reads the bytes of one content from one peer. While notes are being edited, it holds back as far as it would delay them. */
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
-import { sleep } from '../../../src-shared/basics/time-slices.ts'
 import { paceMs } from '../../network/transport/limits.ts'
 import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 import { widening } from '../../network/transport/send-window.ts'
@@ -9,13 +8,14 @@ import { chunkBytes } from '../../storage/contents/content-file.ts'
 import type { IncomingContent } from '../../storage/contents/incoming-content.ts'
 import type { AnsweringPeers } from '../cluster/answering-peers.ts'
 import { chunkRequest, rangeRequest } from './content-requests.ts'
+import { DownloadPace } from './download-pace.ts'
 
 interface DownloadPorts {
   readonly clock: Clock
   readonly peers: Pick<AnsweringPeers, 'request'>
   readonly pipes: Pick<PeerNetwork, 'pipeFrom'>
   /** A rejection ends the download. */
-  append(incoming: IncomingContent, bytes: Uint8Array, isSynced: boolean): Promise<void>
+  append(incoming: IncomingContent, bytes: Uint8Array, syncStepBytes?: number): Promise<void>
   isInterrupted(): boolean
 }
 
@@ -30,12 +30,14 @@ const rangeBytesStart = 64 * 1024
 const rangeBytesMin = 16 * 1024
 export const rangeBytesMax = 4 * 1024 * 1024
 
-/** For this long after an edit, a download requests one chunk at a time, pauses `throttlePauseMs` before each and syncs each. */
-export const throttleMs = 1_000
-export const throttlePauseMs = 160
+/** Somebody who has edited is likely to go on, so for this long a download keeps to its `DownloadPace`. */
+export const typingMs = 10_000
+/** Meanwhile it is synced in such steps, because an edit's fsync waits for the running one. */
+export const typingSyncStepBytes = 1024 * 1024
 
 export class Downloads {
   readonly #ports: DownloadPorts
+  readonly #paces = new Map<DeviceId, DownloadPace>()
   #editedAt = Number.NEGATIVE_INFINITY
 
   constructor(ports: DownloadPorts) {
@@ -44,35 +46,49 @@ export class Downloads {
 
   /** Continues `incoming` for as long as the peer provides bytes. */
   async download(from: DeviceId, incoming: IncomingContent): Promise<void> {
-    if (incoming.size - incoming.at >= pipedBytesMin) await this.#readPiped(from, incoming)
-    await this.#read(from, incoming)
+    try {
+      if (incoming.size - incoming.at >= pipedBytesMin) await this.#readPiped(from, incoming)
+      await this.#read(from, incoming)
+    } finally {
+      await incoming.settled()
+    }
   }
 
-  /** Throttles fetching for a moment, so that file transfers do not delay edits. */
-  throttle(): void {
+  onEdit(): void {
     this.#editedAt = this.#ports.clock.now()
   }
 
-  /** Reads as much as the peer provides, with pipelined requests over the regular link. */
+  /** Reads as much as the peer provides over the regular link, with pipelined requests unless somebody types. */
   async #read(from: DeviceId, incoming: IncomingContent): Promise<void> {
     const { hash, size } = incoming
-    const { peers } = this.#ports
-    const requestChunk = async (at: number): Promise<Uint8Array | null> => {
-      const response = await peers.request(from, chunkRequest, { hash, from: at }, chunkTimeoutMs)
-      return response.ok && response.value instanceof Uint8Array ? response.value : null
-    }
+    const { clock, peers } = this.#ports
     const inFlight: Promise<Uint8Array | null>[] = []
     let offset = incoming.at
-    while (!incoming.isComplete && !this.#ports.isInterrupted()) {
-      const isThrottled = await this.#pauseIfThrottled()
-      while (inFlight.length < (isThrottled ? 1 : chunksAhead) && offset < size) {
-        inFlight.push(requestChunk(offset))
-        offset += chunkBytes
+    let takesParts = true
+    const requestNext = async (pace: DownloadPace | null): Promise<Uint8Array | null> => {
+      const length = Math.min(pace?.next() ?? chunkBytes, chunkBytes, size - offset)
+      const isPart = length < Math.min(chunkBytes, size - offset)
+      const body = { hash, from: offset, ...(isPart && { to: offset + length }) }
+      offset += length
+      const requestedAt = clock.now()
+      const response = await peers.request(from, chunkRequest, body, chunkTimeoutMs)
+      if (isPart && !response.ok && response.error.kind === 'rejected') {
+        takesParts = false
+        offset = body.from
+        return requestNext(null)
       }
+      const chunk = response.ok ? response.value : null
+      if (!(chunk instanceof Uint8Array) || chunk.length !== length) return null
+      pace?.record(length, clock.now() - requestedAt)
+      return chunk
+    }
+    while (!incoming.isComplete && !this.#ports.isInterrupted()) {
+      const pace = this.#paceOf(from)
+      while (inFlight.length < (pace ? 1 : chunksAhead) && offset < size)
+        inFlight.push(requestNext(takesParts ? pace : null))
       const chunk = await inFlight.shift()
-      const isNext = chunk?.length === Math.min(chunkBytes, size - incoming.at)
-      if (!isNext || chunk === undefined) return
-      await this.#ports.append(incoming, chunk, isThrottled)
+      if (!chunk) return
+      await this.#append(incoming, chunk)
     }
   }
 
@@ -91,10 +107,8 @@ export class Downloads {
     let rangeBytes = rangeBytesStart
     const next = async (): Promise<Uint8Array | null> => {
       if (offset === size || this.#ports.isInterrupted()) return null
-      const bytesMax = (await this.#pauseIfThrottled())
-        ? Math.min(rangeBytes, chunkBytes)
-        : rangeBytes
-      const bytes = buffer.subarray(0, Math.min(bytesMax, size - offset))
+      const pace = this.#paceOf(from)
+      const bytes = buffer.subarray(0, Math.min(pace?.next() ?? rangeBytes, size - offset))
       const range = { hash, from: offset, to: offset + bytes.length }
       const requestedAt = clock.now()
       const filling = pipe.fill(bytes)
@@ -102,8 +116,10 @@ export class Downloads {
         .request(from, rangeRequest, range, chunkTimeoutMs)
         .then((response) => response.ok || pipe.close())
       if (!(await filling)) return null
+      const tookMs = clock.now() - requestedAt
+      pace?.record(bytes.length, tookMs)
       // The next range doubles if this one arrived well within `paceMs`, and halves if it took longer than `paceMs`.
-      const adapted = rangeBytes * widening(clock.now() - requestedAt, paceMs)
+      const adapted = bytes.length * widening(tookMs, paceMs)
       rangeBytes = Math.max(rangeBytesMin, Math.min(rangeBytesMax, adapted))
       offset = range.to
       ;[buffer, spare] = [spare, buffer]
@@ -111,10 +127,7 @@ export class Downloads {
     }
     try {
       for (let bytes = await next(); bytes !== null;) {
-        const [following] = await Promise.all([
-          next(),
-          this.#ports.append(incoming, bytes, this.#isThrottled),
-        ])
+        const [following] = await Promise.all([next(), this.#append(incoming, bytes)])
         bytes = following
       }
     } finally {
@@ -122,15 +135,19 @@ export class Downloads {
     }
   }
 
-  get #isThrottled(): boolean {
-    return this.#ports.clock.now() - this.#editedAt < throttleMs
+  #append(incoming: IncomingContent, bytes: Uint8Array): Promise<void> {
+    return this.#ports.append(incoming, bytes, this.#isTyping ? typingSyncStepBytes : undefined)
   }
 
-  /** If a note was edited recently, pauses and returns true. */
-  async #pauseIfThrottled(): Promise<boolean> {
-    const { clock } = this.#ports
-    const isThrottled = this.#isThrottled
-    if (isThrottled) await sleep(clock, throttlePauseMs)
-    return isThrottled
+  get #isTyping(): boolean {
+    return this.#ports.clock.now() - this.#editedAt < typingMs
+  }
+
+  /** Null: nobody types. A pace outlasts its download, so that each of many small files need not find it anew. */
+  #paceOf(peer: DeviceId): DownloadPace | null {
+    if (!this.#isTyping) return null
+    const pace = this.#paces.get(peer) ?? new DownloadPace()
+    this.#paces.set(peer, pace)
+    return pace
   }
 }

@@ -62,7 +62,7 @@ export class Fetcher {
       clock: ports.clock,
       peers: this.#answering,
       pipes: ports.pipes,
-      append: (incoming, bytes, isSynced) => this.#append(incoming, bytes, isSynced),
+      append: (incoming, bytes, syncStepBytes) => this.#append(incoming, bytes, syncStepBytes),
       isInterrupted: () => this.#isInterrupted,
     })
   }
@@ -270,9 +270,13 @@ export class Fetcher {
   }
 
   /** Rejects like a full disk once the rest no longer fits, because another program has taken the room. */
-  async #append(incoming: IncomingContent, bytes: Uint8Array, isSynced: boolean): Promise<void> {
+  async #append(
+    incoming: IncomingContent,
+    bytes: Uint8Array,
+    syncStepBytes?: number,
+  ): Promise<void> {
     const { hash, size, at } = incoming
-    await incoming.append(bytes, isSynced)
+    await incoming.append(bytes, syncStepBytes)
     this.backlog.onProgress(hash, size - incoming.at)
     const isDue = Math.floor(incoming.at / remeasureBytes) > Math.floor(at / remeasureBytes)
     if (!isDue || incoming.isComplete) return

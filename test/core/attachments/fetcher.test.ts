@@ -7,8 +7,7 @@ import {
 import {
   chunksAhead,
   rangeBytesMax,
-  throttleMs,
-  throttlePauseMs,
+  typingMs,
 } from '../../../src-main/core/attachments/downloads.ts'
 import { Fetcher, scanDebounceMs } from '../../../src-main/core/attachments/fetcher.ts'
 import { Peers } from '../../../src-main/network/transport/peer-requests.ts'
@@ -24,9 +23,10 @@ import { roomy } from '../../support/room.ts'
 
 const log = { debug() {}, info() {}, warn() {}, error() {} }
 const withRoom = { room: roomy, onRoomChanged: () => undefined }
+const tripMs = 10
 const film = Buffer.alloc(100 * chunkBytes, 'film')
 
-test('fetching is throttled to one chunk at a time during typing, and speeds up afterwards', async () => {
+test('fetching keeps to one request at a time during typing, and speeds up afterwards', async () => {
   const clock = new ManualClock()
   const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const added = await there.add('film', [film])
@@ -38,9 +38,9 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
     online: () => ['1'],
     request: async (_to, name, body) => {
       expect(name).toBe(chunkRequest)
-      const { from } = body as { from: number }
+      const { from, to = from + chunkBytes } = body as { from: number; to?: number }
       await new Promise<void>((response) => open.push(response))
-      return ok(await there.read(hash, from, from + chunkBytes))
+      return ok(await there.read(hash, from, to))
     },
   })
   const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
@@ -58,17 +58,13 @@ test('fetching is throttled to one chunk at a time during typing, and speeds up 
   await turns()
   expect(open).toHaveLength(chunksAhead)
 
-  fetcher.downloads.throttle()
-  await respondToAll()
+  fetcher.downloads.onEdit()
+  clock.advance(typingMs - 1)
   for (let n = 0; n < 5; n++) {
-    clock.advance(throttlePauseMs)
-    await turns()
-    expect(open.length).toBeLessThanOrEqual(1)
     await respondToAll()
-    expect(open).toHaveLength(0)
+    expect(open).toHaveLength(1)
   }
-  clock.advance(throttleMs)
-  await turns()
+  clock.advance(1)
   await respondToAll()
   expect(open).toHaveLength(chunksAhead)
   fetcher.close()
@@ -97,9 +93,9 @@ test('a frozen peer does not hold up a file that another has', async () => {
 
 /**
  * A device that has the film and one that lacks it, with a pipe from the one to the other that carries so many bytes. `ranges`
- * are those asked for; what comes over the link is counted.
+ * are those asked for; what comes over the link is counted. A `stepped` peer answers only in `step`, and takes the time of 10 Mbit/s.
  */
-async function piped({ bytesMax }: { readonly bytesMax: number }) {
+async function piped({ bytesMax = film.length, stepped = false, hasPipe = true, isOld = false }) {
   const clock = new ManualClock()
   const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const here = new Contents({ disk: new LyingDisk(), warn: () => undefined })
@@ -118,7 +114,7 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
   let filled = 0
   let left = bytesMax
   let settle = (_isFull: boolean): void => undefined
-  const pipeFrom = async (): Promise<PipeIn> => ({
+  const openPipe = (): PipeIn => ({
     fill: (bytes) => {
       into = bytes
       filled = 0
@@ -137,6 +133,19 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     return true
   }
   const seen = { ranges: [] as number[], chunks: 0, arrived: 0 }
+  const unanswered: (() => void)[] = []
+  /** Answers so many requests, while somebody types. Returns the time of each. */
+  const step = async (requests: number): Promise<readonly number[]> => {
+    const times: number[] = []
+    for (let n = 0; n < requests; n++) {
+      const before = clock.now()
+      fetcher.downloads.onEdit()
+      unanswered.shift()?.()
+      await turns()
+      times.push(clock.now() - before)
+    }
+    return times
+  }
   const nobody = new Peers({ online: () => [], request: async () => fail({ kind: 'lost' }) })
   serveContents({ contents: there, peers: nobody, pipes: { pipeTo } })
   const peers = new Peers({
@@ -145,6 +154,11 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
       const { from, to } = body as { from: number; to: number }
       if (name === rangeRequest) seen.ranges.push(to - from)
       else seen.chunks += 1
+      if (isOld && to !== undefined) return fail({ kind: 'rejected', error: { kind: 'malformed' } })
+      if (stepped) {
+        await new Promise<void>((answer) => unanswered.push(answer))
+        clock.advance(tripMs + ((to ?? from + chunkBytes) - from) / 1_250)
+      }
       const response = await nobody.handle('2', name, body)
       return response.ok ? response : fail({ kind: 'rejected', error: response.error })
     },
@@ -157,13 +171,20 @@ async function piped({ bytesMax }: { readonly bytesMax: number }) {
     peers,
     records: () => records,
     onFetched: () => seen.arrived++,
-    pipes: { pipeFrom, pipeTo: () => null },
+    pipes: { pipeFrom: async () => (hasPipe ? openPipe() : null) },
   })
   const isHere = async (): Promise<boolean> => {
     const bytes = await here.read(record.hash, 0, film.length)
     return bytes !== null && Buffer.compare(bytes, film) === 0
   }
-  return { clock, fetcher, seen, isHere, addPicture, forget: () => there.remove(record.hash) }
+  const forget = () => there.remove(record.hash)
+  const beginTyping = async (): Promise<void> => {
+    fetcher.start()
+    fetcher.downloads.onEdit()
+    clock.advance(scanDebounceMs)
+    await turns()
+  }
+  return { clock, fetcher, seen, isHere, addPicture, forget, step, beginTyping }
 }
 
 test('a large file is fetched through a pipe in ranges that grow on a fast connection', async () => {
@@ -189,52 +210,48 @@ test('after a pipe breaks, the rest of the file is fetched over the peer link', 
 })
 
 test('deleting a file during its fetch through a pipe rejects it without a failure', async () => {
-  const { clock, fetcher, seen, forget } = await piped({ bytesMax: film.length })
-  fetcher.start()
-  fetcher.downloads.throttle()
-  clock.advance(scanDebounceMs)
-  for (let n = 0; n < 5; n++) {
-    await turns()
-    if (n === 2) await forget()
-    clock.advance(throttlePauseMs)
-  }
-  await turns()
+  const { fetcher, seen, forget, step, beginTyping } = await piped({ stepped: true })
+  await beginTyping()
+  await step(2)
+  await forget()
+  await step(5)
   expect(seen).toMatchObject({ ranges: { length: 3 }, chunks: 1, arrived: 0 })
   fetcher.close()
 })
 
-test('a pipe fetches one chunk at a time, with pauses, during typing', async () => {
-  const { clock, fetcher, seen } = await piped({ bytesMax: film.length })
-  fetcher.start()
-  fetcher.downloads.throttle()
-  clock.advance(scanDebounceMs)
-  await turns()
-  expect(seen.ranges).toHaveLength(0)
-  for (let n = 1; n <= 10; n++) {
-    fetcher.downloads.throttle()
-    clock.advance(throttlePauseMs)
-    await turns()
-    expect(seen.ranges).toHaveLength(n)
-  }
-  expect(Math.max(...seen.ranges)).toBe(chunkBytes)
+test.each([
+  ['a pipe', true],
+  ['the link', false],
+])('during typing, a request over %s takes about two round trips', async (_name, hasPipe) => {
+  const { fetcher, step, beginTyping } = await piped({ stepped: true, hasPipe })
+  await beginTyping()
+  await step(15)
+  const times = await step(50)
+  const meanMs = times.reduce((sum, ms) => sum + ms) / times.length
+  expect(meanMs).toBeGreaterThan(2 * tripMs)
+  expect(Math.max(...times)).toBeLessThan(3 * tripMs)
+  fetcher.close()
+})
+
+test('during typing, a peer that refuses parts of a chunk is asked for whole ones', async () => {
+  const { fetcher, seen, isHere, beginTyping } = await piped({ hasPipe: false, isOld: true })
+  await beginTyping()
+  await expect.poll(() => seen.arrived, { timeout: 60_000 }).toBe(1)
+  expect(await isHere()).toBe(true)
+  expect(seen.chunks).toBe(film.length / chunkBytes + 1)
   fetcher.close()
 })
 
 test('an image requested by a window is fetched ahead of a video, which then resumes', async () => {
-  const { clock, fetcher, seen, isHere, addPicture } = await piped({ bytesMax: film.length })
-  const pass = async (rests: number): Promise<void> => {
-    for (let n = 0; n < rests; n++) {
-      fetcher.downloads.throttle()
-      clock.advance(throttlePauseMs)
-      await turns()
-    }
-  }
-  fetcher.start()
-  await pass(5)
+  const { fetcher, seen, isHere, addPicture, step, beginTyping } = await piped({
+    stepped: true,
+  })
+  await beginTyping()
+  await step(5)
   fetcher.prioritize([await addPicture()])
-  await pass(5)
+  await step(5)
   expect([seen.arrived, await isHere()]).toEqual([1, false])
-  await pass(film.length / chunkBytes + 5)
+  for (let n = 0; n < 10_000 && seen.arrived < 2; n++) await step(1)
   expect([seen.arrived, await isHere()]).toEqual([2, true])
   expect(seen.ranges.reduce((sum, bytes) => sum + bytes)).toBe(film.length)
   fetcher.close()
