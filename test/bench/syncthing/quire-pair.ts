@@ -1,6 +1,7 @@
 /** Two headless devices, asked over the local API. */
+import { on, once } from 'node:events'
 import { createReadStream, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { request } from 'node:http'
+import { type IncomingMessage, request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
@@ -35,6 +36,8 @@ export async function quirePair(host: DeviceHost, { notes, files }: Collection):
   }
   /** The revisions that the second device had when it stopped. */
   const revs = new Map<string, number>()
+  /** A reader follows these, because polling would slow the device that it waits for. */
+  let events: IncomingMessage | null = null
   const isChanged = ({ id, rev }: Note): boolean => rev > (revs.get(id) ?? rev)
 
   return {
@@ -49,12 +52,16 @@ export async function quirePair(host: DeviceHost, { notes, files }: Collection):
     },
     edit: async (note, text) => {
       const id = ids[note]
-      await Promise.all([
-        first.call('POST', `/v1/notes/${id}/append`, { text }),
-        poll('an edit', 1, async () => (await noteOf(second, id)).body.includes(text)),
-      ])
+      events ??= await eventsOf(second)
+      const isRead = async (): Promise<void> => {
+        for await (const [data] of on(events, 'data'))
+          if (data.includes(id) && (await noteOf(second, id)).body.includes(text)) return
+      }
+      await Promise.all([isRead(), ask(first, 'POST', `/v1/notes/${id}/append`, { text })])
     },
     editWhileAway: async (changed, text) => {
+      events?.destroy()
+      events = null
       revs.clear()
       for (const note of changed) revs.set(ids[note], (await noteOf(second, ids[note])).rev)
       await second.end('SIGTERM')
@@ -73,7 +80,8 @@ export async function quirePair(host: DeviceHost, { notes, files }: Collection):
     },
     addFile: async (name, source) => {
       await upload(first, name, source)
-      await poll('the file', 10, () => hasFile(second, name))
+      await poll('the file', 10, () => contentsOf(second) > files.length)
+      await poll('its first byte', 1, () => hasFile(second, name))
     },
     removeFile: async (name) => {
       await first.call('DELETE', `/v1/files/${name}?purge=true`)
@@ -95,7 +103,24 @@ async function idsOf(device: HeadlessDevice): Promise<string[]> {
 }
 
 async function noteOf(device: HeadlessDevice, id: string): Promise<Note> {
-  return (await device.call<Note>('GET', `/v1/notes/${id}`)).body
+  return (await ask(device, 'GET', `/v1/notes/${id}`)) as Note
+}
+
+async function eventsOf(device: HeadlessDevice): Promise<IncomingMessage> {
+  const [response] = await once(send(device, 'GET', '/v1/events').end(), 'response')
+  return response.on('error', () => undefined) // the device is killed in the end
+}
+
+async function ask(device: HeadlessDevice, method: string, path: string, body?: object) {
+  const sent = send(device, method, path).setHeader('content-type', 'application/json')
+  const [response] = await once(sent.end(body && JSON.stringify(body)), 'response')
+  return json(response)
+}
+
+/** `fetch` would cost more than the device that answers. */
+function send(device: HeadlessDevice, method: string, path: string) {
+  const { api, token } = device.apiFile()
+  return request(api + path, { method, headers: { authorization: `Bearer ${token}` } })
 }
 
 /** A content gets its name in this folder once it is whole and verified. */
@@ -104,29 +129,23 @@ function contentsOf({ dataDir }: HeadlessDevice): number {
   return existsSync(dir) ? readdirSync(dir).filter((name) => name.length >= 64).length : 0
 }
 
-export async function hasFile(device: HeadlessDevice, name: string): Promise<boolean> {
-  const { api, token } = device.apiFile()
-  const headers = { authorization: `Bearer ${token}`, range: 'bytes=0-0' }
-  const response = await fetch(`${api}/v1/files/${name}`, { headers })
-  await response.arrayBuffer()
-  return response.ok
+async function hasFile(device: HeadlessDevice, name: string): Promise<boolean> {
+  const sent = send(device, 'GET', `/v1/files/${name}`).setHeader('range', 'bytes=0-0')
+  const [response] = await once(sent.end(), 'response')
+  return response.resume().statusCode === 206
 }
 
-/** `source`: the bytes, or the path of a file. `fetch` would cost more than the device that takes them. */
-export function upload(
+/** `source`: the bytes, or the path of a file. */
+export async function upload(
   device: HeadlessDevice,
   name: string,
   source: Buffer | string,
-): Promise<unknown> {
-  const { api, token } = device.apiFile()
-  const options = { method: 'PUT', headers: { authorization: `Bearer ${token}` } }
-  return new Promise((settle, reject) => {
-    const sent = request(`${api}/v1/files/${name}`, options, (response) => {
-      if (response.statusCode === 201 || response.statusCode === 202) settle(json(response))
-      else reject(new Error(`${name} was not taken: ${response.statusCode}`))
-    })
-    sent.on('error', reject)
-    if (typeof source !== 'string') sent.end(source)
-    else createReadStream(source, { highWaterMark: 1024 * 1024 }).pipe(sent)
-  })
+): Promise<void> {
+  const sent = send(device, 'PUT', `/v1/files/${name}`)
+  if (typeof source !== 'string') sent.end(source)
+  else createReadStream(source, { highWaterMark: 1024 * 1024 }).pipe(sent)
+  const [response] = await once(sent, 'response')
+  const { statusCode } = response.resume()
+  if (statusCode !== 201 && statusCode !== 202)
+    throw new Error(`${name} was not taken: ${statusCode}`)
 }
