@@ -10,6 +10,12 @@ export const datasync = promisify(fs.fdatasync)
 export const truncate = promisify(fs.ftruncate)
 const writeInPool = promisify(fs.write)
 
+/** Lets a read allocate only what the file has, and end without a second call. Anything but a file has no known end. */
+export function sizeOf(fd: number): number {
+  const stats = fs.fstatSync(fd)
+  return stats.isFile() ? stats.size : Number.POSITIVE_INFINITY
+}
+
 /** Writes up to this size are synchronous: a copy into the page cache costs a tenth of a trip through the thread pool. */
 const directBytesMax = 16 * 1024
 

@@ -36,7 +36,7 @@ export class NodeDisk implements Disk {
 
   async read(name: string, from: number, to: number, into?: Uint8Array): Promise<Uint8Array> {
     return this.#withFile(name, 'read', async (fd) => {
-      const length = Math.max(0, to - from)
+      const length = Math.max(0, Math.min(to, calls.sizeOf(fd)) - from)
       const bytes = into?.subarray(0, length) ?? new Uint8Array(length)
       let filled = 0
       while (filled < bytes.length) {

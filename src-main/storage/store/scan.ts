@@ -1,6 +1,7 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { withLoadedNames } from '../../logic/edits/stored-names.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { inParallel } from '../disk/in-parallel.ts'
 import { DurableFile, RecordUnreadable } from './durable-file.ts'
 import {
   type Fingerprint,
@@ -93,25 +94,4 @@ async function withQuarantinePaths(
     while (used.has(`${error.noteId}-${number}.json`)) number += 1
     return { ...error, quarantinedAs: `${dir}/${quarantineDir}/${error.noteId}-${number}.json` }
   })
-}
-
-/** Rejects with the first failure, after all started work has ended. */
-export async function inParallel<T>(
-  items: Iterable<T>,
-  workers: number,
-  work: (item: T) => Promise<void>,
-): Promise<void> {
-  const iterator = items[Symbol.iterator]()
-  let failure: { readonly cause: unknown } | null = null
-  const worker = async (): Promise<void> => {
-    for (let next = iterator.next(); !next.done && failure === null; next = iterator.next()) {
-      try {
-        await work(next.value)
-      } catch (cause) {
-        failure ??= { cause }
-      }
-    }
-  }
-  await Promise.all(Array.from({ length: workers }, worker))
-  if (failure !== null) throw (failure as { readonly cause: unknown }).cause
 }

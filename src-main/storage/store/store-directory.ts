@@ -11,9 +11,10 @@ import {
   syncDirOrFail,
   temporarySuffix,
 } from '../disk/durable.ts'
+import { inParallel } from '../disk/in-parallel.ts'
 import { DurableFile } from './durable-file.ts'
 import { type Fingerprint, noteNameOf, quarantineDir, type StoredNote } from './note-file.ts'
-import { asLoadedNote, type DamagedFile, inParallel, readNote, type Scan } from './scan.ts'
+import { asLoadedNote, type DamagedFile, readNote, type Scan } from './scan.ts'
 
 /** Files that are written at a time. */
 const writersMax = 4

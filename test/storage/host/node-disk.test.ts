@@ -132,3 +132,13 @@ test('a file that goes away while its directory is listed is left out', async ()
   }
   expect(await new Overtaken(path).list('')).toEqual([{ name: 'note.json', size: 3 }])
 })
+
+test('a read allocates only what the file has now, however much it asks for', async () => {
+  const disk = new NodeDisk(await freshRoot())
+  onTestFinished(() => disk.close())
+  const allocated = async (from: number) => (await disk.read('a', from, 2 ** 30)).buffer.byteLength
+  await disk.write('a', 0, Buffer.from('tea'))
+  expect([await allocated(0), await allocated(2), await allocated(9)]).toEqual([3, 1, 0])
+  await disk.write('a', 3, Buffer.from('pot'))
+  expect(await allocated(0)).toBe(6)
+})

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest'
-import { inParallel } from '../../../src-main/storage/store/scan.ts'
+import {
+  filesAtOnce,
+  groupLengthMax,
+  inParallel,
+  readGroups,
+} from '../../../src-main/storage/disk/in-parallel.ts'
 
 test('concurrency stays within the limit', async () => {
   let busy = 0
@@ -28,4 +33,21 @@ test('after a failure no new work starts, and started work finishes', async () =
   })
   await expect(working).rejects.toThrow('item 2')
   expect(ended).toEqual([1])
+})
+
+test.each([
+  [[], []],
+  [Array(filesAtOnce + 1).fill(1), [filesAtOnce, 1]],
+  [
+    [groupLengthMax - 1, 1, 1],
+    [2, 1],
+  ],
+  [
+    [groupLengthMax + 1, 0, 1, groupLengthMax],
+    [1, 2, 1],
+  ],
+])('texts of the lengths %j are read in groups of %j', (lengths: number[], sizes) => {
+  const groups = [...readGroups(lengths, (length) => length)]
+  expect(groups.map(({ length }) => length)).toEqual(sizes)
+  expect(groups.flat()).toEqual(lengths)
 })
