@@ -13,6 +13,7 @@ import {
   syncOrFail,
   writeAll,
 } from '../disk/durable.ts'
+import { filesAtOnce, inParallel } from '../disk/in-parallel.ts'
 import { removeKeys, storeKeys } from './key-files.ts'
 import { type OpenKeys, withState } from './keys.ts'
 import { SealedDisk } from './sealed-disk.ts'
@@ -22,6 +23,8 @@ const copiedBytes = 1024 * 1024
 /** Files are copied until they reach one of these, and then removed together. That saves two syncs for each. */
 export const batchFilesMax = 256
 export const batchBytesMax = 16 * 1024 * 1024
+/** Shorter files are copied several at a time. A whole batch of them stays within its bytes. */
+export const shortFileBytes = batchBytesMax / batchFilesMax
 
 export interface Conversion {
   /** The data folder. */
@@ -51,6 +54,7 @@ export async function sealFolder(conversion: Conversion, open: OpenKeys): Promis
   const original = await readSmallFile(disk, stub.name)
   if (original !== null && !isStub(conversion, original)) {
     await makeDurableDir(move.to, dir)
+    await removeForGood(move.to, stub.name)
     await copyFile(move, stub.name)
     await syncDirOrFail(move.to, dir)
   }
@@ -98,20 +102,14 @@ interface Move extends Conversion {
 /** Leaves the directories, since a `Disk` removes none. */
 async function moveDir(move: Move, dir: string): Promise<void> {
   const { from, to, isOwn, stub } = move
-  const paths = (await from.names(dir))
-    .filter((name) => dir !== '' || isOwn(name))
-    .map((name) => (dir === '' ? name : `${dir}/${name}`))
+  const pathOf = (name: string): string => (dir === '' ? name : `${dir}/${name}`)
+  const paths = (await from.names(dir)).filter((name) => dir !== '' || isOwn(name)).map(pathOf)
   const files = paths.filter((path) => !path.endsWith('/') && path !== stub.name)
-  for (let next = 0; next < files.length;) {
-    const first = next
-    for (
-      let bytes = 0;
-      next < files.length && next - first < batchFilesMax && bytes < batchBytesMax;
-    )
-      bytes += await copyFile(move, files[next++] as string)
-    await syncDirOrFail(to, dir)
-    for (const name of files.slice(first, next)) await from.remove(name)
-  }
+  // An earlier attempt's copy may be torn, or may lie only in the page cache.
+  const earlier = new Set((await to.names(dir)).map(pathOf))
+  for (const name of files) if (earlier.has(name)) await removeIfThere(to, name)
+  if (files.length > 0) await syncDirOrFail(to, dir)
+  await moveLongFiles(move, dir, await moveShortFiles(move, dir, files))
   // Also without files: a killed attempt may have removed them, and a power cut would bring them back.
   await syncDirOrFail(from, dir)
   for (const inner of paths.filter((path) => path.endsWith('/'))) {
@@ -120,13 +118,43 @@ async function moveDir(move: Move, dir: string): Promise<void> {
   }
 }
 
-/** Returns its size. Its content is durable and verified then, but not its name. */
-async function copyFile({ from, to, onCopied }: Move, name: string): Promise<number> {
-  // An earlier attempt's copy may be torn, or may lie only in the page cache.
-  await removeForGood(to, name)
+/** Returns the other files. */
+async function moveShortFiles(move: Move, dir: string, files: string[]): Promise<string[]> {
+  const long: string[] = []
+  for (let first = 0; first < files.length; first += batchFilesMax) {
+    const copied: string[] = []
+    await inParallel(files.slice(first, first + batchFilesMax), filesAtOnce, async (name) => {
+      const bytes = await move.from.read(name, 0, shortFileBytes)
+      if (bytes.length === shortFileBytes) return void long.push(name)
+      await copyFile(move, name, bytes)
+      copied.push(name)
+    })
+    await removeSources(move, dir, copied)
+  }
+  return long
+}
+
+async function moveLongFiles(move: Move, dir: string, files: string[]): Promise<void> {
+  for (let next = 0; next < files.length;) {
+    const first = next
+    for (let bytes = 0; next < files.length && bytes < batchBytesMax;)
+      bytes += await copyFile(move, files[next++] as string)
+    await removeSources(move, dir, files.slice(first, next))
+  }
+}
+
+async function removeSources({ from, to }: Move, dir: string, copied: string[]): Promise<void> {
+  await syncDirOrFail(to, dir)
+  await inParallel(copied, filesAtOnce, (name) => from.remove(name))
+}
+
+/** Returns its size. Its content is durable and verified then, but not its name. `whole`: all its bytes, if they are read already. */
+async function copyFile(move: Move, name: string, whole?: Uint8Array): Promise<number> {
+  const { from, to, onCopied } = move
+  const source = async (at: number) => whole ?? from.read(name, at, at + copiedBytes)
   let size = 0
   for (let isWhole = false; !isWhole;) {
-    const bytes = await from.read(name, size, size + copiedBytes)
+    const bytes = await source(size)
     await writeAll(to, name, size, bytes)
     size += bytes.length
     isWhole = bytes.length < copiedBytes
@@ -135,7 +163,7 @@ async function copyFile({ from, to, onCopied }: Move, name: string): Promise<num
   await syncOrFail(to, name)
   for (let at = 0; at <= size; at += copiedBytes) {
     const copy = await to.read(name, at, at + copiedBytes)
-    if (Buffer.compare(copy, await from.read(name, at, at + copiedBytes)) !== 0)
+    if (Buffer.compare(copy, await source(at)) !== 0)
       throw new DiskFailed('broken', name, 'its copy reads back with other bytes')
   }
   return size

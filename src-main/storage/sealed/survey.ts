@@ -2,6 +2,7 @@
 import type { Disk, DiskEntry } from '../disk/disk.ts'
 import { diskUnder } from '../disk/disk-under.ts'
 import { isMissing } from '../disk/durable.ts'
+import { filesAtOnce, inParallel } from '../disk/in-parallel.ts'
 import { batchBytesMax, type Conversion } from './conversion.ts'
 import { frameContentBytesMax, overheadBytes } from './frame.ts'
 import { sealedDir } from './top-names.ts'
@@ -54,12 +55,14 @@ function inBlocks(bytes: number): number {
 export async function findObstacle({ disk, isOwn }: Folder): Promise<string | null> {
   const link = (await disk.names('')).find((name) => isOwn(`${name}/`))
   if (link !== undefined) return link
-  for await (const { name } of entriesBelow(disk, '', isOwn)) {
-    if (name.endsWith('/')) continue
+  const entries = await Array.fromAsync(entriesBelow(disk, '', isOwn))
+  let obstacle: string | null = null
+  await inParallel(entries, filesAtOnce, async ({ name }) => {
+    if (name.endsWith('/') || obstacle !== null) return
     const isRead = await disk.read(name, 0, 1).then(() => true, isMissing)
-    if (!isRead) return name
-  }
-  return null
+    if (!isRead) obstacle ??= name
+  })
+  return obstacle
 }
 
 /** With their whole names. */

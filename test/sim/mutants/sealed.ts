@@ -30,8 +30,8 @@ export const sealedMutants: readonly Mutant[] = [
   {
     name: 'a source is removed before its copy’s name is synced',
     file: conversion,
-    from: '    await syncDirOrFail(to, dir)\n',
-    to: '',
+    from: '  await syncDirOrFail(to, dir)\n  await inParallel(',
+    to: '  await inParallel(',
     tests: byConversions,
   },
 ]

@@ -1,13 +1,16 @@
 /** Turning encryption on and off, and changing the passphrase, with a fault at any call. */
 import { scryptSync } from 'node:crypto'
+import { setImmediate as turn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { DiskFailed } from '../../../src-main/storage/disk/disk.ts'
 import { readWhole } from '../../../src-main/storage/disk/durable.ts'
+import { filesAtOnce } from '../../../src-main/storage/disk/in-parallel.ts'
 import {
   batchBytesMax,
   batchFilesMax,
   openSealed,
   sealFolder,
+  shortFileBytes,
   unsealFolder,
 } from '../../../src-main/storage/sealed/conversion.ts'
 import { readKeys, storeKeys, unlock } from '../../../src-main/storage/sealed/key-files.ts'
@@ -139,8 +142,8 @@ async function filesOf(disk, dir = '') {
   return files
 }
 
-async function story(seed: number): Promise<number> {
-  const folder = await new Folder(seed).create()
+async function story(seed: number, own?: Map<string, Buffer>, callsMax = 150): Promise<number> {
+  const folder = await new Folder(seed, own).create()
   const isTakenBack = seed % 5 === 0
   let faults = await folder.despiteFaults(async () => {
     const open = await folder.open()
@@ -148,7 +151,7 @@ async function story(seed: number): Promise<number> {
     if (isTakenBack && open !== null) return
     if (open?.keys.state === 'sealed') await storeKeys(folder.disk, open.keys)
     else await sealFolder(folder.conversion, open ?? folder.made)
-  }, 150)
+  }, callsMax)
   let passphrases = ['old']
   if (!isTakenBack) {
     await folder.requireSealed(await folder.open())
@@ -162,7 +165,7 @@ async function story(seed: number): Promise<number> {
   faults += await folder.despiteFaults(async () => {
     const open = await folder.open(passphrases)
     if (open !== null) await unsealFolder(folder.conversion, open)
-  }, 150)
+  }, callsMax)
   // A kill may have left the last removal in the page cache.
   const left = await folder.open(passphrases)
   if (left !== null) await unsealFolder(folder.conversion, left)
@@ -178,6 +181,37 @@ test('[LK5] [LK6] each conversion resumes with equal contents, and a secret alwa
       throw Object.assign(error, { message: `seed ${seed}: ${error.message}` })
     })
   expect(faults).toBeGreaterThan(seeds.length)
+})
+
+test('[LK6] the same with files that are copied at the same time, short ones between long ones', async () => {
+  const sizes = [0, 1, shortFileBytes - 1, shortFileBytes, shortFileBytes + 1]
+  const notes = Array.from({ length: 3 * filesAtOnce }, (_, at) => {
+    const bytes = Buffer.alloc(sizes[at] ?? 40 * at, `zanzibar ${at % 7} `)
+    return [`notes/${at}.json`, bytes] as const
+  })
+  const seeds = seedRange(12)
+  let faults = 0
+  for (const seed of seeds)
+    faults += await story(seed, new Map([...new Folder(seed).own, ...notes]), 400)
+  expect(faults).toBeGreaterThan(seeds.length)
+})
+
+test('a conversion that fails has no call left running, since the folder is unlocked next', async () => {
+  const own = new Map(Array.from({ length: 40 }, (_, at) => [`notes/${at}`, Buffer.from('a')]))
+  const folder = await new Folder(1, own).create()
+  let syncing = 0
+  let syncingMax = 0
+  folder.disk.fault = async ({ verb, name }) => {
+    if (verb !== 'sync' || !name.startsWith('sealed/notes/')) return null
+    if (name === 'sealed/notes/1') return { kind: 'fail', failure: 'broken' }
+    syncingMax = Math.max(syncingMax, ++syncing)
+    await turn()
+    syncing--
+    return null
+  }
+  await expect(sealFolder(folder.conversion, folder.made)).rejects.toThrow('final')
+  expect([syncing, syncingMax]).toEqual([0, filesAtOnce - 1])
+  expect(await folder.disk.names('notes')).toHaveLength(own.size)
 })
 
 async function sealedFolder(own?) {
@@ -256,7 +290,7 @@ test('the work factor has a limit', async () => {
 
 test.each([
   ['files', Array(batchFilesMax + 1).fill(1), batchFilesMax],
-  ['bytes', [batchBytesMax - 1, 1, 1], 2],
+  ['bytes', [batchBytesMax - shortFileBytes, shortFileBytes, shortFileBytes], 2],
 ])('a batch has a limit of %s', async (_, sizes, copiedFirst) => {
   const own = new Map(sizes.map((size, at) => [`notes/${at}`, Buffer.alloc(size, 'a')]))
   const folder = await new Folder(1, own).create()
