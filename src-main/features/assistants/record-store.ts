@@ -4,7 +4,14 @@ import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { assistantsDir, removeFiles } from '../../core/data-dir/layout.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
-import { makeDurableDir, removeForGood, temporarySuffix } from '../../storage/disk/durable.ts'
+import {
+  makeDurableDir,
+  removeForGood,
+  syncDirOrFail,
+  temporarySuffix,
+  writeAtomically,
+} from '../../storage/disk/durable.ts'
+import { filesAtOnce, inParallel } from '../../storage/disk/in-parallel.ts'
 import {
   encodeJsonFile,
   type JsonFile,
@@ -36,12 +43,20 @@ interface Entry extends RecordKey {
   summary?: Summary | null
 }
 
-/** One call at a time. All reject when the disk fails. */
+interface Staged {
+  readonly entry: Entry
+  readonly record: NoteRecord
+  readonly written: PromiseWithResolvers<void>
+}
+
+/** One call at a time. All but `flush` reject when the disk fails. */
 export class RecordStore {
   readonly #disk: Disk
   readonly #limits: typeof recordLimits
   /** By path. */
   readonly #entries = new Map<string, Entry>()
+  /** By path. Whatever reads or changes one of these flushes first, and so sees what the disk has. */
+  readonly #staged = new Map<string, Staged>()
 
   private constructor(disk: Disk, limits: typeof recordLimits) {
     this.#disk = disk
@@ -66,6 +81,7 @@ export class RecordStore {
 
   async read(key: RecordKey): Promise<NoteRecord | null> {
     const file = fileOf(key)
+    if (this.#staged.has(file.path)) await this.flush()
     return this.#entries.has(file.path) ? readJsonFileOrNull(this.#disk, file) : null
   }
 
@@ -112,24 +128,56 @@ export class RecordStore {
   }
 
   async write(key: RecordKey, record: NoteRecord): Promise<void> {
-    const file = fileOf(key)
+    const { written } = await this.stage(key, record)
+    await Promise.all([written, this.flush()])
+  }
+
+  /** `written` settles in the next `flush`, and resolves only if the record is durable. */
+  async stage(key: RecordKey, record: NoteRecord): Promise<{ readonly written: Promise<void> }> {
+    const { path } = fileOf(key)
+    if (this.#staged.has(path)) await this.flush()
     if (this.#entries.size === 0) await makeDurableDir(this.#disk, assistantsDir)
     // Listed first, because a write that fails may leave a file.
     const entry: Entry = { connection: key.connection, id: key.id, size: sizeOf(record) }
-    this.#entries.set(file.path, entry)
-    await writeJsonFile(this.#disk, file, record)
-    entry.summary = summaryOf(key, record)
+    const written = Promise.withResolvers<void>()
+    this.#entries.set(path, entry)
+    this.#staged.set(path, { entry, record, written })
+    return { written: written.promise }
+  }
+
+  /** Writes the staged records several at a time, and then syncs their directory once. */
+  async flush(): Promise<void> {
+    const placed: Staged[] = []
+    await inParallel(this.#staged.values(), filesAtOnce, (each) =>
+      writeJsonFile(this.#disk, fileOf(each.entry), each.record, writeAtomically).then(
+        () => void placed.push(each),
+        each.written.reject,
+      ),
+    )
+    this.#staged.clear()
+    try {
+      if (placed.length > 0) await syncDirOrFail(this.#disk, assistantsDir)
+    } catch (cause) {
+      for (const { written } of placed) written.reject(cause)
+      return
+    }
+    for (const { entry, record, written } of placed) {
+      entry.summary = summaryOf(entry, record)
+      written.resolve()
+    }
   }
 
   /** Whatever the file's version. */
   async remove(key: RecordKey): Promise<void> {
     const { path } = fileOf(key)
+    await this.flush()
     await removeForGood(this.#disk, path + temporarySuffix)
     await removeForGood(this.#disk, path)
     this.#entries.delete(path)
   }
 
   async clear(): Promise<void> {
+    await this.flush()
     this.#entries.clear()
     await removeFiles(this.#disk, assistantsDir)
   }

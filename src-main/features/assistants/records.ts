@@ -33,8 +33,18 @@ export class Records {
     })
   }
 
-  async settled(): Promise<void> {
-    await this.#lock.settled()
+  /** Resolves after the turns that wait now. What they have staged is written then, all together. */
+  settled(): Promise<void> {
+    return this.#lock.run(() => this.#store?.flush())
+  }
+
+  /** For `work` that may stage a record. Resolves when that is durable. */
+  async gathered<T extends { readonly written?: Promise<void> }>(
+    work: (store: RecordStore) => Promise<T>,
+  ): Promise<T> {
+    const result = await this.inTurn(work)
+    await Promise.all([result.written, this.settled()])
+    return result
   }
 
   async record(connection: AssistantConnection, planned: NoteChange): Result<Confirm> {
@@ -43,8 +53,12 @@ export class Records {
     const step = stepOf(planned)
     if (step === null) return ok(async () => undefined)
     try {
-      return await this.inTurn((store) => this.#add(store, connection, planned, step))
+      const { confirm } = await this.gathered((store) =>
+        this.#add(store, connection, planned, step),
+      )
+      return confirm === undefined ? fail(tooManyChanges) : ok(confirm)
     } catch (error) {
+      this.#creating.delete(planned.after.noteId)
       if (!(error instanceof DiskFailed)) throw error
       this.#ports.warn(error)
       return failWith('stopped', 'Couldn’t write to the disk. Nothing was changed.')
@@ -60,12 +74,13 @@ export class Records {
     })
   }
 
+  /** Gives nothing if the connection is at a limit. */
   async #add(
     store: RecordStore,
     connection: AssistantConnection,
     planned: NoteChange,
     step: Step,
-  ): Result<Confirm> {
+  ): Promise<{ readonly confirm?: Confirm; readonly written?: Promise<void> }> {
     const { clock, changed, warn } = this.#ports
     const key = { connection: connection.id, id: planned.after.noteId }
     const at = planned.after.pending.commands.at(-1)?.at ?? clock.wall()
@@ -76,8 +91,8 @@ export class Records {
       ? withoutUnmade(stored, step.before)
       : this.#newRecord(connection, planned, at)
     const record = withStep(base, step, at)
-    if (!(await store.makeRoom(key, record))) return fail(tooManyChanges)
-    await store.write(key, record)
+    if (!(await store.makeRoom(key, record))) return {}
+    const { written } = await store.stage(key, record)
     if (planned.before === null) this.#creating.add(key.id)
 
     const correct = async (made: Step | null): Promise<void> => {
@@ -85,12 +100,13 @@ export class Records {
       const corrected = made === null ? stored : withStep(base, made, at)
       await (corrected === null ? store.remove(key) : store.write(key, corrected))
     }
-    return ok(async (change) => {
+    const confirm: Confirm = async (change) => {
       this.#creating.delete(key.id)
       const made = change && stepOf(change)
       if (!isDeepStrictEqual(made, step)) await this.inTurn(() => correct(made)).catch(warn)
       changed()
-    })
+    }
+    return { confirm, written }
   }
 
   #newRecord(

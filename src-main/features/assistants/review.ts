@@ -167,10 +167,11 @@ export class Review {
     const edit: Edit = (document, at) => undo?.(document, at) ?? prepare()
     const written = await member.writes().change(key.id, edit, { ms: 0 })
     if (!written.ok) return written
-    const marking = this.records.inTurn(async (store) => {
-      if (record && record.token === (await store.summary(key))?.token)
-        await store.write(key, { ...record, undo: result })
-    })
+    const marking = this.records.gathered<{ written?: Promise<void> }>(async (store) =>
+      record && record.token === (await store.summary(key))?.token
+        ? store.stage(key, { ...record, undo: result })
+        : {},
+    )
     await marking.catch(this.#ports.warn)
     return ok(result)
   }

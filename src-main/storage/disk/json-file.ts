@@ -116,15 +116,16 @@ export async function readJsonFileOrNull<Value>(
   return read.ok ? read.value : null
 }
 
-/** Atomic and durable. Rejects with `NewerFile` instead of replacing one. */
+/** Atomic, and as durable as `write` makes it. Rejects with `NewerFile` instead of replacing one. */
 export async function writeJsonFile<Written>(
   disk: Disk,
   file: JsonFile<unknown, Written>,
   value: Written,
+  write = replaceFile,
 ): Promise<void> {
   const bytes = encodeJsonFile(file, value)
   await refuseIfNewer(disk, file)
-  await replaceFile(disk, file.path, bytes)
+  await write(disk, file.path, bytes)
 }
 
 /** Durable. Rejects with `NewerFile` instead of removing one. */

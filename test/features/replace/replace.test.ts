@@ -4,6 +4,7 @@ import { previewsMax, Replacer } from '../../../src-main/features/replace/replac
 import { replaceLengthMax } from '../../../src-shared/ipc/replace.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { errorOf, Household, until, value, wait } from '../../app/support/devices.ts'
+import { run } from '../../app/support/operations.ts'
 import { canvasText, card, fileCard } from '../../support/canvases.ts'
 import { drawingText, words } from '../../support/drawing-samples.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
@@ -299,3 +300,63 @@ test('a query that a new title leaves behind is named', async () => {
   const found = await preview(device, { wholeWord: true })
   expect(value(await apply(device, found)).unchangedQueries).toMatchObject([{ noteId }])
 })
+
+async function startWithMany(count: number) {
+  const { device, disk } = await start()
+  const texts = Array.from({ length: count }, (_, at) => `Plan ${at % 3}\nCall Acme\n`)
+  const ids = await Promise.all(texts.map((text) => create(device, text)))
+  return { device, disk, texts, ids }
+}
+
+test('records share their syncs, and after a power cut at any of them Undo gives every note back [AS1] [RP3]', async () => {
+  const { device, disk, texts, ids } = await startWithMany(20)
+  const found = await preview(device)
+  const images: LyingDisk[] = []
+  let directorySyncs = 0
+  disk.fault = ({ verb, name, number }) => {
+    const isDirectory = verb === 'syncDir' && name === 'assistants'
+    if (isDirectory) directorySyncs++
+    const isRecord = verb === 'sync' && name.startsWith('assistants') && number % 16 === 0
+    // All of the outbox survives, and nothing else that is not synced.
+    if (isDirectory || isRecord || (verb === 'sync' && name.startsWith('outbox')))
+      images.push(
+        withOutboxOf(
+          disk,
+          disk.crash(() => false),
+        ),
+      )
+    return null
+  }
+  value(await apply(device, found))
+  await undo(device)
+  await house.stop(device)
+  expect(directorySyncs).toBeLessThan(ids.length / 2)
+  expect(images.length).toBeGreaterThan(5)
+  for (const image of images) {
+    const { device } = await start(image)
+    await run(device, 'replace/undo', { replacement: 'latest' })
+    expect(await textsOf(device, ...ids)).toEqual(texts)
+    await house.stop(device)
+  }
+})
+
+function withOutboxOf(disk: LyingDisk, image: LyingDisk): LyingDisk {
+  for (const [name, bytes] of disk.files())
+    if (name.startsWith('outbox/')) image.tamper(name, bytes)
+  return image
+}
+
+test.each(['sync', 'syncDir'])(
+  'a failed %s leaves each note whose record it was to keep, and no other [AS1]',
+  async (failing) => {
+    const { device, disk, texts, ids } = await startWithMany(5)
+    const found = await preview(device)
+    const isHit = (name: string) =>
+      name.startsWith('assistants') && (failing === 'syncDir' || name.includes(ids[2]))
+    disk.fault = ({ verb, name }) =>
+      verb === failing && isHit(name) ? { kind: 'fail', failure: 'broken' } : null
+    expect(errorOf(await apply(device, found)).kind).toBe('stopped')
+    const isKept = (await textsOf(device, ...ids)).map((text, at) => text === texts[at])
+    expect(isKept).toEqual(ids.map((_, at) => failing === 'syncDir' || at === 2))
+  },
+)
