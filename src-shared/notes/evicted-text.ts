@@ -13,7 +13,7 @@ import { isEditedInTrash } from './edited-in-trash.ts'
 import type { FieldMap } from './replicated/field-map.ts'
 import type { Note } from './replicated/note.ts'
 import { propertyTagsOf } from './tags-property.ts'
-import { type Head, headOf } from './title.ts'
+import { displayTitleOf, type Head, headOf } from './title.ts'
 
 /** The part of an evicted text that the list and the digest need. */
 interface EvictedText {
@@ -99,6 +99,11 @@ export function headOfHeld(note: HeldNote): Head {
   const head = { title: copyString(title), preview: copyString(preview) }
   heads.set(note, head)
   return head
+}
+
+/** For a copy that no list shows: spares `asEvicted` the preview, which takes far longer to find than the title. */
+export function skipPreview(note: Note): void {
+  heads.set(note, { title: copyString(displayTitleOf(note, note.body)), preview: '' })
 }
 
 const parsedLinks = new WeakMap<Note, readonly string[]>()

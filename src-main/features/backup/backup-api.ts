@@ -128,7 +128,7 @@ function inputOf(member: BackupParts): BackupInput {
     pendingFiles: [...pendingFiles, ...renamesAsAdditions(attachments.pending.overlay)],
     files: [...named, ...pendingFiles],
     whole: (note) => texts.wholeIfReadable(note).catch(nullIfDiskFailed),
-    history: (id) => history.frames(id),
+    histories: (ids) => history.framesOfEach(ids),
     content: async ({ hash, size }) => {
       await attachments.fetchSkipped(hash)
       const isHere = (await attachments.read(hash, 0, 0).catch(nullIfDiskFailed)) !== null

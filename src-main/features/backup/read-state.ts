@@ -2,7 +2,11 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { asEvicted, rememberFileLinks } from '../../../src-shared/notes/evicted-text.ts'
+import {
+  asEvicted,
+  rememberFileLinks,
+  skipPreview,
+} from '../../../src-shared/notes/evicted-text.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import {
   finishReading,
@@ -17,7 +21,7 @@ import type { RecordWithOffset } from './records.ts'
 import { inSlices } from './slices.ts'
 
 export interface BackedUpState {
-  /** Only the notes with pending edits have their texts in memory. The others do not list their links to files. */
+  /** Only the notes with pending edits have their texts in memory. The others have no preview, and do not list their links to files. */
   readonly state: NotesState
   readonly pending: readonly PendingNote[]
   readonly pendingFiles: readonly NamedFile[]
@@ -48,6 +52,7 @@ export async function readState(
       spans.set(note.id, [from, from + record.bytes.length])
       if (pending.has(note.id)) continue
       rememberFileLinks(note, []) // finding them would parse the whole text in one turn
+      skipPreview(note)
       exchangeNote(state, asEvicted(note))
     }
   }

@@ -52,7 +52,7 @@ export interface RestoreParts extends IntakeGroup {
   readonly view: Pick<NotesView, 'summary'>
   readonly attachments: IntakeGroup['attachments'] &
     Pick<Attachments, 'changes' | 'fetchSkipped' | 'names' | 'read' | 'stream'>
-  readonly history: Pick<History, 'frames' | 'read'>
+  readonly history: Pick<History, 'framesOfEach' | 'read'>
   readonly texts: Pick<TextEviction, 'wholeIfReadable' | 'note'>
   /** Fetches a note's history from the other devices. */
   readonly fetcher: { fetch(id: NoteId): Promise<boolean> }

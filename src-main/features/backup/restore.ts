@@ -29,6 +29,7 @@ import {
   temporarySuffix,
   writeAll,
 } from '../../storage/disk/durable.ts'
+import { filesAtOnce, inParallel } from '../../storage/disk/in-parallel.ts'
 import { memberOf, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { completeName, partName } from '../../storage/history-files/history-file.ts'
 import { refusalOf, withAdvice } from './advice.ts'
@@ -233,11 +234,13 @@ async function writeReplacements(
 
 async function writeHistories(disk: Disk, backup: OpenedBackup): Promise<void> {
   await makeDurableDir(disk, 'history')
+  const written: string[] = []
   for await (const [record] of backup.records()) {
     if (record.kind !== 'history') continue
     const name = (record.isComplete ? completeName : partName)('history', record.id)
     await writeAll(disk, name, 0, record.bytes)
-    await syncOrFail(disk, name)
+    written.push(name)
   }
+  await inParallel(written, filesAtOnce, (name) => syncOrFail(disk, name))
   await syncDirOrFail(disk, 'history')
 }

@@ -1,4 +1,5 @@
 /** Verifies a backup by a restore into a scratch directory. [K2] */
+import { basename } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
@@ -7,6 +8,7 @@ import { fileVault } from '../../network/identity/vault.ts'
 import { contentsDir, fileOf, hashOf } from '../../storage/contents/content-file.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { diskUnder } from '../../storage/disk/disk-under.ts'
+import { mountedDisk } from '../../storage/disk/mounted-disk.ts'
 import { noteIdIn } from '../../storage/history-files/history-file.ts'
 import { withDisk } from '../../storage/host/node-disk.ts'
 import { openOutbox } from '../../storage/outbox/outbox.ts'
@@ -61,11 +63,12 @@ async function tryRestore(disk: Disk, backup: OpenedBackup, ports: TrialPorts): 
     expectSame(message('backup.part-attachment', 'an attachment'), restored, hash)
     await disk.remove(fileOf(hash)) // so that a trial never needs space for all of them
   }
-  const pending = await writeGroup(disk, backup, { ...ports, vault: fileVault, name: 'Trial' })
+  const history = new SetHash()
+  const group = mountedDisk(disk, 'history', hashing(disk, history, ports.signal))
+  const pending = await writeGroup(group, backup, { ...ports, vault: fileVault, name: 'Trial' })
   const notes = await hashOfNotes(disk, ports)
   expectSame(message('backup.part-notes', 'the notes'), notes, hashes.notes)
-  const history = await hashOfHistories(disk)
-  expectSame(message('backup.part-history', 'the history'), history, hashes.history)
+  expectSame(message('backup.part-history', 'the history'), history.hex, hashes.history)
   const edits = textsOf(await pendingIn(disk))
   expectSame(message('backup.part-edits', 'the unsynced edits'), edits, textsOf(pending))
 }
@@ -91,12 +94,17 @@ async function hashOfNotes(disk: Disk, ports: TrialPorts): Promise<string> {
   return hash.hex
 }
 
-async function hashOfHistories(disk: Disk): Promise<string> {
-  const hash = new SetHash()
-  for (const { name, size } of await disk.list('history')) {
-    hash.add(noteIdIn(name), await disk.read(`history/${name}`, 0, size))
+/** Takes each history file as the restore writes it, in one piece. To store and remove thousands would take longer than all else. */
+function hashing(disk: Disk, hash: SetHash, signal: AbortSignal): Disk {
+  return {
+    ...diskUnder(disk, ''),
+    write: async (name, _at, bytes) => {
+      signal.throwIfAborted()
+      hash.add(noteIdIn(basename(name)), bytes)
+      return bytes.length
+    },
+    sync: async () => undefined,
   }
-  return hash.hex
 }
 
 async function pendingIn(disk: Disk): Promise<readonly PendingNote[]> {

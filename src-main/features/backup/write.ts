@@ -1,8 +1,13 @@
-/** Writes one backup of a device, a note at a time, while the device keeps running. */
+/** Writes one backup of a device, a few notes at a time, while the device keeps running. */
 import { createHash } from 'node:crypto'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
-import { type EvictedNote, isLoaded } from '../../../src-shared/notes/evicted-text.ts'
+import {
+  type EvictedNote,
+  type HeldNote,
+  headOfHeld,
+  isLoaded,
+} from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
@@ -18,6 +23,7 @@ import type { FrozenNotesState } from '../../logic/replicated/state.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { makeDurableDir, replaceFile, syncDirOrFail } from '../../storage/disk/durable.ts'
+import { readGroups } from '../../storage/disk/in-parallel.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 import { encodeFile } from '../../storage/history-files/history-file.ts'
 import type { Cipher } from './age.ts'
@@ -38,7 +44,7 @@ import { contentHashOf, type IndexEntry, indexFileOf } from './record-index.ts'
 import { type DataRecord, encodeRecord } from './records.ts'
 import { inSlices } from './slices.ts'
 
-/** A device at one moment. Texts, histories and attachments are read later, one by one. */
+/** A device at one moment. Texts, histories and attachments are read later. */
 export interface BackupInput
   extends Pick<Manifest, 'clusterId' | 'index' | 'term' | 'notes' | 'trashed' | 'dataNotes'> {
   readonly state: FrozenNotesState
@@ -48,7 +54,7 @@ export interface BackupInput
   readonly files: readonly NamedFile[]
   /** Null if no copy of the text on the device is readable. */
   whole(note: EvictedNote): Promise<Note | null>
-  history(id: NoteId): Promise<readonly HistoryFrame[]>
+  histories(ids: readonly NoteId[]): Promise<readonly (readonly HistoryFrame[])[]>
   /** Null if the device lacks the bytes. */
   content(file: NamedFile): Promise<AsyncIterable<Uint8Array> | null>
 }
@@ -140,9 +146,10 @@ async function* recordsOf(input: BackupInput, tally: Tally): AsyncGenerator<Labe
   }
   for (const file of input.pendingFiles) yield [{ kind: 'pending-file', file }]
   yield* stateRecordsOf(input, tally)
-  for (const note of input.state.notes) {
+  const readable = input.state.notes.filter(({ id }) => !tally.unreadable.has(id))
+  const histories = (notes: readonly HeldNote[]) => input.histories(notes.map(({ id }) => id))
+  for await (const [note, all] of readTogether(readable, histories)) {
     const { id } = note
-    const all = tally.unreadable.has(id) ? [] : await input.history(id)
     // The note may have been edited since the backup began, also by a bundle whose first indices lie before the backup's.
     const lastIndex = touchedAt(note)
     const later = all.findIndex((frame) => frame.kind !== 'text' && frame.index > lastIndex)
@@ -159,8 +166,9 @@ async function* recordsOf(input: BackupInput, tally: Tally): AsyncGenerator<Labe
 async function* stateRecordsOf(input: BackupInput, tally: Tally): AsyncGenerator<Labeled> {
   const { state } = input
   const digest = state.digest.slice()
-  for (const held of state.notes) {
-    const note = isLoaded(held) ? held : await input.whole(held)
+  const texts = (notes: readonly HeldNote[]) =>
+    Promise.all(notes.map((held) => (isLoaded(held) ? held : input.whole(held))))
+  for await (const [held, note] of readTogether(state.notes, texts)) {
     if (note === null) {
       tally.unreadable.add(held.id)
       subtractFromDigest(digest, noteFingerprint(held))
@@ -172,7 +180,7 @@ async function* stateRecordsOf(input: BackupInput, tally: Tally): AsyncGenerator
       { kind: 'state', bytes },
       {
         id: note.id,
-        title: headOf(note).title,
+        title: headOfHeld(held).title,
         contentHash: contentHashOf({ ...note, text: note.body }),
       },
     ]
@@ -182,6 +190,17 @@ async function* stateRecordsOf(input: BackupInput, tally: Tally): AsyncGenerator
   const notes = state.notes.filter(({ id }) => !tally.unreadable.has(id))
   const head = encodeHead({ ...state, notes, series: [], digest })
   for (const { bytes } of [...head, ...encodeFiles(state.files)]) yield [{ kind: 'state', bytes }]
+}
+
+/** [K5] Each note with what `read` gives for it. */
+async function* readTogether<T>(
+  notes: readonly HeldNote[],
+  read: (group: readonly HeldNote[]) => Promise<readonly T[]>,
+): AsyncGenerator<readonly [HeldNote, T]> {
+  for (const group of readGroups(notes, ({ body }) => body.length)) {
+    const found = await read(group)
+    yield* group.map((note, at) => [note, found[at] as T] as const)
+  }
 }
 
 async function fillPool(

@@ -91,8 +91,8 @@ export class HistoryFiles {
     return { frames: [...sound, ...later], walk }
   }
 
-  /** The same frames, without the hashing that the state needs. */
-  async readFrames(id: NoteId): Promise<readonly HistoryFrame[]> {
+  /** The same frames, without the hashing that the state needs. Null: the file is torn. */
+  async readFrames(id: NoteId): Promise<readonly HistoryFrame[] | null> {
     const frames: HistoryFrame[] = []
     const state = await readHistory(
       this.#disk,
@@ -101,9 +101,7 @@ export class HistoryFiles {
       this.#offload,
       false,
     )
-    if (!state.isTorn) return frames
-    const { sound, later } = await this.#salvage(id, state)
-    return [...sound, ...later]
+    return state.isTorn ? null : frames
   }
 
   /** For a file that is torn. */

@@ -175,12 +175,17 @@ export class History {
     return (await this.#files.readAll(id)).frames
   }
 
-  /** The same for several notes, whose files are read at the same time. It does not renew what the writer knows of them. */
+  /** The same for several notes, whose files are read at the same time. It renews what the writer knows only of the damaged ones. */
   async framesOfEach(ids: readonly NoteId[]): Promise<readonly (readonly HistoryFrame[])[]> {
     await this.flush()
-    return this.#writer.inTurn(() =>
-      Promise.all(ids.map((id) => this.#files.readFrames(id).catch(noFramesIfUnreadable))),
-    )
+    return this.#writer.inTurn(async () => {
+      const reading = ids.map((id) => this.#files.readFrames(id).catch(noFramesIfUnreadable))
+      const intact = await Promise.all(reading)
+      return Array.fromAsync(
+        ids,
+        (id, at) => intact[at] ?? this.#readAndRepair(id).catch(noFramesIfUnreadable),
+      )
+    })
   }
 
   /** A chunk of the note's file for another device; null when it is not complete here. */

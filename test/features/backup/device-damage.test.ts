@@ -62,7 +62,7 @@ test('a text that no file has any more, and an attachment on a bad sector, are l
     pendingFiles: [],
     files: [{ source: '', path: 'scan.png', hash: 'b'.repeat(64), size: 9, type: 'image/png' }],
     whole: (note) => bench.texts.wholeIfReadable(note),
-    history: async () => [],
+    histories: async (ids) => ids.map(() => []),
     content: async () =>
       (async function* () {
         yield Buffer.from('scan')

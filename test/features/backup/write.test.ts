@@ -19,7 +19,7 @@ test('a backup that begins between a bundle’s entries holds none of its versio
     pending: [],
     pendingFiles: [],
     files: [],
-    history: async () => machine.frames,
+    histories: async () => [machine.frames],
   }
   const written = async () => {
     const disk = new LyingDisk()
