@@ -18,6 +18,7 @@ import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
+import { readGroups } from '../../storage/disk/in-parallel.ts'
 import { offloadedLinksOf } from '../derived/offloaded-links.ts'
 import { chosenNote, type ExportedNote, exportedNote, originPath } from './export-paths.ts'
 
@@ -75,13 +76,14 @@ export async function outlinesOf(
     note.body.length <= parsedHereLengthMax
       ? note
       : { ...note, parsedLinks: await offloadedLinksOf(offload, note.body) }
-  for (const read of captured.values()) {
-    const note = await read()
-    if (note !== null && note.dataKind === undefined) {
-      const mayLink = names.mayBeLinkedFrom(note.body)
-      outlines.push(outlineOf(mayLink ? await parseLongNote(note) : note, mayLink))
+  for (const group of readGroups(captured, ([id]) => access.note(id)?.body.length ?? 0)) {
+    for (const note of await Promise.all(group.map(([, read]) => read()))) {
+      if (note !== null && note.dataKind === undefined) {
+        const mayLink = names.mayBeLinkedFrom(note.body)
+        outlines.push(outlineOf(mayLink ? await parseLongNote(note) : note, mayLink))
+      }
+      await slice()
     }
-    await slice()
   }
   const whole = async ({ id }: ExportedNote) =>
     parseLongNote((await captured.get(id)?.()) as ExportedNote)

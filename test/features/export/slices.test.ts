@@ -79,3 +79,11 @@ test.each([
     expect(zip).toEqual(await buffer(zipOfNotes(exportedNotes(source), files)))
   },
 )
+
+test('an attachment that cannot be read fails the export', async () => {
+  async function* stream(): AsyncGenerator<Uint8Array> {
+    yield Buffer.from('water')
+    throw new Error('a bad sector')
+  }
+  await expect(buffer(zipOfNotes([exampleNote(1)], { ...files, stream }))).rejects.toThrow('sector')
+})
