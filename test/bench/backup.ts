@@ -1,15 +1,24 @@
-/** A verified backup of 1,000 and of 10,000 notes: its time, the memory that it adds, and how long a write waits meanwhile. */
+/**
+ * Jobs that pass over the whole collection (`--part jobs`). And a verified backup of 1,000 and of 10,000 notes while somebody types
+ * (`--part typing`): its time, the memory that it adds, and how long a write waits.
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { startGroup } from '../support/headless-device.ts'
+import { measureJobs } from './speed/bulk-jobs.ts'
+import { chosenParts } from './speed/turns.ts'
 import { cpuMsOf, quiet, residentMiB } from './speed/usage.ts'
 import { filesWritten, importVault, vaultFiles, vaultZip } from './speed/vault.ts'
 
 const keyMs = 50
 
 export async function benchBackup(print: (line: object) => void): Promise<void> {
+  for (const part of chosenParts({ jobs: measureJobs, typing: measureTyping })) await part(print)
+}
+
+async function measureTyping(print: (line: object) => void): Promise<void> {
   const files = vaultFiles()
   const small = await measure(files.slice(0, 1_000))
   const large = await measure(files)
@@ -30,7 +39,7 @@ async function measure(files: readonly Buffer[]) {
   try {
     const device = group.device(0)
     await importVault(device, vaultZip(files), files.length)
-    await filesWritten(device)
+    await filesWritten(device, files.length)
     const { id } = (await device.call('POST', '/v1/notes', { body: '' })).body
     await quiet([device.pid])
     const beforeMiB = residentMiB(device.pid)

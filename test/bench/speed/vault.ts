@@ -57,9 +57,9 @@ export async function stateStored({ dataDir }: HeadlessDevice, notes: number): P
 }
 
 /** Resolves when each note has its own file and that of its history. */
-export async function filesWritten({ dataDir }: HeadlessDevice): Promise<void> {
+export async function filesWritten({ dataDir }: HeadlessDevice, notes = vaultNotes): Promise<void> {
   await until('all files to be written', async () => {
     await new Promise((resume) => setTimeout(resume, 250)) // To list them is work too.
-    return ['notes', 'history'].every((dir) => readdirSync(join(dataDir, dir)).length >= vaultNotes)
+    return ['notes', 'history'].every((dir) => readdirSync(join(dataDir, dir)).length >= notes)
   })
 }
