@@ -107,9 +107,11 @@ async function longNote(builds: Record<string, DeviceHost>, print: Print): Promi
       return rounded(performance.now() - began)
     }
     try {
-      await device.call('POST', '/v1/notes?wait=60000', { title: 'Long', body })
+      const { status } = await device.call('POST', '/v1/notes?wait=0', { title: 'Long', body })
+      if (status >= 300) throw new Error(`the long note was refused: ${status}`)
       const [linksMs, tasksMs] = await Promise.all([`${edited}/links`, '/v1/tasks'].map(timed))
-      return { linksMs, tasksMs }
+      const { unreadNotes = [] } = (await device.call('GET', '/v1/tasks')).body
+      return { linksMs, tasksMs, unreadNotes: unreadNotes.length }
     } finally {
       await close()
     }
