@@ -64,7 +64,10 @@ export class EntryRun {
   /** Removes everything before `index`, which may be one after the last. */
   dropBefore(index: number): void {
     assert(index >= this.#first && index <= this.last + 1, 'a drop lies within the run')
-    this.#start += index - this.#first
+    const start = this.#start + index - this.#first
+    // Otherwise the dropped entries would keep their data in memory until the array is compacted.
+    this.#entries.fill(undefined as never, this.#start, start)
+    this.#start = start
     this.#first = index
     if (this.#start * 2 >= this.#entries.length) {
       this.#entries = this.#entries.slice(this.#start)
