@@ -2,7 +2,6 @@
 import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { fillDirectory, noteIdAt } from '../support/filled-directory.ts'
@@ -11,8 +10,9 @@ import { rounded } from './editing/stats.ts'
 import { builds, forEachOf, inTurns, noteCounts, withRatios } from './speed/turns.ts'
 import { cpuMsOf, meter, quiet } from './speed/usage.ts'
 
-/** After the start. It is past the garbage collection at 50 s, and the count ends before the next. */
-const restFromMs = 60_000
+/** A device collects its garbage up to this long after its start, and up to `settlingMs` after other work. */
+const startingMs = 110_000
+const settlingMs = 60_000
 /** Two polls of a large folder. */
 const countedMs = 30_000
 
@@ -21,44 +21,35 @@ interface Mirrored {
   readonly folder: string
 }
 
-/** Both sizes side by side, because most of the time is waiting. */
+/** All sizes and builds side by side, because most of the time is waiting. */
 export async function benchMirror(print: (line: object) => void): Promise<void> {
-  // Writing a mirror syncs three times for each note, so the data folders are in memory. The measured mirrors are on the disk.
-  const dirs = {
-    memory: mkdtempSync('/dev/shm/quire-bench-'),
-    disk: mkdtempSync(join(tmpdir(), 'quire-bench-')),
-  }
+  // In memory, because writing a mirror syncs three times for each note.
+  const dir = mkdtempSync('/dev/shm/quire-bench-')
   const devices: HeadlessDevice[] = []
-  const start = async (name: string, folder: string, host: DeviceHost): Promise<Mirrored> => {
-    const device = new HeadlessDevice('Bench', join(dirs.memory, name), ['--mirror', folder], host)
+  const start = async (filled: string, name: string, host: DeviceHost): Promise<Mirrored> => {
+    const dataDir = `${filled} ${name}`
+    const folder = `${dataDir} mirror`
+    execFileSync('cp', ['-a', filled, dataDir])
+    const device = new HeadlessDevice('Bench', dataDir, ['--mirror', folder], host)
     devices.push(device)
     await device.start()
+    const started = wait(startingMs)
     await until('the mirror', () => isUpToDate(device), 3_600_000)
+    await Promise.all([started, wait(settlingMs)])
     return { device, folder }
   }
-  const prepare = async (notes: number): Promise<void> => {
-    const dataDir = join(dirs.memory, `${notes}`)
-    await fillDirectory(dataDir, { notes, entries: notes, charsPerNote: 2_000 })
-    // The oldest build writes what all can read.
-    const { device } = await start(`${notes}`, `${dataDir}-mirror`, Object.values(builds()).at(-1))
-    await device.end('SIGTERM')
-    for (const name of Object.keys(builds())) {
-      execFileSync('cp', ['-a', dataDir, `${dataDir} ${name}`])
-      execFileSync('cp', ['-a', `${dataDir}-mirror`, join(dirs.disk, `${notes} ${name}`)])
-    }
-  }
   const startAll = async (notes: number): Promise<Record<string, Mirrored>> => {
-    const starting = Object.entries(builds()).map(async ([name, host]) => {
-      const copy = `${notes} ${name}`
-      return [name, await start(copy, join(dirs.disk, copy), host)]
-    })
+    const filled = join(dir, `${notes}`)
+    await fillDirectory(filled, { notes, entries: notes, charsPerNote: 2_000 })
+    const starting = Object.entries(builds()).map(async ([name, host]) => [
+      name,
+      await start(filled, name, host),
+    ])
     return Object.fromEntries(await Promise.all(starting))
   }
   try {
     const sizes = noteCounts([2_000, 20_000])
-    await Promise.all(sizes.map(prepare))
-    const [all] = await Promise.all([Promise.all(sizes.map(startAll)), wait(restFromMs)])
-    await quiet(all.flatMap((each) => Object.values(each).map(({ device }) => device.pid)))
+    const all = await Promise.all(sizes.map(startAll))
     const atRest = await Promise.all(all.map(measureRest))
     for (const [at, notes] of sizes.entries()) {
       print({ what: 'at rest', notes, ...atRest[at] })
@@ -66,12 +57,12 @@ export async function benchMirror(print: (line: object) => void): Promise<void> 
     }
   } finally {
     await Promise.all(devices.map((device) => device.end('SIGKILL')))
-    for (const dir of Object.values(dirs)) rmSync(dir, { recursive: true, force: true })
+    rmSync(dir, { recursive: true, force: true })
   }
 }
 
 async function isUpToDate(device: HeadlessDevice): Promise<boolean> {
-  await wait(500)
+  await wait(2_000)
   const { body } = await device.call<{ mirror?: { isUpToDate: boolean } }>('GET', '/v1/status')
   return body.mirror?.isUpToDate === true
 }
