@@ -303,7 +303,7 @@ export class Mirror {
     const hasMore = !isWaiting && (await writeChanges(session, isInDoubt, changing))
     await this.#removeDeleted(session)
     if (!isWaiting && !hasMore) await open.overdue.update(scanner)
-    const { layout, records, notes } = session
+    const { layout, notes } = session
     await session.deleted.drop((path) => !layout.has(path))
     const attachments = [...layout.files]
     this.#pending = attachments.flatMap(([path, file]) => {
@@ -315,18 +315,21 @@ export class Mirror {
       hasForeign ||
       incoming.hasDoubts ||
       layout.dirty.size > 0 ||
-      [...records.contents.keys()].some((path) => !layout.has(path)) ||
+      session.unownedPaths().length > 0 ||
       unwrittenFiles(session).length > 0
     this.#schedule.setAtRest(!this.#isBehind && scanner.isAtRest)
     return hasMore ? 0 : this.#schedule.waitMs
   }
 
   /** Returns whether records of unknown notes are left. */
-  async #dropForeign({ session: { records, notes, layout }, since }: Open): Promise<boolean> {
-    const unowned = [...records.contents].filter(([path]) => !layout.has(path))
-    const foreign = unowned.filter(([, { noteId }]) => noteId !== null && notes.isForeign(noteId))
+  async #dropForeign({ session, since }: Open): Promise<boolean> {
+    const { records, notes } = session
+    const foreign = session.unownedPaths().filter((path) => {
+      const noteId = records.contents.get(path)?.noteId
+      return noteId && notes.isForeign(noteId)
+    })
     if (this.#ports.clock.now() - since < foreignNotesMs) return foreign.length > 0
-    for (const [path] of foreign) await records.write({ path, now: null, past: [] })
+    for (const path of foreign) await records.write({ path, now: null, past: [] })
     return foreign.length > 0
   }
 

@@ -27,8 +27,9 @@ export async function writeChanges(
     const isWanted = layout.has(path) || records.contents.has(path) || path.startsWith(metaDir)
     if (!isWanted && !isInDoubt(path)) skipped.delete(path)
   }
-  for (const [path, { noteId }] of [...records.contents]) {
-    if (!layout.has(path) && mayTouch(path) && !(noteId !== null && notes.isForeign(noteId)))
+  for (const path of session.unownedPaths()) {
+    const noteId = records.contents.get(path)?.noteId
+    if (mayTouch(path) && !(noteId && notes.isForeign(noteId)))
       await session.attempt(path, null, () => remove(session, path))
   }
   let writes = 0

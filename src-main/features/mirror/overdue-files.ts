@@ -42,12 +42,12 @@ export class OverdueFiles {
 
   /** After a round that has done all that it could. */
   async update({ doubts }: Scanner): Promise<void> {
-    const { layout, records, skipped } = this.#session
+    const { layout, skipped } = this.#session
     this.#fetchReplaced()
     const behind = [
       ...doubts.keys(),
       ...[...layout.dirty].flatMap((id) => layout.pathsOf(id)),
-      ...[...records.contents.keys()].filter((path) => !layout.has(path)),
+      ...this.#session.unownedPaths(),
       ...unwrittenFiles(this.#session),
     ]
     const now = this.#clock.now()

@@ -113,6 +113,13 @@ export class Session {
     }
   }
 
+  /** The recorded files that no note or attachment has any more. Each round asks, so it copies nothing else. */
+  unownedPaths(): readonly string[] {
+    const paths: string[] = []
+    for (const path of this.records.contents.keys()) if (!this.layout.has(path)) paths.push(path)
+    return paths
+  }
+
   /** An attachment may have a note's ending. */
   isNotePath(path: string): boolean {
     const noteId = this.records.contents.get(path)?.noteId
