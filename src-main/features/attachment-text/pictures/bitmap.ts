@@ -4,6 +4,7 @@ import { type GrayImage, grayOf, whiteImage } from './gray-image.ts'
 
 const infoHeaderBytesMin = 40
 const runCompressions = [1, 2]
+const paletteBytesMax = 1024
 
 /** Null: it is of another kind. Throws if the file is cut off. */
 export function decodeBitmap(file: Buffer, pixelsMax: number): GrayImage | 'too-large' | null {
@@ -15,8 +16,9 @@ export function decodeBitmap(file: Buffer, pixelsMax: number): GrayImage | 'too-
   const count = file.readUInt32LE(18) * Math.abs(file.readInt32LE(22))
   if (count === 0) return null
   if (count > pixelsMax) return 'too-large'
-  // Runs may skip blank areas, but the library wants two bytes for every 255 pixels.
-  const padded = hasRuns ? Buffer.concat([file, Buffer.alloc(2 * Math.ceil(count / 255))]) : file
+  // Runs may skip blank areas, but the library wants a whole palette, and two bytes for every 255 pixels.
+  const padding = paletteBytesMax + 2 * Math.ceil(count / 255)
+  const padded = hasRuns ? Buffer.concat([file], file.length + padding) : file
   const { width, height, data } = decode(padded, { toRGBA: true })
   // Some programs leave alpha at 0 throughout, and mean an opaque picture.
   let hasAlpha = false
