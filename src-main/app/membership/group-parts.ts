@@ -31,6 +31,8 @@ export type GroupParts = Readonly<ReturnType<typeof createGroupParts>>
 export interface GroupListeners {
   compared(verdict: HashesVerdict): void
   handOver(): Promise<void>
+  /** A peer is connected, and has the same log. */
+  matched(): void
   /** This device has left the group at its own request. */
   left(): void
   halt(error: unknown): void
@@ -118,6 +120,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
       logFetcher.hurry(id)
       comparison.onConnected(id)
       parts.memberReports.onConnected(id)
+      listeners.matched()
     },
     outvoted: listeners.outvoted,
   })

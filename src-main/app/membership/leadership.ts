@@ -40,6 +40,24 @@ export class Leadership {
     options.events.status()
   }
 
+  /**
+   * Call when a peer has connected. If that gives a majority, an election need not wait for its timeout. The voters take turns, a
+   * tick apart, so that they do not split the vote. It begins with a pre-vote, so it cannot depose a leader (thesis §9.6).
+   */
+  campaignEarly(): void {
+    const { clock, tickMs, self, selfId, replica, network } = this.#parts
+    const voters = replica.confState.voters.map(String)
+    const present = voters.filter((id) => id === selfId || network.isOnline(id)).sort()
+    if (!present.includes(selfId) || 2 * present.length <= voters.length) return
+    const { term } = replica
+    clock.after(present.indexOf(selfId) * tickMs, () => {
+      const isVoting = replica.basicStatus()?.softState.raftState === 'StateCandidate'
+      const isOpen = self.leaderId === null && replica.term === term && !isVoting
+      const isFit = self.failure === null && !self.isRemoved && !self.isClosed
+      if (isOpen && isFit) replica.campaign()
+    })
+  }
+
   onCompared(verdict: HashesVerdict): void {
     this.#record(verdict)
     // Only after the verdict: pending edits may be based on a damaged state.

@@ -77,6 +77,7 @@ function assemble(options: MemberOptions, { machine, files, raw }: MemberParts):
     halt,
     compared: (verdict) => leadership.onCompared(verdict),
     handOver: () => leadership.handOver(),
+    matched: () => leadership.campaignEarly(),
     left: () => lifecycle.left(),
     deliver: (message) => fromNetwork.onMessage(message),
     outvoted: (by) => lifecycle.giveWay(by),
