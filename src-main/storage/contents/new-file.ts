@@ -1,7 +1,6 @@
 import { createHash, type Hash } from 'node:crypto'
 import type { Disk } from '../disk/disk.ts'
 import { writeAll } from '../disk/durable.ts'
-import type { ByteChunks } from './contents.ts'
 
 /**
  * Bytes written between fsyncs. Otherwise the kernel flushes half a minute of dirty pages at once, and the fsync of each
@@ -15,7 +14,9 @@ export const gatheredBytes = 1024 * 1024
  * The same bytes in fewer chunks, each valid until the next is asked for. The first `gatheredBytes` pass as they come, so that a
  * small file needs no buffer.
  */
-export async function* gathered(chunks: ByteChunks): AsyncGenerator<Uint8Array> {
+export async function* gathered(
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
   let size = 0
   let buffer: Uint8Array | undefined
   let filled = 0
