@@ -4,11 +4,17 @@ import { isIncluded } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import type { TasksRequest } from '../../../src-shared/ipc/daily.ts'
+import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { comparePlaces, type Place, type TaskOutline } from '../../core/link-index/task-outline.ts'
 import { type ListKey, listKeysOf } from '../../core/notes/reading/note-lists.ts'
+import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { allowsNotebook, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import { type Candidates, newestFirst } from './task-list.ts'
-import type { TaskParts } from './tasks.ts'
+
+interface Ports {
+  readonly view: Pick<NotesView, 'groupings' | 'metadata' | 'summary'>
+  readonly links: IndexedNotes
+}
 
 interface Row
   extends Pick<ListKey, 'id' | 'notebook' | 'archived' | 'dataKind'>,
@@ -20,7 +26,7 @@ interface Row
 
 /** The index must be current, except for the `unread` notes, which are left out. */
 export async function candidatesFor(
-  member: TaskParts,
+  member: Ports,
   request: TasksRequest,
   { notebooks, unread }: { readonly notebooks: NotebookLimit; readonly unread: readonly NoteId[] },
 ): Promise<Candidates> {
@@ -54,7 +60,7 @@ function mayPass({ earliest: { day }, hasReminder }: Row, request: TasksRequest)
   return request.days === undefined || (day !== null && day <= request.days.last)
 }
 
-function rowsOf({ view, links }: TaskParts, id: NoteId, isAgenda: boolean): readonly Row[] {
+function rowsOf({ view, links }: Ports, id: NoteId, isAgenda: boolean): readonly Row[] {
   const { tasks, text } = links.index.get(id) ?? {}
   const [note] = tasks ? listKeysOf(view, id) : []
   if (!tasks || note === undefined || note.trashed) return []

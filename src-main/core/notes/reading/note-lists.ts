@@ -5,11 +5,14 @@ import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { copyString } from '../../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { type Age, byAge } from '../../../../src-shared/notes/list-order.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { foldTitle } from '../../../../src-shared/notes/scope.ts'
-import type { Grouping } from './groupings.ts'
-import type { NotesView } from './notes-view.ts'
+import type { Grouping, Groupings } from './groupings.ts'
 
-type View = Pick<NotesView, 'groupings' | 'metadata'>
+interface View {
+  readonly groupings: Groupings
+  metadata(id: NoteId): Pick<Note, 'tags' | 'fields' | 'trashed' | 'updatedAt'> | null
+}
 
 /** The fields that a list is filtered and sorted by. */
 export interface ListKey extends Age {
@@ -42,7 +45,7 @@ export function notesByAge(view: View): readonly ListKey[] {
 
 /** Each group is under its `foldTitle`. */
 export function notesByTitle(
-  view: View & Pick<NotesView, 'title'>,
+  view: View & { title(id: NoteId): string },
 ): Grouping<{ id: NoteId; title: string }> {
   return view.groupings.get('title', {
     rowsOf: (id) =>
