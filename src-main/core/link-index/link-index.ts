@@ -332,8 +332,6 @@ export class LinkIndex implements NoteObserver {
       others.map((each) => (each === title ? titleForm : searchForm(each))),
     )
     const text = known?.text ?? null
-    const textStamp = known?.textStamp ?? null
-    const aliasStamp = stamp
     this.#notes.set(id, {
       ordinal: known?.ordinal ?? this.namesVersion,
       names,
@@ -343,8 +341,8 @@ export class LinkIndex implements NoteObserver {
       updatedAt,
       text,
       tasks: known?.tasks ?? null,
-      aliasStamp,
-      textStamp,
+      aliasStamp: stamp,
+      textStamp: known?.textStamp ?? null,
     })
     const [table, other] = trashed
       ? [this.trashedNames, this.names]
