@@ -57,8 +57,9 @@ async function isTrashedAsFound({ layout, notes }: Session, id: NoteId): Promise
 async function handOverFiles(session: Session, changing: ReadonlySet<NoteId>): Promise<boolean> {
   const { layout, records } = session
   let isChanged = false
-  for (const [path, { noteId }] of [...records.contents]) {
-    if (noteId === null || layout.has(path) || changing.has(noteId)) continue
+  for (const path of session.unownedPaths()) {
+    const noteId = records.contents.get(path)?.noteId ?? null
+    if (noteId === null || changing.has(noteId)) continue
     if (layout.notePaths.has(noteId)) continue
     const heir = await heirOf(session, path, noteId)
     const now = heir === null ? null : (await records.read(path)).now

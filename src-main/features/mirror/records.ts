@@ -53,6 +53,8 @@ export class Records {
   readonly placedAt = new Map<string, number>()
   /** The files in which a link is written otherwise than in their note. */
   readonly #relinked = new Set<string>()
+  /** Grows whenever a record is loaded or written. */
+  changes = 0
 
   constructor(disk: Disk, clock: Clock) {
     this.#disk = disk
@@ -197,6 +199,7 @@ export class Records {
   }
 
   #remember({ path, now, past }: MirrorRecord): void {
+    this.changes++
     const owners = () =>
       [this.contents.get(path), ...(this.pasts.get(path) ?? [])].flatMap(
         (each) => each?.noteId ?? [],

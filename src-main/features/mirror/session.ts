@@ -49,6 +49,7 @@ export class Session {
   readonly #clock: Clock
   readonly #signal: AbortSignal
   readonly #slice: Slice
+  #unowned: { plan: object; changes: number; paths: readonly string[] } | null = null
   #isAdopting = false
   #periodicIds: ((path: string) => NoteId | null) | null = null
 
@@ -113,10 +114,14 @@ export class Session {
     }
   }
 
-  /** The recorded files that no note or attachment has any more. Each round asks, so it copies nothing else. */
+  /** The recorded files that no note or attachment has any more. Each round asks, so the answer is kept until a plan or a record changes. */
   unownedPaths(): readonly string[] {
-    const paths: string[] = []
-    for (const path of this.records.contents.keys()) if (!this.layout.has(path)) paths.push(path)
+    const { notePaths: plan } = this.layout
+    const { contents, changes } = this.records
+    if (this.#unowned?.plan === plan && this.#unowned.changes === changes)
+      return this.#unowned.paths
+    const paths = [...contents.keys()].filter((path) => !this.layout.has(path))
+    this.#unowned = { plan, changes, paths }
     return paths
   }
 
