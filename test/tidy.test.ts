@@ -487,7 +487,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'src-main/features/files': deviceModule('files'),
   'src-main/core/subprocess': { modules: [], packages: ['node:*'] },
   'src-main/features/attachment-text': deviceModule('attachment-text', 'pdfjs-dist', 'bmp-ts'),
-  'src-main/features/export': deviceModule('export', 'fflate'),
+  'src-main/features/export': deviceModule('export', 'yazl', 'fflate'),
   'src-main/features/replace': deviceModule('replace'),
   'src-main/features/tasks': deviceModule('tasks'),
   'src-main/features/activity': deviceModule('activity'),

@@ -28,3 +28,11 @@ test('without a list of files, as in a salvage, canvases and bases are written b
     files: [{ name: 'Books (2).base' }, { name: 'Books.base' }, { name: 'Work/Plan.canvas' }],
   })
 })
+
+test('a note from before 1970 is exported, with its date in the manifest', async () => {
+  const updatedAt = '1969-07-20T20:17:00.000Z'
+  const old = exampleNote(1, { title: 'Moon', body: 'Landed', updatedAt })
+  const unpacked = unzipSync(await buffer(zipOfNotes([old])))
+  expect(String(Buffer.from(unpacked['Moon.md']))).toBe('Landed')
+  expect(String(Buffer.from(unpacked['quire.json']))).toContain(updatedAt)
+})
