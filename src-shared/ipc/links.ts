@@ -37,6 +37,8 @@ export interface LinkingNotes {
   readonly total: number
   /** Long notes that are left out, because they are still being read. */
   readonly unreadNotes?: readonly NoteId[]
+  /** Not all notes were read, so `total` may be too low. It is beyond the limit then. */
+  readonly mayHaveMore?: boolean
 }
 
 /** A note has its name and notebook in common with another. */

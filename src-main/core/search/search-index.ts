@@ -4,7 +4,6 @@ import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { type Age, byAge } from '../../../src-shared/notes/list-order.ts'
 import type { Condition } from '../../../src-shared/notes/query.ts'
 import type { SearchRegex } from '../../../src-shared/notes/search-matches.ts'
-import type { KeyedText } from '../derived/note-texts.ts'
 import { slotAt } from '../derived/segment-set.ts'
 import {
   type CandidateOption,
@@ -103,9 +102,9 @@ export class SearchIndex {
     return ages
   }
 
-  /** The texts that may hold one of the names, composed or decomposed, in any order. */
-  async *textsWith(names: readonly string[]): AsyncIterable<KeyedText> {
-    const { clock, derived } = this.#ports
+  /** The notes whose texts may hold one of the names, composed or decomposed. */
+  async notesWith(names: readonly string[]): Promise<readonly NoteId[]> {
+    const { clock } = this.#ports
     const candidates = await this.candidates()
     const lookup = new Lookup(
       candidates.order.lanes,
@@ -115,7 +114,7 @@ export class SearchIndex {
     const spellings = names.flatMap((name) => [name, name.normalize('NFD').replace(/\p{M}/gu, ' ')])
     let set = lookup.none()
     for (const name of new Set(spellings)) set = union(set, await lookup.term('text', name))
-    yield* derived.texts.each(Array.from(candidates.rows(set), ({ id }) => id))
+    return Array.from(candidates.rows(set), ({ id }) => id)
   }
 
   #currentOrder(): Order {

@@ -15,6 +15,7 @@ import type { Edit as TextEdit } from '../../../src-shared/markdown/edits.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { plainLine } from '../../../src-shared/notes/title.ts'
+import type { NoteTexts } from '../../core/derived/note-texts.ts'
 import { offloadedLinksOf } from '../../core/derived/offloaded-links.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'
@@ -36,6 +37,11 @@ const contextsMax = 5
 
 export interface BacklinkPorts extends IndexedNotes {
   readonly offload: Offload
+}
+
+interface MentionPorts {
+  readonly search: Pick<SearchIndex, 'notesWith'>
+  readonly texts: Pick<NoteTexts, 'each'>
 }
 
 export interface Backlink {
@@ -99,32 +105,39 @@ export function withSentences({ linker, text, links, count }: Backlink): Linking
   return { ...linkedNote(linker), contexts, count }
 }
 
+/** Reads the notes by title, and stops when it has found more than `limit`: each takes a parse, and a common word is in most notes. */
 export async function findMentions(
   { index, offload, slices }: BacklinkPorts,
-  search: Pick<SearchIndex, 'textsWith'>,
+  { search, texts }: MentionPorts,
   { id, limit, ...option }: LinkingRequest,
 ): Promise<LinkingNotes> {
   await index.waitForNames()
   const pattern = patternOf(index, id)
   if (pattern === null) return { notes: [], total: 0 }
   const slice = slices()
+  const left = (await search.notesWith(mentionedNames(index, id)))
+    .flatMap((other) => (other === id ? [] : (index.names.get(other) ?? [])))
+    .sort(byTitle)
   const found: [NoteNames, LinkingNote][] = []
-  for await (const stored of search.textsWith(mentionedNames(index, id))) {
-    await slice()
-    const linker = stored.id === id ? undefined : index.names.get(stored.id)
-    if (linker === undefined || !isIncluded(stored.dataKind, option)) continue
-    const text = asMarkdown(stored.dataKind, stored.text)
-    if (text.search(pattern) < 0) continue
-    const all = await offloadFor(offload, text.length).run(mentionsIn, text, pattern)
-    const spans = linkableAmong(all, stored.dataKind, stored.text)
-    if (spans.length === 0) continue
-    const contexts = spans
-      .slice(0, contextsMax)
-      .map((span) => contextOf(text, span, text.slice(span.from, span.to)))
-    found.push([linker, { ...linkedNote(linker), contexts, count: spans.length }])
+  for (let count = limit + 1; left.length > 0 && found.length <= limit; count *= 2) {
+    for await (const stored of texts.each(left.splice(0, count).map((next) => next.id))) {
+      await slice()
+      const linker = index.names.get(stored.id)
+      if (linker === undefined || !isIncluded(stored.dataKind, option)) continue
+      const text = asMarkdown(stored.dataKind, stored.text)
+      if (text.search(pattern) < 0) continue
+      const all = await offloadFor(offload, text.length).run(mentionsIn, text, pattern)
+      const spans = linkableAmong(all, stored.dataKind, stored.text)
+      if (spans.length === 0) continue
+      const contexts = spans
+        .slice(0, contextsMax)
+        .map((span) => contextOf(text, span, text.slice(span.from, span.to)))
+      found.push([linker, { ...linkedNote(linker), contexts, count: spans.length }])
+    }
   }
   found.sort(([a], [b]) => byTitle(a, b))
-  return { notes: found.slice(0, limit).map(([, note]) => note), total: found.length }
+  const notes = found.slice(0, limit).map(([, note]) => note)
+  return { notes, total: found.length, ...(left.length > 0 && { mayHaveMore: true }) }
 }
 
 /** Of a canvas, only a text card can hold a link. `spans` refer to `asMarkdown(kind, text)`. */

@@ -61,6 +61,7 @@ export async function listLinks(
   ports: BacklinkPorts,
   request: DataNotesOption & {
     readonly id: NoteId
+    readonly backlinks?: boolean
     readonly complete?: boolean | null | undefined
   },
   currentLocations: (text: string) => ExportLocations,
@@ -69,7 +70,8 @@ export async function listLinks(
   const { id } = request
   // Whoever names a data note knows of them.
   const dataNotes = request.dataNotes ?? dataKindOf(notes.note(id)?.fields) !== null
-  const all = { ...request, dataNotes, limit: Number.POSITIVE_INFINITY }
+  const limit = request.backlinks === false ? 0 : Number.POSITIVE_INFINITY
+  const all = { ...request, dataNotes, limit }
   const backlinks = await findBacklinks(ports, all, (found) => {
     const { linker, text, links } = found
     const { from, to } = sentenceAround(text, links[0] ?? { from: 0, to: 0 })

@@ -19,7 +19,7 @@ import './backlinks.css'
 
 /** How many notes are listed at first, and added by "Show more". */
 const pageSize = 50
-/** Finding mentions reads every text, so it is repeated less often. In ms. */
+/** Finding mentions reads many texts, so it is repeated less often. In ms. */
 const mentionsGapMs = 3_000
 
 function useBacklinks(id: NoteId, limit: number) {
@@ -209,7 +209,13 @@ function LinkingList({ found, nothing, onMore, action }: LinkingListProps) {
           </li>
         ))}
       </ul>
-      <ShowMore count={found.total - found.notes.length} onClick={onMore} />
+      {found.mayHaveMore ? (
+        <Button variant="quiet" onClick={onMore}>
+          {t('Show more')}
+        </Button>
+      ) : (
+        <ShowMore count={found.total - found.notes.length} onClick={onMore} />
+      )}
       <UnreadNotes ids={found.unreadNotes} className="backlinks-note" />
     </>
   )

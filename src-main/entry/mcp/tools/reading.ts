@@ -70,7 +70,11 @@ export const listLinks = tool({
   input: { note: noteArgument, ...paging },
   async run({ note, ...page }, device) {
     const { id } = await findNote(device, note)
-    const { links, isCut } = await device.read('GET /v1/notes/{id}/links', { id, dataNotes: true })
+    const { links, isCut } = await device.read('GET /v1/notes/{id}/links', {
+      id,
+      backlinks: false,
+      dataNotes: true,
+    })
     const rows = links.map(({ text, target, noteId }) => ({ link: text, target, id: noteId }))
     return pageOf(rows, page, { total: rows.length, noteHasMoreLinks: isCut })
   },

@@ -71,7 +71,11 @@ async function firstView(device: DeviceAccess, id: string): Promise<StoredView> 
   if (dataKind === 'base') return { source: body, language: 'base' }
   const [fence] = viewFencesIn(body)
   const before = body.slice(0, fence?.from)
-  const { links } = await device.read('GET /v1/notes/{id}/links', { id, dataNotes: true })
+  const { links } = await device.read('GET /v1/notes/{id}/links', {
+    id,
+    backlinks: false,
+    dataNotes: true,
+  })
   const embed = links.find(
     (link) => link.embed && link.dataKind === 'base' && before.includes(link.text),
   )

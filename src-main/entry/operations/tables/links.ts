@@ -35,7 +35,7 @@ import type { NamingOptions } from '../../../features/links/renaming/note-rename
 import { findSharedName } from '../../../features/links/shared-names.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
 import { guest, nothing, route } from '../operation.ts'
-import { flag, note } from '../parameters.ts'
+import { flag, flagOn, note } from '../parameters.ts'
 import {
   dataNotesField,
   dataNotesOption,
@@ -122,21 +122,21 @@ export const linkOperations = [
     findSharedName(await indexOf(device), id),
   ),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
-    params: { id: note, dataNotes: flag, complete: flag, within },
+    params: { id: note, backlinks: flagOn, dataNotes: flag, complete: flag, within },
     output: noteLinks,
-    run: async ({ id, dataNotes, complete }, device, { within }) => {
+    run: async ({ id, complete, ...option }, device, { within }) => {
       const { links, attachments } = await device.member()
       // A rename, or the repair of links, may itself be waiting for a slow note.
       if ((await links.index.readAvailable({ complete })).length === 0) await links.settled()
       const locations = (text: string) => exportLocations({ ...links, attachments }, id, text)
-      const listed = await listLinks(links, { id, dataNotes, complete }, locations)
+      const listed = await listLinks(links, { id, complete, ...option }, locations)
       return listed === null ? fail(noSuchNote) : ok(linksWithin(links, listed, within))
     },
   }),
   // Where the note's title, name or aliases stand without a link.
   guest.call('links/mentions', someNotes, async (request, device) => {
-    const { links, view } = await device.member()
-    return findMentions(links, view.searchIndex, request)
+    const { links, view, derived } = await device.member()
+    return findMentions(links, { search: view.searchIndex, texts: derived.texts }, request)
   }),
   // Makes the mention in `note` a link to `id`.
   guest.write('links/link-mention', mention, async (request, device) =>
