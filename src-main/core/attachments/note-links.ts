@@ -26,6 +26,8 @@ interface Links {
   /** The location from which relative links are resolved. */
   readonly home: LinkHome
   readonly links: readonly string[]
+  /** Of the version that was scanned. */
+  readonly chain?: string
   /** Caches the resolved links for one state of the names, because a search needs them at each keystroke. */
   resolved?: { readonly names: WeakRef<FileNames>; readonly files: readonly FileRecord[] }
 }
@@ -126,11 +128,17 @@ export class NoteLinks {
     return found.resolved.files
   }
 
-  scan({ id, body, origin, fields }: Note): void {
+  /** Null: no links are known for this very version. */
+  knownIn(id: NoteId, chain: string): readonly string[] | null {
+    const found = this.#links.get(id)
+    return found?.chain === chain ? found.links : null
+  }
+
+  scan({ id, body, chain, origin, fields }: Note): void {
     this.#changed.delete(id)
     this.#neverScanned.delete(id)
     const links = fileLinksIn(asMarkdown(dataKindOf(fields), body))
     if (links.length === 0) this.#links.delete(id)
-    else this.#links.set(id, { home: homeOfNote(origin), links })
+    else this.#links.set(id, { home: homeOfNote(origin), links, chain })
   }
 }

@@ -50,12 +50,15 @@ export async function mentionsOf(
 }
 
 interface LinkingParts {
-  readonly attachments: { records(): Iterable<FileRecord> }
+  readonly attachments: Pick<Attachments, 'records' | 'links'>
   readonly machine: Pick<StateMachine, 'state'>
   readonly derived: Pick<DerivedCache, 'texts'>
 }
 
-/** An evicted note knows its links, unless they name no file ending that starts with an ASCII letter or digit. */
+/**
+ * An evicted note knows its links, unless they name no file ending that starts with an ASCII letter or digit. Those of a loaded one are
+ * known once it is scanned.
+ */
 export async function* linkingTexts(
   { attachments, machine, derived }: LinkingParts,
   ids: readonly NoteId[],
@@ -66,8 +69,10 @@ export async function* linkingTexts(
   )
   const unknown: NoteId[] = []
   for (const id of ids) {
-    const note = derived.texts.inMemory(id) === null ? machine.state.notes.get(id) : undefined
-    const links = note === undefined || isLoaded(note) ? null : note.body.fileLinks
+    const key = derived.texts.inMemory(id)?.key
+    const note = key === undefined ? machine.state.notes.get(id) : undefined
+    const stored = note === undefined || isLoaded(note) ? null : note.body.fileLinks
+    const links = key === undefined ? stored : attachments.links.knownIn(id, key)
     if (links === null || (links.length === 0 && !areEndingsUsual)) unknown.push(id)
     else if (links.length > 0) yield { id, links, home: homeOf(id) }
   }
