@@ -209,6 +209,8 @@ export class FileNames {
   }
 
   match(link: string, home: LinkHome): FileMatch | null {
+    // Most links name notes. Without a dot or an escape, such a link has no ending.
+    if (!/[.%&]/.test(link) && !this.#endings.has('') && this.#beforeRenames === null) return null
     const exact = this.#matchExactly(link, home)
     if (exact !== null || this.#titles.size === 0) return exact
     for (const reading of readingsOf(link)) {

@@ -1,6 +1,6 @@
 /** Finds the queries of a note, and the places where they name a tag, a notebook or a note. */
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
-import { inlineQueryOf } from '../../../src-shared/markdown/inline-query.ts'
+import { inlineQueryOf, mayHaveInlineQuery } from '../../../src-shared/markdown/inline-query.ts'
 import { type Parse, parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { eachNode } from '../../../src-shared/markdown/syntax-nodes.ts'
@@ -48,7 +48,7 @@ export function* eachQuery(note: string, parse: Parse = parseMarkdown): Generato
     }
     yield { language, source, spanOf }
   }
-  if (!note.includes('`=')) return
+  if (!mayHaveInlineQuery(note)) return
   for (const { node } of eachNode(parse(note), ({ name }) => name === 'InlineCode')) {
     const source = inlineQueryOf(node, (from, to) => note.slice(from, to))
     if (source === null) continue

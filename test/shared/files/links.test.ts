@@ -185,3 +185,16 @@ test('a target in front matter is escaped for its quotes', () => {
   const text = "---\ncover: '[[a.png]]'\n---\n"
   expect(relinked(text, () => "Bo's.png")).toBe("---\ncover: '[[Bo''s.png]]'\n---\n")
 })
+
+test('a link without a dot finds a file if its dot is escaped, or if the file has no ending', () => {
+  const picture = record('', 'a.png')
+  const license = record('', 'LICENSE')
+  const find = (link: string, ...files: FileRecord[]) =>
+    new FileNames(files).find(link, homeOf('', ''))
+  expect(['a%2Epng', 'a&#46;png', '[[a]]'].map((link) => find(link, picture))).toEqual([
+    picture,
+    picture,
+    null,
+  ])
+  expect(find('[[LICENSE]]', picture, license)).toBe(license)
+})
