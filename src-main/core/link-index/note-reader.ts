@@ -73,7 +73,7 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
       if (document !== null) return readDocument(document)
       const note = state().notes.get(id)
       if (note === undefined) return null
-      if (isLoaded(note)) return readNote(id, note, note.body, note.rev)
+      if (isLoaded(note)) return readLoaded(note)
       return readNote(id, { ...note, displayTitle: note.body.head.title }, null, note.rev)
     },
     text: (id) => {
@@ -95,6 +95,15 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
     load: () => derived.load(),
     textNames,
   }
+}
+
+/** Views and renames read every note, and a title takes a parse of the front matter. A changed note is a new object. */
+const readLoadedNotes = new WeakMap<Note, ReadNote>()
+
+function readLoaded(note: Note): ReadNote {
+  const read = readLoadedNotes.get(note) ?? readNote(note.id, note, note.body, note.rev)
+  readLoadedNotes.set(note, read)
+  return read
 }
 
 /** One edit reads its two documents several times, and each reading derives a title. */

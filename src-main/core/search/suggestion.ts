@@ -24,7 +24,8 @@ const wordBudgetMs = 300
 /** Words, but not the names of `tag:` and the like. */
 const typedWords = /(?<![\p{L}\p{M}\p{N}])[\p{L}\p{M}]+(?![\p{L}\p{M}\p{N}:])/gu
 const letterRuns = /[\p{L}\p{M}]+/gu
-const wordStart = /[\p{L}\p{M}]*$/u
+/** Reads back from the end, instead of trying every start. */
+const wordStart = /$(?<=([\p{L}\p{M}]*))/u
 const wordEnd = /^[\p{L}\p{M}]*/u
 
 export type SuggestionRequest = Pick<
@@ -120,7 +121,7 @@ function intactParts(word: string, errors: number): readonly string[] {
 function wordAt(text: string, at: number): string {
   const before = text.slice(Math.max(0, at - suggestedLengthMax), at)
   const after = text.slice(at, at + 2 * suggestedLengthMax)
-  return (wordStart.exec(before)?.[0] ?? '') + (wordEnd.exec(after)?.[0] ?? '')
+  return (wordStart.exec(before)?.[1] ?? '') + (wordEnd.exec(after)?.[0] ?? '')
 }
 
 /** The fewest letters added, dropped, replaced or swapped with their neighbor (optimal string alignment). */

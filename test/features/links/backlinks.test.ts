@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest'
-import { applied, Household, value, wait } from '../../app/support/devices.ts'
+import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 
 const house = new Household()
@@ -35,4 +35,22 @@ test('the links of a note can be listed without its backlinks', async () => {
   const whole = await listed({})
   expect(whole.backlinks).toHaveLength(1)
   expect(await listed({ backlinks: false })).toEqual({ ...whole, backlinks: [] })
+})
+
+test('a note that was read for the index is read anew after each kind of change', async () => {
+  const device = await house.start('Tablet')
+  const id = await create(device, { body: '---\ntitle: Rye\n---\n' })
+  const { notes } = (await device.member()).links
+  const committed = async (writing) => {
+    applied(await writing)
+    await until('the commit', async () => (await device.status()).outbox.pending === 0)
+    return notes.note(id)
+  }
+  expect(notes.note(id)).toBe(notes.note(id))
+  const retitled = run(device, 'PUT /v1/notes/{id}', { id, body: '# Wheat' }, wait)
+  expect(await committed(retitled)).toMatchObject({ title: 'Wheat', text: '# Wheat' })
+  const tagged = run(device, 'POST /v1/notes/{id}/tags', { id, add: ['grain'] }, wait)
+  expect(await committed(tagged)).toMatchObject({ tags: ['grain'] })
+  const trashed = run(device, 'DELETE /v1/notes/{id}', { id }, wait)
+  expect(await committed(trashed)).toMatchObject({ trashed: true })
 })
