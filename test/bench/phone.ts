@@ -87,7 +87,19 @@ export async function processesOf(context: BrowserContext) {
   return { all: processInfo.map(({ id }) => id), renderers: renderers.map(({ id }) => id) }
 }
 
-/** Pairs as a user does, and waits until the app is cached and its background work is done. */
+/** Pairs as a user does. Resolves with the app's address. */
+export async function pair(page: Page, host: HeadlessDevice): Promise<string> {
+  const { origin } = await invitePhone(host)
+  page.setDefaultTimeout(patienceMs)
+  await page.goto(origin)
+  await page.getByRole('button', { name: 'Continue in the browser' }).tap()
+  await page.getByLabel('Pairing code').fill((await invitePhone(host)).code)
+  await page.getByRole('button', { name: 'Pair', exact: true }).tap()
+  await confirmPhone(host)
+  return origin
+}
+
+/** Pairs, and waits until the app is cached and its background work is done. */
 export async function install(dir: string, notes: number, project: string): Promise<Installed> {
   const host = new HeadlessDevice('Laptop', await mkdtemp(join(dir, 'data-')))
   const profile = await mkdtemp(join(dir, 'profile-'))
@@ -95,14 +107,8 @@ export async function install(dir: string, notes: number, project: string): Prom
   try {
     await host.use(join(project, 'dist/serve.js')).start()
     if (notes > 0) await importVault(host, vaultZip(vaultFiles(notes, noteLength)), notes)
-    const { origin } = await invitePhone(host)
     const [page] = context.pages()
-    page.setDefaultTimeout(patienceMs)
-    await page.goto(origin)
-    await page.getByRole('button', { name: 'Continue in the browser' }).tap()
-    await page.getByLabel('Pairing code').fill((await invitePhone(host)).code)
-    await page.getByRole('button', { name: 'Pair', exact: true }).tap()
-    await confirmPhone(host)
+    const origin = await pair(page, host)
     const began = performance.now()
     await page.locator(listOf(notes)).first().waitFor()
     const firstSyncMs = Math.round(performance.now() - began)

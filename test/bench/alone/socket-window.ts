@@ -40,7 +40,7 @@ export class SocketWindow {
   }
 
   async open(id: string): Promise<Editor> {
-    const opened = await this.#call<OpenedNote>('notes/open', { id })
+    const opened = await this.call<OpenedNote>('notes/open', { id })
     if (!opened.ok) throw new Error(`a note did not open: ${opened.error.kind}`)
     return { id, text: opened.value.text, version: opened.value.version }
   }
@@ -51,7 +51,7 @@ export class SocketWindow {
       const { id, version } = editor
       const changes = changesOf(editor.text)
       const steps = [{ author: 'bench', changes }]
-      const pushed = await this.#call<{ version: number }>('notes/push', { id, version, steps })
+      const pushed = await this.call<{ version: number }>('notes/push', { id, version, steps })
       if (pushed.ok) {
         editor.text = splice(editor.text, changes)
         editor.version = pushed.value.version
@@ -73,7 +73,7 @@ export class SocketWindow {
     this.#socket.close()
   }
 
-  #call<T>(call: string, ask: object): Promise<Answer<T>> {
+  call<T>(call: string, ask: unknown): Promise<Answer<T>> {
     const id = ++this.#calls
     this.#socket.send(JSON.stringify({ id, call, ask }))
     return new Promise((resolve, reject) => {
