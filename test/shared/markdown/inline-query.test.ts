@@ -11,7 +11,7 @@ test('a text that only has operators and formulas in code is not parsed for quer
   expect([...eachQuery('Use `==`, `=>` or `=SUM(A1)`.\nAnd this.', parse)]).toEqual([])
 })
 
-test('the quick check misses no inline query that a parse finds', () => {
+test('the quick check misses no inline query that a parse finds', async () => {
   const pieces = [
     '`= this.rating`',
     '`==`',
@@ -32,5 +32,5 @@ test('the quick check misses no inline query that a parse finds', () => {
         expect(mayHaveInlineQuery(text)).toBe(true)
     }
   })
-  fc.assert(property, cases())
+  await fc.assert(property, cases())
 })
