@@ -43,7 +43,7 @@ function bound<C>(cell: Cell<C> | undefined, client: C): Work | undefined {
   return cell && ((subjects, begin) => cell(client, subjects, begin))
 }
 
-function valueOf(answer: Answer): Answer {
+function unwrapped(answer: Answer): Answer {
   if (answer?.ok === false) throw new Error(JSON.stringify(answer.error))
   return answer?.ok === true ? answer.value : answer
 }
@@ -69,7 +69,7 @@ async function api({ device }: Place): Promise<Way> {
 
 async function socket({ device }: Place): Promise<Way> {
   let window = await SocketWindow.connect(device)
-  const call: Call = async (name, request = null) => valueOf(await window.call(name, request))
+  const call: Call = async (name, request = null) => unwrapped(await window.call(name, request))
   return {
     tries: 3,
     workOf: (row) => bound(row.call, call),
@@ -168,7 +168,7 @@ async function phone(place: Place): Promise<Way> {
     const { answer, problem } = JSON.parse(frame)
     if (problem?.kind === 'not-now') throw new NotOffered()
     if (problem !== undefined) throw new Error(problem.message)
-    return valueOf(answer)
+    return unwrapped(answer)
   }
   // Waits for the indexes.
   await call('links/tags')
