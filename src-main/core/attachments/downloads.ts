@@ -33,7 +33,7 @@ export const rangeBytesMax = 4 * 1024 * 1024
 /** Somebody who has edited is likely to go on, so for this long a download keeps to its `DownloadPace`. */
 export const typingMs = 10_000
 /** Meanwhile it is synced in such steps, because an edit's fsync waits for the running one. */
-export const typingSyncStepBytes = 1024 * 1024
+const typingSyncStepBytes = 1024 * 1024
 
 export class Downloads {
   readonly #ports: DownloadPorts
