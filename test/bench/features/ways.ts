@@ -166,7 +166,8 @@ async function phone(place: Place): Promise<Way> {
   const call: Call = async (name, request = null) => {
     const frame = await page.evaluate<string>(`callEngine('${name}', ${JSON.stringify(request)})`)
     const { answer, problem } = JSON.parse(frame)
-    if (problem?.kind === 'not-now') throw new NotOffered()
+    if ((problem ?? answer?.error)?.messageI18n?.code === 'guest.needs-member')
+      throw new NotOffered()
     if (problem !== undefined) throw new Error(problem.message)
     return unwrapped(answer)
   }
