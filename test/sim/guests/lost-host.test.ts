@@ -2,7 +2,9 @@
 
 import { expect, test } from 'vitest'
 import { historyRoundsMax } from '../../../src-main/features/guests/fork/lost-log.ts'
+import { encodeBundle } from '../../../src-main/logic/replicated/bundle-codec.ts'
 import { dataKindField } from '../../../src-shared/basics/data-kind.ts'
+import { diff } from '../../../src-shared/merging/diff.ts'
 import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { scaled, scaledList, stride } from '../../support/volume.ts'
 import { hasBadges } from './checks.ts'
@@ -140,6 +142,53 @@ test('a host that was put back joins another group before it meets the phone', a
   const { home } = await forked()
   await home.join(await home.addComputer(), home.host)
   await expectMerged(home)
+})
+
+/** Commits another device's bundle, and puts the host back to before its last entry. */
+async function goBackIntoBundle(home: Home, noteId: string, edits: readonly object[]) {
+  const commands = edits.map((each, before) => {
+    const at = new Date(before * 60_000).toISOString()
+    return { ...each, noteId, client: '1002', seq: before + 1, at }
+  })
+  const { entries } = encodeBundle(commands, '1002')
+  const { replica } = await home.computer()
+  for (const entry of entries.slice(0, -1)) replica.propose(entry)
+  await home.run(1_000)
+  await home.sync()
+  const backup = backUp(home)
+  replica.propose(entries.at(-1))
+  await home.waitFor(async () => (await home.textOn(home.guest.current, noteId)) === merged)
+  await goBack(home, backup)
+}
+
+const withMilk = plan.replace('- tea\n', '- tea\n- milk\n')
+const bundled = [
+  { kind: 'note.tags', add: ['health'], remove: [] },
+  { kind: 'note.set', field: 'notebook', value: 'Home', merge: 'last' },
+  { kind: 'note.change', base: 1, changes: diff(plan, withMilk) },
+  { kind: 'note.change', base: 2, changes: diff(withMilk, merged) },
+]
+const bundledDetails = { tags: ['health'], fields: { notebook: 'Home' } }
+
+test('a host that was put back to the middle of a bundle joins another group, and gets its tags and fields back [V21]', async () => {
+  const home = await Home.withNote(plan)
+  await goBackIntoBundle(home, id, bundled)
+  await home.join(await home.addComputer(), home.host)
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({ body: merged, conflicts: [], ...bundledDetails })
+})
+
+test('the words of such a bundle come back too, if that group has another note of its id [V21]', async () => {
+  const home = await Home.withNote(plan)
+  const creation = { kind: 'note.create', ...blank, body: plan }
+  await goBackIntoBundle(home, otherId, [creation, ...bundled])
+  const other = await home.addComputer()
+  await create(home, await home.memberOf(other), { body: '# Monday\n' }, otherId)
+  await home.join(other, home.host)
+  await home.sync()
+  const note = await onHost(home, otherId)
+  expect(note.body.split('\n')).toEqual(expect.arrayContaining(['# Monday', ...merged.split('\n')]))
+  expect(note).toMatchObject(bundledDetails)
 })
 
 test.each(scaledList(['together', 'newer first', 'older first', 'older overtaken']))(

@@ -1,6 +1,6 @@
 /** A note in one of two logs that have diverged. */
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
-import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { raisesRev, writesText } from '../../../logic/edits/queue.ts'
 import type { HistoryFrame, StepFrame } from '../../../storage/history-files/frames.ts'
 import { historyOf, type NoteHistory } from '../../../storage/history-files/note-history.ts'
@@ -31,25 +31,6 @@ export function sideOf(note: Note, frames: readonly HistoryFrame[]): NoteSide {
     hasStepsAfter: (index) => unknownUpTo <= index,
     knowsAllAfter: (index) => Math.max(unknownUpTo, firstKept) <= index,
   }
-}
-
-/**
- * How far `side` has the note's commands, if it has another log's entries up to `index`. That is less than `index` if those entries end
- * within a bundle, whose first commands have indices among them in the log that completed it.
- */
-export function lastIndexUpTo({ note, steps, hasStepsAfter }: NoteSide, index: number): number {
-  if (note.index <= index) return note.index
-  const last = steps.findLast((step) => step.index <= index)
-  return last !== undefined && hasStepsAfter(last.index) ? last.index : index
-}
-
-/** How far a deleted note had the words of `side`, if their logs are the same up to `index`. That too is less within a bundle. */
-export function lastIndexInPurged({ seqs }: Purged, side: NoteSide | null, index: number): number {
-  if (seqs === undefined) return index
-  const lacking = side?.steps.find(
-    ({ command }) => writesWords(command) && !hasSeq({ seqs }, command),
-  )
-  return lacking === undefined ? index : Math.min(index, lacking.index - 1)
 }
 
 export function writesWords(command: NoteCommand): boolean {

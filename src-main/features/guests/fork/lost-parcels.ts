@@ -1,6 +1,7 @@
 /** All that a guest has of one note and its host lacks, in order: lost versions, lost metadata and pending edits. */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import { type Lacking, lacking } from '../../../core/notes/diverged/lacking.ts'
 import {
   type Changed,
   detailsAt,
@@ -8,22 +9,20 @@ import {
   repeatedChanges,
   untracedChanges,
 } from '../../../core/notes/diverged/merge-metadata.ts'
-import {
-  lastIndexInPurged,
-  lastIndexUpTo,
-  type NoteSide,
-  newCommands,
-  Stamps,
-} from '../../../core/notes/diverged/note-side.ts'
+import type { NoteSide } from '../../../core/notes/diverged/note-side.ts'
 import { metadataCommands } from '../../../core/notes/diverged/repeated-commands.ts'
+import { lastSharedIndex } from '../../../core/notes/diverged/shared-index.ts'
 import type { Document } from '../../../logic/edits/document.ts'
 import { sealQueue } from '../../../logic/edits/parcels/carrying.ts'
 import type { ParcelList } from '../../../logic/edits/parcels/parcel.ts'
 import { appendParcels, filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
 import { runEnd } from '../../../logic/edits/parcels/runs.ts'
-import { conflictWithoutSides, raisesRev } from '../../../logic/edits/queue.ts'
+import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
 import { touchedAt } from '../../../logic/replicated/purging.ts'
 import { lostClock, lostText, type Sides } from './lost-text.ts'
+
+/** `since`: the host's note has our commands up to this index. */
+type Lost = Lacking & { readonly since: number }
 
 const none: ParcelList = { start: '', parcels: [] }
 
@@ -32,12 +31,22 @@ export function lostParcels(
   document: Document,
   sides: Sides,
 ): { readonly list: ParcelList; readonly hasLost: boolean } {
-  const { client } = document
-  const stamps = new Stamps(sides.theirs)
-  const { mine } = sides
+  const { client, pending } = document
+  const { mine, theirs, purged, isSameGroup: hasOurIndices, isBrought } = sides
+  const shared =
+    mine === null ? 0 : lastSharedIndex(mine, { theirs, purged, hasOurIndices }, sides.shared)
+  const since =
+    mine === null || theirs === null ? 0 : Math.max(shared, lastCommonIndex(mine, theirs))
+  // The host may have lost its own parcels too, so those of all authors count.
+  const carried = pending.commands.length === 0 ? none : (sealQueue(pending).carried ?? none)
+  const lost = lacking(
+    { side: mine, since, pending: carried.parcels.map(({ command }) => command) },
+    { side: theirs, hasTaken: (command) => command.kind === 'note.resolve' || isBrought(command) },
+  )
   const committed =
-    mine === null ? none : findLostCommits(mine, forNote(mine, sides), stamps, client)
-  const { start, parcels } = followedBy(committed, lackingPending(document, sides, stamps))
+    mine === null ? none : findLostCommits(mine, { ...sides, shared }, { ...lost, since }, client)
+  const unsent = filterParcels(carried, ({ command }) => lost.pending.has(command))
+  const { start, parcels } = followedBy(committed, unsent)
   const fitted = parcels.map((parcel) => ({
     ...parcel,
     command: { ...withoutPositions(parcel.command), client },
@@ -45,37 +54,12 @@ export function lostParcels(
   return { list: { start, parcels: fitted }, hasLost: committed.parcels.length > 0 }
 }
 
-function forNote(mine: NoteSide, sides: Sides): Sides {
-  const { theirs, purged, shared, isSameGroup } = sides
-  if (!isSameGroup) return { ...sides, shared: lastIndexInOtherGroup(mine, theirs, shared) }
-  if (theirs !== null) return { ...sides, shared: lastIndexUpTo(theirs, shared) }
-  return purged === null ? sides : { ...sides, shared: lastIndexInPurged(purged, mine, shared) }
-}
-
-/**
- * The host's log may have ended within a bundle, whose first commands have indices up to `shared` in the lost one. Another group's
- * indices cannot show that, but a join replays versions in order: if the host has some, those after the last one are lost.
- */
-function lastIndexInOtherGroup(mine: NoteSide, theirs: NoteSide | null, shared: number): number {
-  if (touchedAt(mine.note) <= shared) return shared
-  const stamps = new Stamps(theirs)
-  const versions = mine.steps.filter(({ index, command }) => index <= shared && raisesRev(command))
-  const lastHad = versions.map(({ command }) => stamps.take(command)).lastIndexOf(true)
-  const lost = lastHad < 0 ? undefined : versions[lastHad + 1]
-  return lost === undefined ? shared : lost.index - 1
-}
-
-function findLostCommits(
-  mine: NoteSide,
-  sides: Sides,
-  stamps: Stamps,
-  client: DeviceId,
-): ParcelList {
+function findLostCommits(mine: NoteSide, sides: Sides, lost: Lost, client: DeviceId): ParcelList {
   if (sides.theirs === null && staysDeleted(mine, sides, client)) return none
-  const text = lostText(mine, sides, stamps)
+  const text = lostText(mine, sides, lost.hadRevs)
   const first = text.parcels[0]?.command
   const created = first?.kind === 'note.create' ? { ...first, trashed: false } : mine.note
-  const commands = lostMetadata(mine, sides.theirs?.note ?? created, sides, stamps)
+  const commands = lostMetadata(mine, sides.theirs?.note ?? created, sides, lost)
   const metadata = commands.map((command) => ({ command, clock: lostClock }))
   return { start: text.start, parcels: [...text.parcels, ...metadata] }
 }
@@ -84,17 +68,14 @@ function findLostCommits(
 function lostMetadata(
   mine: NoteSide,
   present: Changed['note'],
-  { theirs, shared, isSameGroup }: Sides,
-  stamps: Stamps,
+  { theirs, isSameGroup }: Sides,
+  { committed, since }: Lost,
 ): readonly NoteCommand[] {
   const { note } = mine
-  const since = theirs === null ? 0 : Math.max(shared, lastCommonIndex(mine, theirs))
   if (note.index <= since) return []
-  const commands = mine.steps.flatMap(({ index, command }) =>
-    metadataCommands(command, () => false).filter((each) => !stamps.take(each) && index > since),
-  )
-  const ours = { note, commands }
-  const host = { note: present, commands: newCommands(theirs, mine, isSameGroup ? since : 0) }
+  const ours = { note, commands: committed.flatMap((each) => metadataCommands(each, () => false)) }
+  const onlyTheirs = lacking({ side: theirs, since: isSameGroup ? since : 0 }, { side: mine })
+  const host = { note: present, commands: onlyTheirs.committed }
   const repeated = repeatedChanges(ours, host, detailsAt(mine, since))
   if (mine.knowsAllAfter(since)) return repeated
   const header = { noteId: note.id, client: '', seq: 0, at: note.updatedAt }
@@ -109,18 +90,6 @@ function staysDeleted({ note, history }: NoteSide, sides: Sides, client: DeviceI
   return [...history.known.values()].every(
     ({ version }) => version.deviceId !== client || version.index <= shared,
   )
-}
-
-/** The host may have lost its own parcels too, so those of all authors count. */
-function lackingPending({ pending }: Document, sides: Sides, stamps: Stamps): ParcelList {
-  const carried = pending.commands.length === 0 ? none : (sealQueue(pending).carried ?? none)
-  const lacking = new Set(
-    carried.parcels.filter(
-      ({ command }) =>
-        command.kind !== 'note.resolve' && !stamps.take(command) && !sides.isBrought(command),
-    ),
-  )
-  return filterParcels(carried, (parcel) => lacking.has(parcel))
 }
 
 /** The first pending run continues the lost versions, whatever its clock was: it may take one of them back [D13]. */

@@ -4,7 +4,7 @@ import { dataKindIn } from '../../../../src-shared/basics/data-kind.ts'
 import type { CreateNote, NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { tagsMax } from '../../../../src-shared/notes/replicated/limits.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import type { NoteSide, Stamps } from '../../../core/notes/diverged/note-side.ts'
+import type { NoteSide } from '../../../core/notes/diverged/note-side.ts'
 import { pendingCreation } from '../../../logic/edits/creation.ts'
 import type { Parcel, ParcelList } from '../../../logic/edits/parcels/parcel.ts'
 import { filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
@@ -27,14 +27,10 @@ export interface Sides {
 /** The lowest clock: what was committed comes before all that is pending. */
 export const lostClock = 1
 
-/** The commands still need an author and seqs. */
-export function lostText(mine: NoteSide, sides: Sides, stamps: Stamps): ParcelList {
-  const { note, history } = mine
+/** `had`: our revisions whose own change the host has. The commands still need an author and seqs. */
+export function lostText(mine: NoteSide, sides: Sides, had: ReadonlySet<number>): ParcelList {
+  const { note } = mine
   const { theirs } = sides
-  const had = new Set<number>()
-  for (const [rev, { version }] of [...history.known].sort(([a], [b]) => a - b)) {
-    if (stamps.takeVersion(version.at)) had.add(rev)
-  }
   const oldest = oldestRev(mine)
   if (theirs === null && oldest === 1) {
     const { start, parcels } = versionsAfter(mine, 1, had)
@@ -58,7 +54,7 @@ function oldestRev({ note, history }: NoteSide): number {
   return rev
 }
 
-/** Our newest revision of which the host is known to have everything. `had`: those whose own change it has. */
+/** Our newest revision of which the host is known to have everything. */
 function baseRev(
   mine: NoteSide,
   theirs: NoteSide,

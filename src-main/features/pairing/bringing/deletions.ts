@@ -2,12 +2,8 @@
 import { noTrashRecord } from '../../../../src-shared/notes/edited-in-trash.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note, Purged } from '../../../../src-shared/notes/replicated/note.ts'
-import {
-  hasSeq,
-  lastIndexInPurged,
-  type NoteSide,
-  writesWords,
-} from '../../../core/notes/diverged/note-side.ts'
+import { hasSeq, type NoteSide, writesWords } from '../../../core/notes/diverged/note-side.ts'
+import { lastIndexInPurged } from '../../../core/notes/diverged/shared-index.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { setsRescueMarks } from '../../../logic/edits/parcels/rescue-marks.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'

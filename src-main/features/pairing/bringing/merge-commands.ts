@@ -9,15 +9,12 @@ import {
   repeatedChanges,
   untracedChanges,
 } from '../../../core/notes/diverged/merge-metadata.ts'
-import {
-  lastIndexUpTo,
-  type NoteSide,
-  newCommands,
-} from '../../../core/notes/diverged/note-side.ts'
+import { type NoteSide, newCommands } from '../../../core/notes/diverged/note-side.ts'
 import {
   deduplicationKey,
   metadataCommands,
 } from '../../../core/notes/diverged/repeated-commands.ts'
+import { lastSharedIndex } from '../../../core/notes/diverged/shared-index.ts'
 import { localNote } from '../../../core/notes/replaying/local-versions.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
 import { authoredCommands } from '../../../logic/edits/parcels/handover.ts'
@@ -42,9 +39,10 @@ export function mergeCommands(facts: JoinFacts, note: Note, isOlder: boolean): P
   if (theirs === null) return null
   const local = localNote(facts.ours)
   const history = historyWith(theirs.history, note)
+  const other = { theirs, purged: null, hasOurIndices: true }
   const shared =
     split.isRelated && mine
-      ? Math.max(lastIndexUpTo(theirs, split.index), lastCommonIndex(mine, theirs))
+      ? Math.max(lastSharedIndex(mine, other, split.index), lastCommonIndex(mine, theirs))
       : 0
   const sharedRev = split.isRelated && mine ? lastSharedRev(mine.history, history, shared) : 0
   const descended =
