@@ -17,7 +17,6 @@ import {
   seriesFingerprint,
   subtractFromDigest,
 } from '../../logic/replicated/digest.ts'
-import { touchedAt } from '../../logic/replicated/purging.ts'
 import { encodeFiles, encodeHead, encodeNote } from '../../logic/replicated/snapshot-codec.ts'
 import type { FrozenNotesState } from '../../logic/replicated/state.ts'
 import { sha256 } from '../../storage/contents/content-file.ts'
@@ -26,6 +25,7 @@ import { makeDurableDir, replaceFile, syncDirOrFail } from '../../storage/disk/d
 import { readGroups } from '../../storage/disk/in-parallel.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 import { encodeFile } from '../../storage/history-files/history-file.ts'
+import { framesInEffect } from '../../storage/history-files/took-effect.ts'
 import type { Cipher } from './age.ts'
 import { encodeChecked } from './checked-json.ts'
 import { writeChunksAtomically } from './chunks.ts'
@@ -150,10 +150,8 @@ async function* recordsOf(input: BackupInput, tally: Tally): AsyncGenerator<Labe
   const histories = (notes: readonly HeldNote[]) => input.histories(notes.map(({ id }) => id))
   for await (const [note, all] of readTogether(readable, histories)) {
     const { id } = note
-    // The note may have been edited since the backup began, also by a bundle whose first indices lie before the backup's.
-    const lastIndex = touchedAt(note)
-    const later = all.findIndex((frame) => frame.kind !== 'text' && frame.index > lastIndex)
-    const frames = later < 0 ? all : all.slice(0, later)
+    // The note may have been edited since the backup began.
+    const frames = framesInEffect(note, all)
     if (frames.length === 0) continue
     const bytes = encodeFile(frames)
     tally.history.add(id, bytes)

@@ -9,6 +9,7 @@ import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
 import { touchedAt } from '../../../logic/replicated/purging.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
+import { tookEffect } from '../../../storage/history-files/took-effect.ts'
 
 /** The entries since a fork are the newest, so these are enough. */
 export const marksMax = 64
@@ -98,7 +99,7 @@ function awaitsBundle({ series }: MarkedState, { key }: Subject): boolean {
 function lastEntryOf({ notes, purged }: MarkedState, { kind, key, index }: LogMark): number {
   if (kind !== 'note' && kind !== 'command') return index
   const note = notes.get(key)
-  return note === undefined ? (purged.get(key)?.index ?? index) : touchedAt(note)
+  return note === undefined ? (purged.get(key)?.index ?? index) : tookEffect(note, index).by
 }
 
 function subjectsOf({ id: key, seqs }: HeldNote): Subject[] {

@@ -8,7 +8,6 @@ import type { RenameEntry } from '../../../core/notes/renaming/rename-job.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import type { LogPosition } from '../../../logic/replicated/chain.ts'
-import { touchedAt } from '../../../logic/replicated/purging.ts'
 import {
   copyState,
   loadedNote,
@@ -17,6 +16,7 @@ import {
 } from '../../../logic/replicated/state.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import { LogTail } from '../../../storage/history-files/log-tail.ts'
+import { framesInEffect } from '../../../storage/history-files/took-effect.ts'
 import type { OldGroup } from './groups.ts'
 
 /** The final state of a membership that is being replaced. All texts are in memory; `state` is a copy that the caller may change. */
@@ -60,7 +60,7 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
   const state = copyState(machine.state)
   const { index: committedIndex } = machine
   const { logEnd } = replica
-  const lastIndexes = new Map(Array.from(state.notes, ([id, note]) => [id, touchedAt(note)]))
+  const committed = new Map(state.notes)
   const tail = new LogTail(state.notes.values())
   const isWhole =
     !machine.isWaiting &&
@@ -79,11 +79,9 @@ export async function lastStateOf(member: OldGroup, isToLogEnd: boolean): Promis
     isWhole,
     tail,
     frames: async (id) => {
-      // The membership may have applied more since, also a bundle whose first indices lie before `committedIndex`.
-      const lastIndex = lastIndexes.get(id) ?? 0
-      const applied = (await history.frames(id)).filter(
-        (frame) => frame.kind === 'text' || frame.index <= lastIndex,
-      )
+      // The membership may have applied more since.
+      const note = committed.get(id)
+      const applied = note === undefined ? [] : framesInEffect(note, await history.frames(id))
       return [...applied, ...tail.steps(id)]
     },
   }
