@@ -11,6 +11,7 @@ import { DataIntake, type IntakeGroup } from '../../core/attachments/data-notes/
 import { separateIdsOf } from '../../core/attachments/data-notes/file-identity.ts'
 import { versionOfText } from '../../core/attachments/data-notes/file-versions.ts'
 import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
+import { lacking } from '../../core/notes/diverged/lacking.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { TextEviction } from '../../core/state/text-eviction.ts'
@@ -110,10 +111,12 @@ async function bringNote(
   const { client, pending } = document
   const { carried } = sealQueue(pending)
   if (carried === undefined) return
-  const rest = filterParcels(
-    carried,
-    ({ command }) => command.client === client && command.seq > broughtSeq,
+  // The host has lost nothing, so its record tells all, and no history is fetched.
+  const unsent = lacking(
+    { side: null, pending: carried.parcels.map(({ command }) => command) },
+    { side: null, hasTaken: (command) => command.client !== client || command.seq <= broughtSeq },
   )
+  const rest = filterParcels(carried, ({ command }) => unsent.pending.has(command))
   await bringParcels(document, file, to, rest)
 }
 
