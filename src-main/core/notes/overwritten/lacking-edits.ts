@@ -5,8 +5,8 @@ import { filterParcels } from '../../../logic/edits/parcels/parcel-list.ts'
 import { createStatusReader, type ParcelStatus } from '../../../logic/edits/parcels/slots.ts'
 import { raisesRev } from '../../../logic/edits/queue.ts'
 import { isBareTemplate } from '../../../logic/edits/template-creation.ts'
+import { lacking } from '../diverged/lacking.ts'
 import type { NoteSide } from '../diverged/note-side.ts'
-import { deduplicationKey } from '../diverged/repeated-commands.ts'
 
 export interface LackingEdits {
   readonly list: ParcelList
@@ -24,17 +24,20 @@ export function lackingEdits(
 ): LackingEdits {
   const later = group?.steps.filter(({ index }) => index > since).map(({ command }) => command)
   const statusOf = createStatusReader(group?.note ?? { seqs: {}, recent: [] }, later ?? [])
-  const takeRepeat = createRepeatTaker(later ?? [])
   const isHistoryDeleted = group?.hasStepsAfter(since) === true && !group.knowsAllAfter(since)
-  const isLacking = (parcel: Parcel): boolean => {
+  const hasTaken = (parcel: Parcel): boolean => {
     const { command } = parcel
     const status = statusOf(parcel)
-    if (takeRepeat(command) || status === 'applied' || repeatsCreation(command, group)) return false
+    if (status === 'applied' || repeatsCreation(command, group)) return true
     // The history has no command that changed nothing, but it has every change of the text.
-    return status !== 'assumed' || (raisesRev(command) && !isHistoryDeleted)
+    return status === 'assumed' && (!raisesRev(command) || isHistoryDeleted)
   }
-  const lacking = new Set(list.parcels.filter(isLacking))
-  const { start, parcels } = filterParcels(list, (parcel) => lacking.has(parcel))
+  const taken = new Set(list.parcels.filter(hasTaken).map(({ command }) => command))
+  const { pending } = lacking(
+    { side: null, pending: list.parcels.map(({ command }) => command) },
+    { side: group, since, hasTaken: (command) => taken.has(command) },
+  )
+  const { start, parcels } = filterParcels(list, ({ command }) => pending.has(command))
   const slotted = withSlots(parcels, statusOf)
   const isRecognizable = (parcel: Parcel): boolean =>
     parcel.command.kind === 'note.create'
@@ -46,16 +49,6 @@ export function lackingEdits(
       group?.hasStepsAfter(since) !== false ||
       parcels.every((each) => statusOf(each) !== 'assumed'),
     isRecognizable: slotted.every(isRecognizable),
-  }
-}
-
-/** A command keeps its time when it gets another seq or id, as after a rejoin or a phone's fork. Each stands for one edit. */
-function createRepeatTaker(commands: readonly NoteCommand[]): (command: NoteCommand) => boolean {
-  const keys = commands.map(deduplicationKey)
-  return (command) => {
-    const at = keys.indexOf(deduplicationKey(command))
-    if (at >= 0) keys.splice(at, 1)
-    return at >= 0
   }
 }
 
