@@ -29,10 +29,3 @@ export function metadataCommands(
     }
   }
 }
-
-/** A key that identifies a command without its device id and seq, so that one that was sent under two ids is recognized. */
-export function deduplicationKey(command: NoteCommand): string {
-  const { kind, at } = command
-  if (kind === 'note.set') return `${kind} ${at} ${command.field} ${command.value}`
-  return `${kind} ${at}`
-}

@@ -2,6 +2,7 @@
 import { dataKindOf } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
+import { lacking } from '../../../core/notes/diverged/lacking.ts'
 import {
   detailsAt,
   lastCommonIndex,
@@ -9,11 +10,8 @@ import {
   repeatedChanges,
   untracedChanges,
 } from '../../../core/notes/diverged/merge-metadata.ts'
-import { type NoteSide, newCommands } from '../../../core/notes/diverged/note-side.ts'
-import {
-  deduplicationKey,
-  metadataCommands,
-} from '../../../core/notes/diverged/repeated-commands.ts'
+import type { NoteSide } from '../../../core/notes/diverged/note-side.ts'
+import { metadataCommands } from '../../../core/notes/diverged/repeated-commands.ts'
 import { lastSharedIndex } from '../../../core/notes/diverged/shared-index.ts'
 import { localNote } from '../../../core/notes/replaying/local-versions.ts'
 import { isFromFile } from '../../../logic/edits/file-creation.ts'
@@ -81,25 +79,25 @@ function mergedMetadata(facts: JoinFacts, theirs: NoteSide, since: number): read
   const theirSince = split.isRelated ? since : 0
   const isTraced = theirs.knowsAllAfter(theirSince)
   const isSeqFree = ({ client, seq }: NoteCommand): boolean => seq > (seqs[client]?.seq ?? 0)
-  // A history is more reliable than the seqs: a copy uses them again, and a rename changes a note without consuming one.
-  const applied = newCommands(mine, theirs, since).filter(
-    (each) => isTraced || isSeqFree(each) || each.at > (seqs[each.client]?.at ?? ''),
+  const { committed, pending: unsent } = lacking(
+    { side: mine, since, pending: queue && Number.isFinite(since) ? authoredCommands(queue) : [] },
+    { side: theirs, hasTaken: (command) => !isSeqFree(command) },
   )
-  const had = new Set(theirs.steps.map(({ command }) => deduplicationKey(command)))
-  const unsent = (queue && Number.isFinite(since) ? authoredCommands(queue) : []).filter(
-    (each) => isSeqFree(each) && !had.has(deduplicationKey(each)),
+  // A history is more reliable than the seqs: a copy uses them again, and a rename changes a note without consuming one.
+  const applied = committed.filter(
+    (each) => isTraced || isSeqFree(each) || each.at > (seqs[each.client]?.at ?? ''),
   )
   const isOpenThere = (conflictIndex: number): boolean =>
     conflictIndex <= theirSince && conflicts.some(({ index }) => index === conflictIndex)
   const renamed = renamesInCreation(mine, theirs, facts.renames)
   // A rename's entry does not move a note that these commands have yet to give the old name, so it must not withdraw their moves.
-  const commands = [...renamed, ...applied, ...unsent.map(withoutRenameId)].flatMap((each) =>
-    metadataCommands(each, isOpenThere),
+  const commands = [...renamed, ...applied, ...Array.from(unsent, withoutRenameId)].flatMap(
+    (each) => metadataCommands(each, isOpenThere),
   )
   const ours = { note: shown, commands }
   const group = {
     note: theirs.note,
-    commands: newCommands(theirs, mine, theirSince),
+    commands: lacking({ side: theirs, since: theirSince }, { side: mine }).committed,
     hasGaps: !isTraced,
   }
   const repeated = repeatedChanges(ours, group, mine && detailsAt(mine, since))
