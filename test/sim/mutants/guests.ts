@@ -107,6 +107,13 @@ export const guestsMutants: readonly Mutant[] = [
     world,
   },
   {
+    name: '[E50] a guest takes the start of a bundle for shared, although its host lacks the end',
+    file: 'src-main/core/notes/diverged/shared-index.ts',
+    from: 'if (by === index) return index',
+    to: 'if (by >= index) return index',
+    tests: ['test/features/guests/half-bundles.test.ts'],
+  },
+  {
     name: '[V22] a guest calls synced what its host has lost',
     file: `${guests}/badge.ts`,
     from: 'if (shared !== null) {',
