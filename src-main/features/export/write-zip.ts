@@ -35,15 +35,14 @@ export async function* zipOfNotes(
 
 /** `isOver`: the consumer has stopped reading. */
 async function fill(zip: ZipFile, input: ExportInput, isOver: () => boolean): Promise<void> {
+  const fail = (cause: unknown): void => void zip.emit('error', cause)
   for await (const { path, mtime, compress, content } of exportEntries(input)) {
     if (isOver()) return
     // The library throws on a time before 1970. The manifest has each note's own.
     const time = new Date(Math.max(0, mtime.getTime()))
     zip.addReadStreamLazy(path, { mtime: time, mode: 0o100644, compress }, (ready) => {
-      content().then(
-        (chunks) => ready(null, Readable.from(chunks)),
-        (cause) => zip.emit('error', cause),
-      )
+      // The library does not listen for a stream's errors.
+      content().then((chunks) => ready(null, Readable.from(chunks).on('error', fail)), fail)
     })
   }
   zip.end()
