@@ -8,6 +8,7 @@ import { isUsualTemplate } from '../../src-shared/daily/templates.ts'
 import { byAge } from '../../src-shared/notes/list-order.ts'
 import { hasTag, isInNotebook } from '../../src-shared/notes/scope.ts'
 import { seededRandom } from '../support/seeded-random.ts'
+import { firstSeed } from '../support/volume.ts'
 import { applied, Household, value, wait } from './support/devices.ts'
 import { run } from './support/operations.ts'
 
@@ -115,7 +116,7 @@ async function compare(device: Device): Promise<void> {
 }
 
 test('lists, names and counts follow applied and pending changes', async () => {
-  const { below } = seededRandom(Number(process.env.SEED ?? 1))
+  const { below } = seededRandom(firstSeed())
   const laptop = await house.start('Laptop')
   const ids = [applied(await laptop.notes.create({ body: 'First' }, wait)).id]
   const { documents } = await laptop.member()

@@ -33,5 +33,5 @@ test('no handler has a test of its own for composing keys', () => {
 })
 
 test('both pages hide composing keys from their handlers', () => {
-  expect(linkersWith(/^hideComposingKeys\(\)/m)).toEqual(['main.tsx', 'phone-main.ts'])
+  expect(linkersWith(/^ *hideComposingKeys\(\)/m)).toEqual(['main.tsx', 'phone-main.ts'])
 })
