@@ -20,7 +20,7 @@ export async function* zipOfNotes(
   options: Pick<ExportInput, 'settings' | 'isSelection'> = {},
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
-  const output = Readable.from(zip.outputStream)
+  const output = zip.outputStream as Readable
   zip.on('error', (cause: Error) => output.destroy(cause))
   const isOver = () => output.destroyed
   fill(zip, { notes, files, whole, slice, ...options }, isOver).catch((cause: Error) =>
