@@ -87,12 +87,14 @@ export class NotePins {
     return new Map([...found, ...pairLinks(byRank.slice(authored.length), left, this.isRewrite)])
   }
 
-  /** Whether another device has written the same line at the same time, for a target that no link has now. A merge keeps such a line once. */
-  hasRival({ mark, around, rank }: Pin, found: readonly Pin[]): boolean {
+  /** The targets for which other devices have written the same line at the same time, and which no link has now. A merge keeps such a line once. */
+  rivalsOf({ mark, around, rank }: Pin, found: readonly Pin[]): readonly Target[] {
     const isSameLine = (pin: Pin) => [0, 1].every((side) => pin.around[side] === around[side])
     const isSameLink = (pin: Pin) => pin.mark === mark || this.isRewrite(pin.mark, mark)
     const alike = this.all.filter((pin) => pin.rank === rank && isSameLine(pin) && isSameLink(pin))
-    return alike.some(({ target }) => target && found.every((pin) => pin.target !== target))
+    return alike.flatMap(({ target }) =>
+      target && found.every((pin) => pin.target !== target) ? target : [],
+    )
   }
 
   /** The settings that make these the pins of this device. */

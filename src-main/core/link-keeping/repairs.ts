@@ -37,7 +37,7 @@ export async function repairNote(
   const unwritten = unwrittenPins.get(id) ?? []
   const pins = memory.pinsOf(id)
   const links = Array.from(pins.find(sitesIn(markdown)), ([{ link, mark }, pin]) => {
-    return { mark, pin, verdict: judge(ports, { id, markdown }, link, pin) }
+    return { link, mark, pin, verdict: judge(ports, { id, markdown }, link, pin) }
   })
   const found = links.map(({ pin }) => pin)
   const edits = links.flatMap(({ verdict }) => (typeof verdict === 'string' ? [] : verdict))
@@ -49,9 +49,15 @@ export async function repairNote(
   if (result === 'changed') return false
   const isMissing = (verdict: Verdict) =>
     typeof verdict === 'string' ? verdict === 'missing' : result === 'refused'
-  const missing = links.filter(
-    ({ pin, verdict }) => isMissing(verdict) || pins.hasRival(pin, found),
-  )
+  // Two devices may have pinned one file, before and after its content was replaced.
+  const hasRival = ({ link, pin, verdict }: (typeof links)[number]): boolean =>
+    pins
+      .rivalsOf(pin, found)
+      .some(
+        (rival) =>
+          verdict !== 'right' || !opens(ports, new NameView(ports).meaning(id, link), rival),
+      )
+  const missing = links.filter((each) => isMissing(each.verdict) || hasRival(each))
   // Each target is reported once, until the link has it again.
   const news = missing.filter(({ pin }) => !reported.get(id)?.includes(pin.target ?? ''))
   for (const mark of new Set(news.map((link) => link.mark))) await ports.report({ id, mark })
