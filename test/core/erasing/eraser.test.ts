@@ -154,8 +154,11 @@ test('an absent device gets a snapshot without a leader, fetches the history, an
     await laptop.restart('restart')
     await absent.start()
     // Two of three would elect a leader.
-    for (const { machine } of [laptop, absent])
-      (await world.memberOf(machine)).replica.tick = () => undefined
+    for (const { machine } of [laptop, absent]) {
+      const { replica } = await world.memberOf(machine)
+      replica.tick = () => undefined
+      replica.campaign = () => undefined
+    }
     world.meet()
     await absent.waitFor('the snapshot', async () => /Leave/.test(await absent.textOf(id)))
     await world.run(quietMs + 10 * slackMs)
