@@ -2,6 +2,7 @@
 import { pendingJsonFiles } from '../../core/attachments/pending/formats.ts'
 import { chosenFile } from '../../core/cluster/chosen-voters.ts'
 import { lastingAddressesFile } from '../../core/cluster/discovery/lasting-addresses.ts'
+import { lostFile } from '../../core/cluster/lost-file.ts'
 import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
 import { unconfirmedFile } from '../../core/cluster/unconfirmed-members.ts'
 import { informedFile } from '../../core/cluster/unmet-members.ts'
@@ -15,7 +16,6 @@ import {
   earlierRequestsFile,
   renameFiles,
 } from '../../core/notes/renaming/rename-log.ts'
-import { lostFile } from '../../features/pairing/lost/lost-devices.ts'
 import { upgradeNoticeFile } from '../../features/upgrade/upgrade-notice.ts'
 import type { JsonFile } from '../../storage/disk/json-file.ts'
 import type { FeatureParts } from './feature-parts.ts'

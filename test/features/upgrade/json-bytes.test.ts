@@ -7,6 +7,7 @@ import { chosenFile } from '../../../src-main/core/cluster/chosen-voters.ts'
 import { hintsFile } from '../../../src-main/core/cluster/discovery/address-hints.ts'
 import { lastingAddressesFile } from '../../../src-main/core/cluster/discovery/lasting-addresses.ts'
 import { samplesFile } from '../../../src-main/core/cluster/forks/log-samples.ts'
+import { lostFile } from '../../../src-main/core/cluster/lost-file.ts'
 import { reportsFile } from '../../../src-main/core/cluster/member-reports.ts'
 import { peerRecordsFile } from '../../../src-main/core/cluster/peer-records.ts'
 import { confirmedFile } from '../../../src-main/core/cluster/replication/confirmed-file.ts'
@@ -24,7 +25,6 @@ import {
 import { settingsFile as backupsFile } from '../../../src-main/features/backup/settings.ts'
 import { settingsFile as mirrorFile } from '../../../src-main/features/mirror/settings.ts'
 import { storedInvitationFile } from '../../../src-main/features/pairing/invitation-file.ts'
-import { lostFile } from '../../../src-main/features/pairing/lost/lost-devices.ts'
 import { upgradeNoticeFile } from '../../../src-main/features/upgrade/upgrade-notice.ts'
 import {
   decodeJsonFile,

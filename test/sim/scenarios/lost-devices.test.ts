@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lostFile } from '../../../src-main/features/pairing/lost/lost-devices.ts'
+import { lostFile } from '../../../src-main/core/cluster/lost-file.ts'
 import { attachLoose } from '../../features/import/loose-files.ts'
 import { statusOf } from '../joining/rejoin.ts'
 import { JoiningWorld } from '../joining/world.ts'

@@ -1,16 +1,13 @@
 /** The devices that the user has marked as lost. Each is removed as soon as a majority allows it, also in a later run [E49]. */
-import { z } from 'zod'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import type { LossAnswers } from '../../../../src-shared/ipc/devices.ts'
-import { membersMax } from '../../../core/cluster/group-changes.ts'
+import { lostFile } from '../../../core/cluster/lost-file.ts'
 import { failWith, type Result } from '../../../core/requests/errors.ts'
-import { deviceIdSchema } from '../../../network/identity/schemas.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import {
-  type JsonFile,
   readJsonFileOrNull,
   removeJsonFile,
   writeJsonFile,
@@ -18,13 +15,6 @@ import {
 import type { CodePorts } from '../code-ports.ts'
 import type { PairingMember } from '../pairing-member.ts'
 import { nextLossStep } from './next-step.ts'
-
-/** Stored with the identity, so that it ends with the membership. */
-export const lostFile: JsonFile<{ readonly lost: readonly DeviceId[] }> = {
-  path: 'identity/lost.json',
-  version: 1,
-  schema: z.object({ lost: z.array(deviceIdSchema).max(membersMax) }),
-}
 
 /** A majority may last only seconds. */
 const checkMs = 1_000
