@@ -51,6 +51,8 @@ export interface RepairContext extends RepairRules {
   readonly after: LinkView
   /** Whether the link means an attachment, which goes before a note of that name. */
   isFile(link: MarkdownLink): boolean
+  /** Whether the link spells a notebook's name that the rename gives up. */
+  isGivenUp?(name: LinkName): boolean
 }
 
 interface RepairRules {
@@ -191,7 +193,7 @@ export function invertRewrites(plan: readonly LinkRewrite[]): readonly LinkRewri
 
 function rewrite(
   site: LinkSite,
-  { before, after, isFile }: RepairContext,
+  { before, after, isFile, isGivenUp }: RepairContext,
 ): Pick<LinkRewrite, 'after' | 'target'> | null {
   const { link, name, written } = site
   const found = before.names.resolve(before.from, name)
@@ -202,7 +204,10 @@ function rewrite(
   const note = after.names.get(old.id)
   if (note === undefined) return null
   const now = after.names.resolve(after.from, name)
-  const isRight = now?.note.id === note.id && (now.by !== 'former' || found.by === 'former')
+  // Its note has gone ahead into the renamed notebook.
+  const isLeftBehind = old.folder === note.folder && isGivenUp?.(name) === true
+  const mayStayFormer = found.by === 'former' && !isLeftBehind
+  const isRight = now?.note.id === note.id && (now.by !== 'former' || mayStayFormer)
   // A link by a title or a former name may have the new name already.
   const isAhead = found.by !== 'name' && now?.by === 'name'
   const isRenamed = old.name !== note.name && found.by !== 'alias' && !isAhead

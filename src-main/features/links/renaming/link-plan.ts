@@ -1,6 +1,9 @@
 /** Works out what a rename changes in the links to notes. */
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { planRepair } from '../../../../src-shared/links/link-repair.ts'
+import type { LinkName } from '../../../../src-shared/links/name-table.ts'
 import { deepCopy } from '../../../../src-shared/links/note-links.ts'
+import { isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import { afterChange } from '../../../core/link-index/name-changes.ts'
 import type { RenamePlan } from '../../../core/notes/renaming/rename-job.ts'
 import type { RenamedThings } from './namers.ts'
@@ -19,6 +22,8 @@ export async function planNoteLinks(
     ...moved.map(({ id }) => id).filter((id) => index.get(id)?.text?.links.length !== 0),
     ...preferredIn.keys(),
   ])
+  const isGivenUp = ({ name }: LinkName): boolean =>
+    change?.what === 'notebook' && isUnderTag(folderOf(name), change.from)
   const slice = slices()
   const repairs: PlannedRepair[] = []
   for (const [at, id] of [...ids].entries()) {
@@ -32,6 +37,7 @@ export async function planNoteLinks(
       before: { names: before, from },
       after: { names: after, from: after.get(id) ?? afterChange(from, change) },
       isFile: (link) => isFile(link, origin),
+      isGivenUp,
       preferred: preferredIn.get(id) ?? [],
     })
     if (plan.length > 0)

@@ -190,8 +190,16 @@ export class AllRenames {
     const moves = moved
       .filter(mayHaveLinks)
       .map(({ names }) => ({ id: names.id, notebook: afterChange(names, change).folder }))
+    // Another device's rename may have moved a note there first, while links to it were still being spelled with the old name.
+    const hasArrived = ({ names }: IndexedNote): boolean =>
+      afterChange(names, change).folder === names.folder &&
+      names.formerNames.some(
+        ({ folder }) =>
+          folder !== names.folder &&
+          afterChange({ ...names, folder }, change).folder === names.folder,
+      )
     // The links to a note in Trash follow too, unless they may mean another note by now.
-    const notes = moved
+    const notes = [...moved, ...[...index.all()].filter(hasArrived)]
       .filter(({ names, trashed }) => !trashed || !index.names.hasNamesakeOf(names))
       .map(({ names }) => names)
     const plan = await this.#renames.plan(moves, {}, ({ after }) => {
