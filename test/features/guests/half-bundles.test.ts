@@ -9,7 +9,7 @@ import { replayParcels } from '../../../src-main/logic/edits/parcels/replay.ts'
 import { withPendingCommands } from '../../../src-main/logic/edits/shown-note.ts'
 import { encodeCommand, inFormat4 } from '../../../src-main/logic/replicated/command-codec.ts'
 import { command, create, noteId, one, two } from '../../logic/replicated/commands.ts'
-import { Entries } from '../../logic/replicated/entries.ts'
+import type { Entries } from '../../logic/replicated/entries.ts'
 import {
   type Act,
   logAfter,
