@@ -71,7 +71,7 @@ test('a link opens its note in the Quire that runs, a window shows a note of its
   const two = await noteAddress(page, one)
   const main = await display.window('two · Quire')
 
-  expect(await machine.start([`quire-note:${one.slice(one.indexOf('=') + 1)}`]).ended).toBe(0)
+  expect(await machine.start([`quire-note:${one.slice(one.lastIndexOf('=') + 1)}`]).ended).toBe(0)
   await page.waitForURL(one)
   await inEditor(page, 'one')
   await shell.choose('app', 'note.window')
