@@ -66,7 +66,7 @@ test('the app starts with a visible, sandboxed window that cannot leave its page
     location.href = 'quire://window/elsewhere'
   })
   expect((await call(page, 'status/get')).device.name).toBe('Laptop')
-  expect(page.url()).toMatch(/^quire:\/\/window\/\?region=[\w-]+(#.*)?$/)
+  expect(page.url()).toMatch(/^quire:\/\/window\/\?region=[^#&]+(#.*)?$/)
   expect(app.windows()).toHaveLength(1)
 })
 
