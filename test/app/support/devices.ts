@@ -122,8 +122,9 @@ export class Household {
     return devices
   }
 
-  /** Everybody agrees on the leader, everybody votes that should, and everybody is known to be here. */
+  /** Everybody agrees on the leader, votes if it should, is known to be here, and has applied what was committed by then. */
   async settled(devices: readonly Device[]): Promise<Status[]> {
+    let committed: number | undefined
     return until('the group is settled', async () => {
       const all = await Promise.all(devices.map((device) => device.status()))
       const leader = all[0]?.cluster.leaderId
@@ -136,7 +137,11 @@ export class Household {
           members.filter(({ role, removed }) => role === 'voter' && !removed).length ===
             Math.min(devices.length, 3),
       )
-      return isSettled ? all : null
+      if (!isSettled) return null
+      // A follower learns of a commit after the writer has its answer.
+      const index = committed ?? Math.max(...all.map(({ cluster }) => cluster.commitIndex))
+      committed = index
+      return all.every(({ cluster }) => cluster.appliedIndex >= index) ? all : null
     })
   }
 
