@@ -1,5 +1,5 @@
 /** An Electron app on a test's machine, with the two probes in it. Nothing asks the app anything, and no debugger is attached. */
-import { statSync } from 'node:fs'
+import { mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readText } from '../../../src-main/entry/launch/read-text.ts'
 import type { App } from '../../entry/shell/support/app.ts'
@@ -87,12 +87,15 @@ export class MeasuredApp {
   }
 }
 
-/** Gives the machine's app so many notes of 2 KB. The app must not be running. */
+/** Gives the machine's app so many notes of 2 KB, and agrees to a key file. The app must not be running. */
 export async function fillWithNotes(
   machine: Machine,
   notes: number,
   project = root,
 ): Promise<void> {
+  // In the first format, because an earlier release would stop at a notice about this build's.
+  mkdirSync(machine.profile, { recursive: true })
+  writeFileSync(join(machine.profile, 'desktop.json'), JSON.stringify({ isOpenKeyAgreed: true }))
   const device = new HeadlessDevice('Bench', machine.notes).use(join(project, 'dist/serve.js'))
   await device.start()
   try {
