@@ -124,7 +124,7 @@ async function* measureWay(
   try {
     for (const row of rows) {
       const work = way.workOf(row)
-      if (work === undefined) continue
+      if (work === undefined || (row.isNew && build !== 'quire')) continue
       const { feature } = row
       try {
         yield { feature, way: open.name, build, ...(await measureCell(place, way, row, work)) }

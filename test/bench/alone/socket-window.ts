@@ -16,12 +16,15 @@ export interface Editor {
 }
 
 export class SocketWindow {
+  /** A call that is under way then gets no answer. */
+  readonly closed: Promise<void>
   readonly #socket: WebSocket
   readonly #waiting = new Map<number, (frame: { answer?: unknown; problem?: unknown }) => void>()
   #calls = 0
 
   private constructor(socket: WebSocket) {
     this.#socket = socket
+    this.closed = new Promise((resolve) => socket.once('close', () => resolve()))
     socket.on('message', (data) => {
       const frame = JSON.parse(String(data))
       this.#waiting.get(frame.id)?.(frame)
@@ -67,6 +70,10 @@ export class SocketWindow {
       for (const step of missed.steps) editor.text = splice(editor.text, step.changes)
       editor.version += missed.steps.length
     }
+  }
+
+  get isOpen(): boolean {
+    return this.#socket.readyState === WebSocket.OPEN
   }
 
   close(): void {

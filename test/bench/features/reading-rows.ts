@@ -168,6 +168,7 @@ export const readingRows: readonly Row[] = [
   },
   {
     feature: 'done tasks',
+    isNew: true,
     call: (call) => call('tasks/done', { words: '', notebook: '', tag: '' }),
   },
   view,
@@ -226,6 +227,7 @@ export const readingRows: readonly Row[] = [
   },
   {
     feature: 'changes since a moment',
+    isNew: true,
     call: async (call, { index }) => {
       await call('past/changes', { index, scope: all })
       await call('past/file-changes', { index, scope: all })
@@ -291,8 +293,10 @@ export const readingRows: readonly Row[] = [
     api: (api) => api('GET /v1/deleted-data'),
     command: (quire) => quire('erase-deleted', '--check'),
   },
-  { feature: 'export as Word', isNotOnPhone: true, page: pages.word },
-  { feature: 'a website of the first copy', isNotOnPhone: true, page: pages.website },
+  { feature: 'export as Word',
+    isNew: true, isNotOnPhone: true, page: pages.word },
+  { feature: 'a website of the first copy',
+    isNew: true, isNotOnPhone: true, page: pages.website },
 ]
 
 export const rowsAfterStart: readonly Row[] = [

@@ -41,6 +41,8 @@ export type Cell<Client> = (
 
 export interface Row {
   readonly feature: string
+  /** The previous release lacks it. */
+  readonly isNew?: true
   /** It is slow or cannot be repeated, so each cell has one try. */
   readonly isOnce?: true
   /** The device restarts before each cell, and a phone's app is opened anew. */

@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { Client } from '@modelcontextprotocol/sdk/client/index.js'
-import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
+import { Client } from '@modelcontextprotocol/client'
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { type BrowserContext, chromium, type Page } from '@playwright/test'
 import { findTestBrowser } from '../../e2e/support/chromium.ts'
 import type { HeadlessDevice } from '../../support/headless-device.ts'
@@ -69,14 +69,18 @@ async function api({ device }: Place): Promise<Way> {
 
 async function socket({ device }: Place): Promise<Way> {
   let window = await SocketWindow.connect(device)
-  const call: Call = async (name, request = null) => unwrapped(await window.call(name, request))
+  const call: Call = async (name, request = null) => {
+    const answer = await Promise.race([window.call(name, request), window.closed])
+    // An earlier release closes the socket at a call that it does not know.
+    if (!window.isOpen) throw new Error(`the socket was closed at ${name}`)
+    return unwrapped(answer)
+  }
   return {
     tries: 3,
     workOf: (row) => bound(row.call, call),
     prepare: async ({ isAfterStart }) => {
-      if (!isAfterStart) return
-      await device.end('SIGTERM')
-      window = await SocketWindow.connect(await device.start())
+      if (isAfterStart) await device.end('SIGTERM').then(() => device.start())
+      if (isAfterStart || !window.isOpen) window = await SocketWindow.connect(device)
     },
     close: () => window.close(),
   }
