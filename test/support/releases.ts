@@ -100,7 +100,9 @@ async function build(commit: string, folder: string): Promise<void> {
     // After a build, this process has NODE_ENV=production, with which npm would leave out every package.
     const options = ['--include=dev', '--ignore-scripts', '--no-audit', '--prefer-offline']
     await run('npm', ['ci', ...options], { cwd: source })
-    await run('npm', ['run', 'build'], { cwd: source })
+    // With Vitest's NODE_ENV, the window would get React's slow build for development.
+    const env = { ...process.env, NODE_ENV: 'production' }
+    await run('npm', ['run', 'build'], { cwd: source, env })
     const built = join(work, 'built')
     await mkdir(built)
     await rename(join(source, 'dist'), join(built, 'dist'))
