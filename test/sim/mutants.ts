@@ -52,7 +52,8 @@ async function isSound(chosen: readonly Mutant[]): Promise<boolean> {
     for (const world of worlds) {
       verdicts.push(await trySeeds(copy.directory, controlSeeds, world))
     }
-    if (files.length > 0) verdicts.push(await tryTests(copy.directory, files))
+    // One by one, because all together take longer than the limit for a hanging test.
+    for (const file of files) verdicts.push(await tryTests(copy.directory, [file]))
     const alarms = verdicts.flatMap(({ killedBy }) => killedBy ?? [])
     for (const alarm of alarms) console.log(`without any mutant: ${alarm}`)
     return alarms.length === 0
