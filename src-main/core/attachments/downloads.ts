@@ -58,6 +58,10 @@ export class Downloads {
     this.#editedAt = this.#ports.clock.now()
   }
 
+  get isTyping(): boolean {
+    return this.#ports.clock.now() - this.#editedAt < typingMs
+  }
+
   /** Reads as much as the peer provides over the regular link, with pipelined requests unless somebody types. */
   async #read(from: DeviceId, incoming: IncomingContent): Promise<void> {
     const { hash, size } = incoming
@@ -136,16 +140,12 @@ export class Downloads {
   }
 
   #append(incoming: IncomingContent, bytes: Uint8Array): Promise<void> {
-    return this.#ports.append(incoming, bytes, this.#isTyping ? typingSyncStepBytes : undefined)
-  }
-
-  get #isTyping(): boolean {
-    return this.#ports.clock.now() - this.#editedAt < typingMs
+    return this.#ports.append(incoming, bytes, this.isTyping ? typingSyncStepBytes : undefined)
   }
 
   /** Null: nobody types. A pace outlasts its download, so that each of many small files need not find it anew. */
   #paceOf(peer: DeviceId): DownloadPace | null {
-    if (!this.#isTyping) return null
+    if (!this.isTyping) return null
     const pace = this.#paces.get(peer) ?? new DownloadPace()
     this.#paces.set(peer, pace)
     return pace

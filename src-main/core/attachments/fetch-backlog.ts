@@ -76,6 +76,11 @@ export class FetchBacklog {
     return bytes <= this.#spare && !isPaused
   }
 
+  fitTogether(hashes: readonly string[]): boolean {
+    const bytes = hashes.reduce((sum, hash) => sum + (this.#needed.get(hash) ?? 0), 0)
+    return bytes <= this.#spare && hashes.every((hash) => this.fits(hash))
+  }
+
   /** Whether the content is missing for lack of room. */
   lacksRoom(hash: string): boolean {
     const bytes = this.#needed.get(hash)

@@ -1,16 +1,17 @@
 /**
- * Fetches the contents of attachments that this device lacks, one at a time, from any connected peer that has them. It takes small
- * contents first, and none that would take from the disk's reserve [P19].
+ * Fetches the contents of attachments that this device lacks, from any connected peer that has them. It takes small contents first,
+ * several at a time, and none that would take from the disk's reserve [P19].
  */
 import { type FileRecord, fileBytesMax } from '../../../src-shared/files/file.ts'
 import type { PeerNetwork } from '../../network/transport/peer-network.ts'
 import type { Peers } from '../../network/transport/peer-requests.ts'
+import { chunkBytes } from '../../storage/contents/content-file.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
 import type { IncomingContent } from '../../storage/contents/incoming-content.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import { type Room, remeasureBytes } from '../../storage/disk/room.ts'
 import { AnsweringPeers } from '../cluster/answering-peers.ts'
-import { Downloads, pipedBytesMin } from './downloads.ts'
+import { chunksAhead, Downloads, pipedBytesMin } from './downloads.ts'
 import { FetchBacklog, type FileShortage } from './fetch-backlog.ts'
 import type { PendingPorts } from './pending/ports.ts'
 
@@ -174,16 +175,28 @@ export class Fetcher {
       const size = missing.get(next) ?? 0
       const fits = this.backlog.fits(next)
       this.#large = !fits || size < pipedBytesMin ? null : { hash: next, isPreempted: false }
-      if (!fits || !(await this.#fetch(next, size))) isComplete = false
+      const group = this.#groupOf(next, missing, queue)
+      const fetching = group.map((hash) => fits && this.#fetch(hash, missing.get(hash) ?? 0))
+      if ((await Promise.all(fetching)).includes(false)) isComplete = false
       if (fits) await this.#measure()
-      missing.delete(next)
-      queue.delete(next)
+      for (const hash of group) {
+        missing.delete(hash)
+        queue.delete(hash)
+      }
       if (this.#isInterrupted) break // the next round resumes it
-      this.#resume(next)
+      for (const hash of group) this.#resume(hash)
       if (this.#isListOld) break
     }
     this.#large = null
     return isComplete && nextHash() === undefined
+  }
+
+  /** Contents of one chunk travel together, like the chunks of a longer one. One goes alone beside typing, for a window, or if room is short. */
+  #groupOf(next: string, sizes: ReadonlyMap<string, number>, queue: ReadonlySet<string>): string[] {
+    if (this.downloads.isTyping || this.#requested.includes(next)) return [next]
+    const first = queue.keys().take(chunksAhead)
+    const group = first.filter((hash) => (sizes.get(hash) ?? 0) <= chunkBytes).toArray()
+    return group.includes(next) && this.backlog.fitTogether(group) ? group : [next]
   }
 
   /** `missing`: the sizes of the contents that this device lacks and wants. `queue`: those to fetch unasked, in order. */

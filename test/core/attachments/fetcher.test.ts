@@ -70,6 +70,69 @@ test('fetching keeps to one request at a time during typing, and speeds up after
   fetcher.close()
 })
 
+/** Twenty short contents, and a peer that answers only in `respond`. `asked` has the requests that are open. */
+async function shortContents(room = roomy) {
+  const clock = new ManualClock()
+  const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const records: FileRecord[] = []
+  for (let n = 0; n < 20; n++) {
+    const added = await there.add(`icon${n}`, [Buffer.alloc(100, n)])
+    if (!added.ok) throw new Error(added.error.kind)
+    records.push({ ...added.value, state: 'active' } as unknown as FileRecord)
+  }
+  const asked = new Map<string, () => void>()
+  const peers = new Peers({
+    online: () => ['1'],
+    request: async (_to, _name, { hash }) => {
+      await new Promise<void>((response) => asked.set(hash, response))
+      asked.delete(hash)
+      return ok(await there.read(hash, 0, 100))
+    },
+  })
+  const contents = new Contents({ disk: new LyingDisk(), warn: () => undefined })
+  const pipes = { pipeFrom: async () => null, pipeTo: () => null }
+  const fetched: string[] = []
+  const ports = { contents, clock, log, peers, pipes, records: () => records, ...withRoom, room }
+  const fetcher = new Fetcher({ ...ports, onFetched: (hash) => fetched.push(hash) })
+  fetcher.start()
+  clock.advance(scanDebounceMs)
+  await turns()
+  const respond = async (): Promise<void> => {
+    for (const response of [...asked.values()]) response()
+    await turns()
+  }
+  return { clock, fetcher, hashes: records.map(({ hash }) => hash), asked, fetched, respond }
+}
+
+test('short contents are fetched several at a time, but alone beside typing or for a window', async () => {
+  const { clock, fetcher, hashes, asked, fetched, respond } = await shortContents()
+  expect(asked.size).toBe(chunksAhead)
+
+  fetcher.prioritize([hashes[19]])
+  await respond()
+  expect([...asked.keys()]).toEqual([hashes[19]])
+
+  fetcher.downloads.onEdit()
+  await respond()
+  expect(asked.size).toBe(1)
+
+  clock.advance(typingMs)
+  await respond()
+  expect(asked.size).toBe(chunksAhead)
+  while (asked.size > 0) await respond()
+  expect(fetched.toSorted()).toEqual(hashes.toSorted())
+  fetcher.close()
+})
+
+test.each([
+  [100 * chunksAhead, chunksAhead],
+  [100 * chunksAhead - 1, 1],
+])('with room for %i bytes, %i short contents are fetched at a time', async (spare, count) => {
+  const { fetcher, asked } = await shortContents({ ...roomy, spare: async () => spare })
+  expect(asked.size).toBe(count)
+  fetcher.close()
+})
+
 test('a frozen peer does not hold up a file that another has', async () => {
   const clock = new ManualClock()
   const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
