@@ -59,7 +59,9 @@ export function SidebarPages({ current, hidden, onMenu }: SidebarPagesProps) {
 const countGapMs = 2_000
 
 /** How many tasks the agenda lists under Overdue and Today. */
-function useDueCount(enabled: boolean): number {
+function useDueCount(isShown: boolean): number {
+  // The call makes the device load its index, which must not delay the first screen.
+  const enabled = useSelected(useNoteStore(), ({ phase }) => phase === 'ready') && isShown
   const days = { first: '0001-01-01', last: useToday() }
   // Archiving changes no text, so no event for links tells of it.
   const version = useSelected(useNoteStore(), ({ byId }) => sidebarCountsOf(byId).archive)
