@@ -191,6 +191,33 @@ test('the words of such a bundle come back too, if that group has another note o
   expect(note).toMatchObject(bundledDetails)
 })
 
+test.each([
+  ['another text', 'Call Ann\n', 0],
+  ['the same text', '# Monday\n', 0],
+  ['another text, and came in a snapshot', 'Call Ann\n', snapshotEntries],
+])(
+  'a lost creation meets another note of its id, and each keeps its fields and tags: it has %s [V21]',
+  async (_, body, moreEntries) => {
+    const home = await Home.withNote(plan)
+    await home.leave()
+    const backup = backUp(home)
+    const lost = { body, tags: ['health'], fields: { notebook: 'Home', icon: 'a' } }
+    await create(home, await home.computer(), lost, otherId)
+    await growLog(home, moreEntries)
+    await home.sync()
+    const fields = { icon: 'b', pinned: true }
+    const other = { title: 'Today', body: '# Monday\n', tags: ['day'], fields }
+    await create(home, await goBack(home, backup), other, otherId)
+    await home.sync()
+    expect(await onHost(home, otherId)).toMatchObject({
+      title: 'Today',
+      body: expect.stringContaining(body),
+      tags: ['day', 'health'],
+      fields: { ...fields, notebook: 'Home' },
+    })
+  },
+)
+
 test.each(scaledList(['together', 'newer first', 'older first', 'older overtaken']))(
   'two phones bring their common versions once: %s',
   async (order) => {
