@@ -73,13 +73,26 @@ function lostMetadata(
 ): readonly NoteCommand[] {
   const { note } = mine
   if (note.index <= since) return []
+  const isOtherNote = theirs !== null && theirs.note.createdAt !== note.createdAt
   const ours = { note, commands: committed.flatMap((each) => metadataCommands(each, () => false)) }
   const onlyTheirs = lacking({ side: theirs, since: isSameGroup ? since : 0 }, { side: mine })
   const host = { note: present, commands: onlyTheirs.committed }
   const repeated = repeatedChanges(ours, host, detailsAt(mine, since))
-  if (mine.knowsAllAfter(since)) return repeated
+  const meetsOther = isOtherNote && committed.some(({ kind }) => kind === 'note.create')
+  if (mine.knowsAllAfter(since) && !meetsOther) return repeated
   const header = { noteId: note.id, client: '', seq: 0, at: note.updatedAt }
-  return [...untracedChanges(ours, host, header), ...repeated]
+  const wanted = isOtherNote ? filledIn(present, note) : note
+  return [...untracedChanges({ ...ours, note: wanted }, host, header), ...repeated]
+}
+
+/** Two notes were created under one id. Theirs gains what only our creation has set, and loses nothing. */
+function filledIn(theirs: Changed['note'], ours: Changed['note']): Changed['note'] {
+  return {
+    title: theirs.title ?? ours.title,
+    tags: [...theirs.tags, ...ours.tags],
+    fields: { ...ours.fields, ...theirs.fields },
+    trashed: theirs.trashed,
+  }
 }
 
 /** Of a deleted note, only text that was typed on this phone and never reached the deleted one is rescued, as if it were pending. */
