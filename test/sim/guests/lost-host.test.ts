@@ -178,7 +178,55 @@ test('a host that was put back to the middle of a bundle joins another group, an
   expect(await onHost(home)).toMatchObject({ body: merged, conflicts: [], ...bundledDetails })
 })
 
-test('the words of such a bundle come back too, if that group has another note of its id [V21]', async () => {
+const tagging = { kind: 'tags', add: ['health'], remove: [] }
+const untagging = { kind: 'tags', add: [], remove: ['health'] }
+
+test('commands that only look like a bundle bring back no tag that the host removed before it joined another group [V21]', async () => {
+  const home = await Home.withNote(plan)
+  await edit(home, await home.computer(), [tagging])
+  await home.sync()
+  const backup = backUp(home)
+  await home.replace(await home.computer(), plan, merged)
+  await home.sync()
+  await edit(home, await goBack(home, backup), [untagging])
+  await home.join(await home.addComputer(), home.host)
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({ body: merged, conflicts: [], tags: [] })
+})
+
+test('a tag that the host took into another group and removed there stays removed, although the phone was away during the backup [V21]', async () => {
+  const home = await Home.withNote(plan)
+  await home.leave()
+  await edit(home, await home.computer(), [tagging])
+  const backup = backUp(home)
+  await edit(home, await home.computer(), [{ kind: 'set', field: 'notebook', value: 'Home' }])
+  await home.sync()
+  await goBack(home, backup)
+  await home.join(await home.addComputer(), home.host)
+  await home.waitFor(async () => (await home.mayPropose()) && (await onHost(home)) !== undefined)
+  await edit(home, await home.computer(), [untagging])
+  await home.sync()
+  expect(await onHost(home)).toMatchObject({ tags: [], fields: { notebook: 'Home' } })
+})
+
+test('a note that the host deleted in its new group stays deleted if it had the phone’s words, also without the phone’s entries [V21]', async () => {
+  const home = await Home.withNote(plan)
+  await home.replace(home.guest.current, '10 mg', '5 mg')
+  await home.sync()
+  const backup = backUp(home)
+  await edit(home, await home.computer(), [tagging])
+  await growLog(home, snapshotEntries)
+  await home.sync()
+  await goBack(home, backup)
+  await home.join(await home.addComputer(), home.host)
+  await home.waitFor(async () => (await home.mayPropose()) && (await onHost(home)) !== undefined)
+  await edit(home, await home.computer(), purging)
+  await home.sync()
+  const { notes } = (await home.computer()).machine.state
+  expect([...notes.values()].filter(({ body }) => body.includes('mg'))).toEqual([])
+})
+
+test('the words of a begun bundle come back too, if that group has another note of its id [V21]', async () => {
   const home = await Home.withNote(plan)
   const creation = { kind: 'note.create', ...blank, body: plan }
   await goBackIntoBundle(home, otherId, [creation, ...bundled])
