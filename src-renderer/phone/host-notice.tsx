@@ -25,7 +25,7 @@ function Merged({ host, at }: { readonly host: string; readonly at: string }) {
     <div className="phone-advice" role="status">
       <p>
         {t(
-          '{host} went back to an older copy of your notes. What only this phone had was merged in. Check your notes for conflicts.',
+          '{host} went back to an older copy of your notes. What only this phone had was merged in. Check your notes for conflicts, and for anything that you had removed and that is back.',
           { host },
         )}
       </p>

@@ -109,8 +109,8 @@ export const guestsMutants: readonly Mutant[] = [
   {
     name: '[E50] a guest takes the start of a bundle for shared, although its host lacks the end',
     file: 'src-main/core/notes/diverged/shared-index.ts',
-    from: 'if (by === index) return index',
-    to: 'if (by >= index) return index',
+    from: 'if (by === index ||',
+    to: 'if (by >= index ||',
     tests: ['test/features/guests/half-bundles.test.ts'],
   },
   {

@@ -18,6 +18,8 @@ export interface Changed {
   readonly commands: readonly NoteCommand[]
   /** Some commands are not known. */
   readonly hasGaps?: boolean
+  /** The details with which a join has created the note in this log. They stand for commands that it does not replay. */
+  readonly began?: Details | null
 }
 
 /** The index of the newest command that both logs have in the same place; 0: none. */
@@ -56,9 +58,11 @@ export function repeatedChanges(
   const wins = (key: string): boolean => {
     const at = theirsAt.get(key)
     if (at === undefined && !theirs.hasGaps) return true
+    const isLater = (at ?? '') > (oursAt.get(key) ?? '')
+    if (isLater && theirs.began && theirs.began[key] === ourValues[key]) return false
     if (base !== null && ourValues[key] === base[key]) return false
     if (base !== null && theirValues[key] === base[key]) return true
-    return key === 'title' || (at ?? '') <= (oursAt.get(key) ?? '')
+    return key === 'title' || !isLater
   }
   return ours.commands.flatMap((command): NoteCommand[] => {
     if (command.kind !== 'note.tags') return keysOf(command).every(wins) ? [command] : []

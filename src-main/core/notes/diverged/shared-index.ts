@@ -1,6 +1,9 @@
 /** Another log has our entries up to some index. If it ends within a bundle there, it lacks commands with indices up to that one. */
 import { countsOf } from '../../../../src-shared/basics/collections.ts'
+import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { Purged } from '../../../../src-shared/notes/replicated/note.ts'
+import type { Storage } from '../../../consensus/raft/log/storage.ts'
+import { decodeEntry } from '../../../logic/replicated/command-codec.ts'
 import {
   type HistoryVersion,
   type NoteHistory,
@@ -18,6 +21,27 @@ export interface OtherNote {
   readonly purged: Purged | null
   /** It went on from our entries. Otherwise a join may have brought the note there, under other indices and seqs. */
   readonly hasOurIndices: boolean
+  /** Our own entries prove that it has had the note's commands up to this index: see `begunBundles`. */
+  readonly proven?: number
+}
+
+/**
+ * For each note with a bundle that a log ending at `index` has only begun, an index before all its commands. Null: our entries after
+ * `index` are compacted, and nothing else marks a bundle.
+ */
+export function begunBundles(log: Storage, index: number): ReadonlyMap<NoteId, number> | null {
+  if (index >= log.lastIndex()) return new Map()
+  const later = log.entries(index + 1, log.lastIndex() + 1, Number.POSITIVE_INFINITY)
+  if (!later.ok) return null
+  const begun = new Map<NoteId, number>()
+  for (const entry of later.value) {
+    const decoded = entry.data && decodeEntry(entry.data)
+    if (!decoded?.ok || decoded.value.kind !== 'bundle-part') continue
+    const { noteId, part, of } = decoded.value.part
+    const before = entry.index - of
+    if (part === of && before < (begun.get(noteId) ?? index)) begun.set(noteId, before)
+  }
+  return begun
 }
 
 /** Limits the search, because each version is compared with all their texts. An older one is merged again. */
@@ -25,20 +49,21 @@ export const soughtTextsMax = 32
 
 /** How far the other log has had the commands of `mine`, if it has had our entries up to `index`. In doubt it claims less [E50]. */
 export function lastSharedIndex(mine: NoteSide, other: OtherNote, index: number): number {
-  const { theirs, purged, hasOurIndices } = other
+  const { theirs, purged, hasOurIndices, proven = 0 } = other
   const told = hasOurIndices && theirs !== null ? lastIndexUpTo(theirs, index) : null
   if (told !== null) return told
   if (hasOurIndices && purged !== null) return lastIndexInPurged(purged, mine, index)
   const places = placesOf(mine.note, mine.steps)
   const { from, by } = tookEffect(mine.note, index, places)
-  if (by === index) return index
+  if (by === index || proven === index) return index
   // A bundle arrives whole or not at all. So any command that they have shows that they have those before it.
   const isInDoubt = (each: { readonly index: number }) => each.index >= from && each.index <= index
   const seqs = (theirs?.hasStepsAfter(0) === false ? theirs.note : purged)?.seqs ?? {}
   const bySeq = places.filter((each) => isInDoubt(each) && hasSeq({ seqs }, each))
   const versions = versionsOf(mine.history).filter(isInDoubt)
   const shown = theirs === null ? [] : versionsShown(mine, theirs, versions)
-  return [...bySeq, ...shown].reduce((last, each) => Math.max(last, each.index), from - 1)
+  const sure = Math.max(from - 1, proven)
+  return [...bySeq, ...shown].reduce((last, each) => Math.max(last, each.index), sure)
 }
 
 /** The index of the last command of `side` up to `index`. Null: its history cannot tell. */

@@ -1,9 +1,10 @@
 /** Moves what only a guest has, from a log that its host has lost into the host's present one [V21]. */
 import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { type FileRecord, fileKey, toNamedFile } from '../../../../src-shared/files/file.ts'
-import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { Storage } from '../../../consensus/raft/log/storage.ts'
 import { bringFiles } from '../../../core/attachments/bring-files.ts'
 import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
+import { begunBundles } from '../../../core/notes/diverged/shared-index.ts'
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
@@ -15,11 +16,13 @@ import type { History } from '../../../storage/history-files/history.ts'
 import { bringAttachments, bringParcels, type GuestSide } from '../bringing.ts'
 import type { Brought } from '../guest-table.ts'
 import { lostParcels } from './lost-parcels.ts'
+import type { Sides } from './lost-text.ts'
 
 /** A guest's membership on either log. */
 interface ForkedGuest extends GuestSide {
   readonly identity: { readonly clusterId: ClusterId }
   readonly machine: Pick<StateMachine, 'state' | 'index'>
+  readonly files: { readonly storage: Storage }
   readonly documents: GuestSide['documents'] & Pick<Documents, 'pending' | 'find' | 'edit'>
   readonly texts: Pick<TextEviction, 'load' | 'note'>
   readonly history: Pick<History, 'frames'>
@@ -65,8 +68,11 @@ export class LostLog {
     await this.#to.links.keeper.takeOver(this.#from.links.keeper, this.#doubtful(shared))
     await bringAttachments(this.#from, this.#to, { hasForked: true })
     let hasFound = files.length > 0
+    const begun = begunBundles(this.#from.files.storage, shared)
     for (const id of this.#doubtful(shared)) {
-      if (await this.#bringNote(id, shared, brought)) hasFound = true
+      const proven = begun === null ? 0 : (begun.get(id) ?? shared)
+      const isBrought = this.#isBrought(shared, brought[id] ?? 0)
+      if (await this.#bringNote(id, { shared, proven, isBrought })) hasFound = true
     }
     if (await this.#trashAgain(shared)) hasFound = true
     this.#to.attachments.rescueAll()
@@ -90,14 +96,17 @@ export class LostLog {
   }
 
   /** The host's history cannot tell: a join replays neither changes of metadata nor those that merged into nothing. */
-  #isBrought({ noteId, client, seq }: NoteCommand, shared: number, brought: Brought): boolean {
+  #isBrought(shared: number, broughtSeq: number): Sides['isBrought'] {
     const { hostId, selfId, machine } = this.#from
     // A host that does not know this copy of the log may have counted the seqs of another.
-    if (hostId === this.#to.hostId || shared === 0) return false
-    return client === selfId ? seq <= (brought[noteId] ?? 0) : machine.index <= shared
+    if (hostId === this.#to.hostId || shared === 0) return () => false
+    return ({ client, seq }) => (client === selfId ? seq <= broughtSeq : machine.index <= shared)
   }
 
-  async #bringNote(noteId: NoteId, shared: number, brought: Brought): Promise<boolean> {
+  async #bringNote(
+    noteId: NoteId,
+    known: Pick<Sides, 'shared' | 'proven' | 'isBrought'>,
+  ): Promise<boolean> {
     const from = this.#from
     const to = this.#to
     const mine = await readSide(from, noteId)
@@ -111,8 +120,7 @@ export class LostLog {
     }
     const document = from.documents.pending(noteId) ?? openDocument(opening)
     const purged = to.machine.state.purged.get(noteId) ?? null
-    const isBrought = (command: NoteCommand) => this.#isBrought(command, shared, brought)
-    const sides = { mine, theirs, purged, shared, isSameGroup: this.#isSameGroup, isBrought }
+    const sides = { ...known, mine, theirs, purged, isSameGroup: this.#isSameGroup }
     const { list, hasLost } = lostParcels(document, sides)
     await bringParcels(document, from.attachments.dataFiles.of(noteId), to, list)
     return hasLost

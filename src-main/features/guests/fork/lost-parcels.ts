@@ -19,6 +19,7 @@ import { appendParcels, filterParcels } from '../../../logic/edits/parcels/parce
 import { runEnd } from '../../../logic/edits/parcels/runs.ts'
 import { conflictWithoutSides } from '../../../logic/edits/queue.ts'
 import { touchedAt } from '../../../logic/replicated/purging.ts'
+import { placesOf } from '../../../storage/history-files/took-effect.ts'
 import { lostClock, lostText, type Sides } from './lost-text.ts'
 
 /** `since`: the host's note has our commands up to this index. */
@@ -32,9 +33,9 @@ export function lostParcels(
   sides: Sides,
 ): { readonly list: ParcelList; readonly hasLost: boolean } {
   const { client, pending } = document
-  const { mine, theirs, purged, isSameGroup: hasOurIndices, isBrought } = sides
-  const shared =
-    mine === null ? 0 : lastSharedIndex(mine, { theirs, purged, hasOurIndices }, sides.shared)
+  const { mine, theirs, purged, proven, isSameGroup: hasOurIndices, isBrought } = sides
+  const other = { theirs, purged, proven, hasOurIndices }
+  const shared = mine === null ? 0 : lastSharedIndex(mine, other, sides.shared)
   const since =
     mine === null || theirs === null ? 0 : Math.max(shared, lastCommonIndex(mine, theirs))
   // The host may have lost its own parcels too, so those of all authors count.
@@ -76,7 +77,9 @@ function lostMetadata(
   const isOtherNote = theirs !== null && theirs.note.createdAt !== note.createdAt
   const ours = { note, commands: committed.flatMap((each) => metadataCommands(each, () => false)) }
   const onlyTheirs = lacking({ side: theirs, since: isSameGroup ? since : 0 }, { side: mine })
-  const host = { note: present, commands: onlyTheirs.committed }
+  const isReplayed = theirs !== null && !isOtherNote && lastCommonIndex(mine, theirs) === 0
+  const began = isReplayed ? detailsAt(theirs, theirs.steps[0]?.index ?? 0) : null
+  const host = { note: present, commands: onlyTheirs.committed, began }
   const repeated = repeatedChanges(ours, host, detailsAt(mine, since))
   const meetsOther = isOtherNote && committed.some(({ kind }) => kind === 'note.create')
   if (mine.knowsAllAfter(since) && !meetsOther) return repeated
@@ -96,12 +99,14 @@ function filledIn(theirs: Changed['note'], ours: Changed['note']): Changed['note
 }
 
 /** Of a deleted note, only text that was typed on this phone and never reached the deleted one is rescued, as if it were pending. */
-function staysDeleted({ note, history }: NoteSide, sides: Sides, client: DeviceId): boolean {
-  const { purged, shared, isSameGroup } = sides
+function staysDeleted({ note, history, steps }: NoteSide, sides: Sides, client: DeviceId): boolean {
+  const { purged, shared, isSameGroup, isBrought } = sides
   // A join leaves the tombstones behind.
   if (purged === null) return !isSameGroup && touchedAt(note) <= shared
+  const brought = placesOf(note, steps).filter((each) => each.client === client && isBrought(each))
+  const hadUpTo = brought.reduce((last, { index }) => Math.max(last, index), shared)
   return [...history.known.values()].every(
-    ({ version }) => version.deviceId !== client || version.index <= shared,
+    ({ version }) => version.deviceId !== client || version.index <= hadUpTo,
   )
 }
 

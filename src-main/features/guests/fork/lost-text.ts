@@ -19,9 +19,11 @@ export interface Sides {
   readonly purged: Purged | null
   /** The host has had the lost log up to this index at least. */
   readonly shared: number
+  /** No bundle of the note that the host had only begun reaches down to this index. 0: unknown. */
+  readonly proven: number
   readonly isSameGroup: boolean
-  /** Whether the host took this pending command along when it changed its group. */
-  isBrought(command: NoteCommand): boolean
+  /** Whether the host took this command along when it changed its group. */
+  isBrought(command: Pick<NoteCommand, 'client' | 'seq'>): boolean
 }
 
 /** The lowest clock: what was committed comes before all that is pending. */
