@@ -1,5 +1,7 @@
 /** A phone and a host of the previous release, built from the git history. The host updates first, and then the phone. */
 
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect } from '@playwright/test'
 import { create, edit, get } from '../../features/upgrade/observe.ts'
 import { canvasText, card } from '../../support/canvases.ts'
@@ -101,4 +103,46 @@ test('the previous app syncs with an updated host, and keeps its unsent edits an
   await expect(phone.page.locator('.note-row')).toHaveCount(3)
   await phone.row('Ideas').tap()
   await expect(cards()).toContainText(['Tent', 'Stove'])
+})
+
+test('a browser that is too old for the new app keeps the previous one, which sends its unsent edits [V34]', async ({
+  released: { laptop, phone },
+}, info) => {
+  test.setTimeout(600_000)
+  const id = await create(laptop, { body: 'Skerry\n\nBring ' })
+  await phone.pair()
+  await phone.goOffline()
+  await phone.openNote('Skerry')
+  await phone.type('boots')
+  await expect(phone.badge).toContainText('Only on this phone')
+
+  // As in Chrome 139. A test cannot run a script before a service worker's, so the host serves it in front.
+  const aging = 'delete Uint8Array.prototype.toHex;\n'
+  const copy = info.outputPath('dist')
+  cpSync(join(import.meta.dirname, '../../../dist'), copy, { recursive: true })
+  const serviceWorker = join(copy, 'renderer/service-worker.js')
+  writeFileSync(serviceWorker, aging + readFileSync(serviceWorker, 'utf8'))
+  await phone.context.addInitScript(aging)
+  await laptop.end('SIGTERM')
+  await laptop.use(join(copy, 'serve.js')).start()
+
+  const outcome = await phone.page.evaluateHandle(async () => {
+    const registration = await navigator.serviceWorker.ready
+    const states: string[] = []
+    registration.addEventListener('updatefound', () => {
+      const worker = registration.installing as ServiceWorker
+      worker.addEventListener('statechange', () => states.push(worker.state))
+    })
+    return states
+  })
+  await phone.goOnline()
+  await expect.poll(() => outcome.evaluate(([first]) => first), { timeout: 240_000 }).toBeDefined()
+  expect(await outcome.evaluate(([first]) => first)).toBe('redundant')
+
+  await phone.reopen()
+  await phone.openNote('Skerry')
+  await phone.type(' and a hat')
+  await expect
+    .poll(async () => (await get(laptop, `/v1/notes/${id}`)).body)
+    .toBe('Skerry\n\nBring boots and a hat')
 })

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import * as fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import {
   AppCache,
   type Build,
@@ -129,6 +129,19 @@ test('[V34] an earlier release is refused, unless the phone has no app that runs
   await world.install(release('0.10.0'))
   await expect(world.install(release('0.9.0'))).rejects.toThrow('a later version is installed')
   await expect(world.install(release('0.9.0'), false)).resolves.toBeDefined()
+})
+
+test('[V34] a browser that is too old for a build fetches none of it, and takes it once it is updated', async () => {
+  const world = new World()
+  const old = await world.install(release('0.8.0'))
+  world.requests.length = 0
+  onTestFinished(() => void vi.unstubAllGlobals())
+  vi.stubGlobal('RegExp', new Proxy(RegExp, { has: (_, name) => name !== 'escape' }))
+  await expect(world.install(release('0.9.0'))).rejects.toThrow('the browser is too old')
+  expect(world.requests).toEqual([])
+  expect(await textOf(old, '/phone-worker.js')).toBe('/phone-worker.js of 0.8.0')
+  vi.unstubAllGlobals()
+  await expect(world.install(release('0.9.0'))).resolves.toBeDefined()
 })
 
 test('whatever the host serves and however an update is cut off, the active build is whole and never goes back', async () => {
