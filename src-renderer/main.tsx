@@ -1,10 +1,11 @@
 /** Loads the language before the rest of the window, whose modules translate their texts as they load. */
 
+import { isBrowserTooOld } from '../src-shared/basics/browsers.ts'
 import { hideComposingKeys } from './ui/composing-keys.ts'
 import { captureWaitingKeys } from './ui/held-keys/capture.ts'
 import { keysWaitFor } from './ui/held-keys/held-keys.ts'
 import { applyLanguage } from './ui/language.ts'
-import { explainOldBrowser, isBrowserTooOld } from './ui/old-browser.ts'
+import { explainOldBrowser } from './ui/old-browser.ts'
 
 async function start(): Promise<boolean> {
   const kept = window.quire?.keptStorage

@@ -3,11 +3,6 @@ import { oldestBrowsers } from '../../src-shared/basics/browsers.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { applyLanguage } from './language.ts'
 
-/** Of what the code uses, these came last to Safari, Chrome and Firefox. */
-export function isBrowserTooOld(): boolean {
-  return !('Iterator' in globalThis && 'toHex' in Uint8Array.prototype && 'escape' in RegExp)
-}
-
 /** Takes the place of the window. Nothing that is stored is opened or changed. */
 export async function explainOldBrowser(): Promise<void> {
   await applyLanguage()

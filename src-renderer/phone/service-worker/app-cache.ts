@@ -1,4 +1,5 @@
 /** The files of one build in the browser's cache. The numbers refer to ../README.md. */
+import { isBrowserTooOld } from '../../../src-shared/basics/browsers.ts'
 import { manifestPath } from './messages.ts'
 
 /** Written into the service worker by src-main/entry/launch/phone-build.ts. */
@@ -37,8 +38,9 @@ export class AppCache {
     this.#name = `${prefix}${build.version} ${build.id}`
   }
 
-  /** Rejects unless the whole build is cached [V32], or if it would replace a later one [V34]. Keeps what it got, for the next try. */
+  /** Rejects unless the whole build is cached [V32], or if it must not replace the present one [V34]. Keeps what it got, for the next try. */
   async install({ isUpdate }: { readonly isUpdate: boolean }): Promise<void> {
+    if (isBrowserTooOld()) throw new Error('the browser is too old for this build')
     if (isUpdate && (await this.#hasLaterBuild())) throw new Error('a later version is installed')
     const lacking = Object.keys(this.#build.files).filter((path) => !isOptional(path))
     const download = async (): Promise<void> => {
@@ -84,9 +86,7 @@ export class AppCache {
     if (path === pagePath) return (await response.text()).includes(this.#build.entry)
     if (path === manifestPath) return (await response.json()).id === pagePath
     const hash = await crypto.subtle.digest('SHA-256', await response.arrayBuffer())
-    // Without `toHex`: a browser that is too old must install this build too, to learn that it is.
-    const digits = Array.from(new Uint8Array(hash), (byte) => byte.toString(16).padStart(2, '0'))
-    return digits.join('') === this.#build.files[path]
+    return new Uint8Array(hash).toHex() === this.#build.files[path]
   }
 
   async #hasLaterBuild(): Promise<boolean> {
