@@ -1,7 +1,9 @@
 /** A host is put back to the middle of a bundle, and then changes its group. Its phone has the whole bundle [V21]. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { MemoryStorage } from '../../../src-main/consensus/raft/log/memory-storage.ts'
 import { sideOf } from '../../../src-main/core/notes/diverged/note-side.ts'
+import { begunBundles } from '../../../src-main/core/notes/diverged/shared-index.ts'
 import { lostParcels } from '../../../src-main/features/guests/fork/lost-parcels.ts'
 import { replayWhole } from '../../../src-main/features/pairing/bringing/replay.ts'
 import { openDocument } from '../../../src-main/logic/edits/opening.ts'
@@ -9,7 +11,7 @@ import { replayParcels } from '../../../src-main/logic/edits/parcels/replay.ts'
 import { withPendingCommands } from '../../../src-main/logic/edits/shown-note.ts'
 import { encodeCommand, inFormat4 } from '../../../src-main/logic/replicated/command-codec.ts'
 import { command, create, noteId, one, two } from '../../logic/replicated/commands.ts'
-import type { Entries } from '../../logic/replicated/entries.ts'
+import { Entries } from '../../logic/replicated/entries.ts'
 import {
   type Act,
   logAfter,
@@ -81,6 +83,35 @@ test('[V21] wherever the host’s log ends, among bundles and single commands, i
     expectAllBack(entries, 1 + (end % entries.length), change)
   })
   await fc.assert(property, cases(300))
+})
+
+function storageOf(entries: Uint8Array[]): MemoryStorage {
+  const storage = new MemoryStorage()
+  storage.append(new Entries().following(entries))
+  return storage
+}
+
+test('[E50] with its own entries a phone repeats exactly what the host never had, also if the host’s note shows nothing any more', async () => {
+  const emptied = create({ client: '1009', body: '# Monday\n', at: timeOf(999) })
+  const theirs = sideIn(logAfter(encoded([emptied])))
+  const property = fc.property(stories, fc.nat(), (story, end) => {
+    const entries = writtenEntries(story)
+    const shared = 1 + (end % entries.length)
+    const phone = logAfter(entries)
+    const proven = begunBundles(storageOf(entries), shared).get(noteId) ?? shared
+    const { parcels } = broughtBack(phone, { theirs, shared, proven })
+    const neverHad = phone.frames.slice(logAfter(entries.slice(0, shared)).frames.length)
+    const timesOf = (all) => all.map((each) => each.command.at).sort()
+    expect(timesOf(parcels)).toEqual(timesOf(neverHad))
+  })
+  await fc.assert(property, cases(300))
+})
+
+test('[E50] entries prove nothing once the first that the host lacks is compacted', () => {
+  const storage = storageOf(writtenEntries([{ client: one, acts: bundle }]))
+  storage.compact(3)
+  expect(begunBundles(storage, 3)).toEqual(new Map([[noteId, 1]]))
+  expect(begunBundles(storage, 2)).toBeNull()
 })
 
 test.each([
