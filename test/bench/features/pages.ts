@@ -4,6 +4,9 @@ import { noteHash } from '../../../src-shared/ipc/note-address.ts'
 import { firstFolder } from './copies.ts'
 import type { Cell, Note } from './row.ts'
 
+/** A phone closes a page by going back in its history, which would undo the next change of the address. */
+const goingBackMs = 300
+
 /** A locator looks only twice a second after a while. */
 export function shown(page: Page, selector: string): Promise<unknown> {
   return page.waitForFunction((wanted) => document.querySelector(wanted), selector, { polling: 10 })
@@ -31,6 +34,7 @@ async function closeDialog(page: Page): Promise<void> {
 /** Leaves what the last cell has opened. */
 export async function leave(page: Page, scratch: Note): Promise<void> {
   await closeDialog(page)
+  await page.waitForTimeout(goingBackMs)
   await showNote(page, scratch)
 }
 
