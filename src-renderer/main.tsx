@@ -1,11 +1,10 @@
 /** Loads the language before the rest of the window, whose modules translate their texts as they load. */
 
-import { isBrowserTooOld } from '../src-shared/basics/browsers.ts'
 import { hideComposingKeys } from './ui/composing-keys.ts'
 import { captureWaitingKeys } from './ui/held-keys/capture.ts'
 import { keysWaitFor } from './ui/held-keys/held-keys.ts'
 import { applyLanguage } from './ui/language.ts'
-import { explainOldBrowser } from './ui/old-browser.ts'
+import { admitBrowser } from './ui/old-browser.ts'
 
 async function start(): Promise<boolean> {
   const kept = window.quire?.keptStorage
@@ -16,8 +15,7 @@ async function start(): Promise<boolean> {
   return true
 }
 
-if (isBrowserTooOld()) void explainOldBrowser()
-else {
+if (admitBrowser()) {
   captureWaitingKeys()
   hideComposingKeys()
   keysWaitFor(start())

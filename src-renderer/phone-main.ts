@@ -1,13 +1,12 @@
 /** The phone's first script. It starts the engine, and loads the language before the modules that translate as they load. */
 
-import { isBrowserTooOld } from '../src-shared/basics/browsers.ts'
 import { startWorker } from './bridge/engine-worker.ts'
 import { isPlaced } from './phone/home-screen.ts'
 import { lockPage } from './phone/page-lock.ts'
 import { hideComposingKeys } from './ui/composing-keys.ts'
 import { captureWaitingKeys } from './ui/held-keys/capture.ts'
 import { applyLanguage } from './ui/language.ts'
-import { explainOldBrowser } from './ui/old-browser.ts'
+import { admitBrowser } from './ui/old-browser.ts'
 
 async function start(): Promise<void> {
   // A page that came from the network may be of another build than the worker that it would get.
@@ -19,8 +18,7 @@ async function start(): Promise<void> {
   await startPhone({ isCached, worker })
 }
 
-if (isBrowserTooOld()) void explainOldBrowser()
-else {
+if (admitBrowser()) {
   captureWaitingKeys()
   hideComposingKeys()
   void start()

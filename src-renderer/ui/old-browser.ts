@@ -1,10 +1,17 @@
 /** Runs before the rest of a page, also in the browsers that it turns away. So it and what it imports use nothing that those lack. */
-import { oldestBrowsers } from '../../src-shared/basics/browsers.ts'
+import { isBrowserTooOld, oldestBrowsers } from '../../src-shared/basics/browsers.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { applyLanguage } from './language.ts'
 
+/** False: it is too old, and the page says so. */
+export function admitBrowser(): boolean {
+  if (!isBrowserTooOld()) return true
+  void explainOldBrowser()
+  return false
+}
+
 /** Takes the place of the window. Nothing that is stored is opened or changed. */
-export async function explainOldBrowser(): Promise<void> {
+async function explainOldBrowser(): Promise<void> {
   await applyLanguage()
   const add = (parent: Element, name: string, textContent = ''): HTMLElement =>
     parent.appendChild(Object.assign(document.createElement(name), { textContent }))
