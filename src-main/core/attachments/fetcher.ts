@@ -169,15 +169,18 @@ export class Fetcher {
       missing.delete(hash)
       queue.delete(hash)
     }
+    // A disk may refuse bytes that seem to fit, so no more are tried at a time than have just arrived in a row.
+    let arrived = 0
     while (!this.#isClosed && peers.online().length > 0) {
       const next = nextHash()
       if (next === undefined) break
       const size = missing.get(next) ?? 0
       const fits = this.backlog.fits(next)
       this.#large = !fits || size < pipedBytesMin ? null : { hash: next, isPreempted: false }
-      const group = this.#groupOf(next, missing, queue)
+      const group = this.#groupOf(next, missing, queue.keys().take(Math.min(arrived, chunksAhead)))
       const fetching = group.map((hash) => fits && this.#fetch(hash, missing.get(hash) ?? 0))
-      if ((await Promise.all(fetching)).includes(false)) isComplete = false
+      arrived = (await Promise.all(fetching)).includes(false) ? 0 : arrived + group.length
+      if (arrived === 0) isComplete = false
       if (fits) await this.#measure()
       for (const hash of group) {
         missing.delete(hash)
@@ -192,10 +195,9 @@ export class Fetcher {
   }
 
   /** Contents of one chunk travel together, like the chunks of a longer one. One goes alone beside typing, for a window, or if room is short. */
-  #groupOf(next: string, sizes: ReadonlyMap<string, number>, queue: ReadonlySet<string>): string[] {
+  #groupOf(next: string, sizes: ReadonlyMap<string, number>, first: Iterable<string>): string[] {
     if (this.downloads.isTyping || this.#requested.includes(next)) return [next]
-    const first = queue.keys().take(chunksAhead)
-    const group = first.filter((hash) => (sizes.get(hash) ?? 0) <= chunkBytes).toArray()
+    const group = [...first].filter((hash) => (sizes.get(hash) ?? 0) <= chunkBytes)
     return group.includes(next) && this.backlog.fitTogether(group) ? group : [next]
   }
 

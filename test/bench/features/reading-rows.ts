@@ -293,10 +293,8 @@ export const readingRows: readonly Row[] = [
     api: (api) => api('GET /v1/deleted-data'),
     command: (quire) => quire('erase-deleted', '--check'),
   },
-  { feature: 'export as Word',
-    isNew: true, isNotOnPhone: true, page: pages.word },
-  { feature: 'a website of the first copy',
-    isNew: true, isNotOnPhone: true, page: pages.website },
+  { feature: 'export as Word', isNew: true, isNotOnPhone: true, page: pages.word },
+  { feature: 'a website of the first copy', isNew: true, isNotOnPhone: true, page: pages.website },
 ]
 
 export const rowsAfterStart: readonly Row[] = [

@@ -70,12 +70,12 @@ test('fetching keeps to one request at a time during typing, and speeds up after
   fetcher.close()
 })
 
-/** Twenty short contents, and a peer that answers only in `respond`. `asked` has the requests that are open. */
+/** Forty short contents, and a peer that answers only in `respond`. `asked` has the open requests, once their number has stopped growing. */
 async function shortContents(room = roomy) {
   const clock = new ManualClock()
   const there = new Contents({ disk: new LyingDisk(), warn: () => undefined })
   const records: FileRecord[] = []
-  for (let n = 0; n < 20; n++) {
+  for (let n = 0; n < 40; n++) {
     const added = await there.add(`icon${n}`, [Buffer.alloc(100, n)])
     if (!added.ok) throw new Error(added.error.kind)
     records.push({ ...added.value, state: 'active' } as unknown as FileRecord)
@@ -101,16 +101,30 @@ async function shortContents(room = roomy) {
     for (const response of [...asked.values()]) response()
     await turns()
   }
-  return { clock, fetcher, hashes: records.map(({ hash }) => hash), asked, fetched, respond }
+  const counts: number[] = []
+  while (fetched.length < chunksAhead) {
+    counts.push(asked.size)
+    await respond()
+  }
+  return {
+    clock,
+    counts,
+    fetcher,
+    hashes: records.map(({ hash }) => hash),
+    asked,
+    fetched,
+    respond,
+  }
 }
 
 test('short contents are fetched several at a time, but alone beside typing or for a window', async () => {
-  const { clock, fetcher, hashes, asked, fetched, respond } = await shortContents()
+  const { clock, counts, fetcher, hashes, asked, fetched, respond } = await shortContents()
+  expect(counts).toEqual([1, 1, 2, 4])
   expect(asked.size).toBe(chunksAhead)
 
-  fetcher.prioritize([hashes[19]])
+  fetcher.prioritize([hashes[39]])
   await respond()
-  expect([...asked.keys()]).toEqual([hashes[19]])
+  expect([...asked.keys()]).toEqual([hashes[39]])
 
   fetcher.downloads.onEdit()
   await respond()
