@@ -64,3 +64,12 @@ for (const [name, first] of scaledList([
     expect(killedBy).toMatch(/^seed \d+: /)
   })
 }
+
+test('a mutant that lists test files is detected by them, and nothing is without it', async () => {
+  const mutant = named('a vote is forgotten with a question for one')
+  expect((await tryMutant(copy.directory, mutant, seedsMax)).killedBy).toBeNull()
+  const restore = plant(copy.directory, mutant)
+  const { killedBy } = await tryMutant(copy.directory, mutant, seedsMax)
+  restore()
+  expect(killedBy).toMatch(/vote/i)
+})

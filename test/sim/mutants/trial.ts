@@ -1,4 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { WorldName } from '../worlds.ts'
 import type { Mutant } from './mutant.ts'
@@ -59,14 +61,14 @@ interface Results {
 
 export async function tryTests(directory: string, files: readonly string[]): Promise<Verdict> {
   const vitest = join('node_modules', 'vitest', 'vitest.mjs')
-  const args = [vitest, 'run', '--reporter=json', '--maxWorkers=1', '--bail=1', ...files]
-  const lines: string[] = []
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'quire-report-'))
+  const report = join(folder.path, 'report.json')
+  const options = ['--reporter=json', `--outputFile=${report}`, '--maxWorkers=1', '--bail=1']
   const limits = { directory, startMsMax: testsMsMax, silenceMsMax: testsMsMax }
-  const ended = await watched(limits, args, (line) => lines.push(line))
+  const ended = await watched(limits, [vitest, 'run', ...options, ...files], () => undefined)
   if (ended.isSilent) return { killedBy: `${files[0]} has no end`, seeds: 0 }
-  const json = lines.findLast((line) => line.startsWith('{'))
-  if (json === undefined) throw new Error(`no test was run:\n${ended.errors}`)
-  const { testResults } = JSON.parse(json) as Results
+  if (!existsSync(report)) throw new Error(`no test was run:\n${ended.errors}`)
+  const { testResults } = JSON.parse(readFileSync(report, 'utf8')) as Results
   const failed = testResults
     .flatMap(({ assertionResults }) => assertionResults)
     .find(({ status }) => status === 'failed')
