@@ -1,8 +1,8 @@
+import { Form } from '../ui/form.tsx'
 import type { ComponentType } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type DraftTarget, type SaveResult, useFieldDraft } from '../session/drafts/field-draft.ts'
-import { Button } from '../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../ui/dialog.tsx'
+import { Dialog, type DialogProps, first, ConfirmActions } from '../ui/dialog.tsx'
 
 import './name-dialog.css'
 
@@ -73,9 +73,8 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
   const labels = { save: t('Save'), create: t('Create'), rename: t('Rename') }
   return (
     <Dialog title={title} onClose={cancel}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault()
+      <Form
+        onSubmit={() => {
           if (problem !== null) return
           void (draft.text === null ? save({ text: typed }) : draft.commit(save))
         }}
@@ -93,13 +92,8 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
           {typed === '' || problem === null ? null : <p role="alert">{problem}</p>}
           {warning === null ? null : <p role="alert">{warning}</p>}
         </div>
-        <DialogActions>
-          <Button onClick={cancel}>{t('Cancel')}</Button>
-          <Button variant="main" type="submit" blocked={problem}>
-            {warning === null ? labels[confirmLabel] : t('Merge')}
-          </Button>
-        </DialogActions>
-      </form>
+        <ConfirmActions label={warning === null ? labels[confirmLabel] : t('Merge')} blocked={problem}  onCancel={cancel} />
+      </Form>
     </Dialog>
   )
 }

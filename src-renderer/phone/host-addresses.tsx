@@ -1,4 +1,5 @@
-import { type SubmitEvent, useState } from 'react'
+import { Form } from '../ui/form.tsx'
+import { useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { HostAddress, PairedGuest } from '../../src-shared/ipc/guest.ts'
 import { errorMessageOf, useBridge } from '../bridge/bridge.ts'
@@ -48,15 +49,14 @@ function AddressForm({ host, added }: AddressFormProps) {
   const bridge = useBridge()
   const [typed, setTyped] = useState('')
   const [refusal, setRefusal] = useState<string | null>(null)
-  const connect = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault()
+  const connect = async (): Promise<void> => {
     const address = typed.trim()
     const request = address === '' ? {} : { address }
     setRefusal(await errorMessageOf(bridge.call('guest/reconnect', request)))
   }
   const problem = refusal ?? (added === undefined ? null : failureText(added, host))
   return (
-    <form className="phone-form" onSubmit={connect}>
+    <Form className="phone-form" onSubmit={connect}>
       <label>
         {t('New address of {host}, as shown there under Devices', { host })}
         <input
@@ -71,7 +71,7 @@ function AddressForm({ host, added }: AddressFormProps) {
       </label>
       {problem === null ? null : <p role="alert">{problem}</p>}
       <Button type="submit">{t('Connect now')}</Button>
-    </form>
+    </Form>
   )
 }
 

@@ -1,6 +1,7 @@
 /** What a phone shows in place of the window, until that can start. */
 
-import { type ReactNode, type SubmitEvent, useEffect, useState } from 'react'
+import { Form } from '../ui/form.tsx'
+import { type ReactNode, useEffect, useState } from 'react'
 import { errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { PairedGuest } from '../../src-shared/ipc/guest.ts'
@@ -153,8 +154,7 @@ function Pairing({ bridge, isConfirming, children }: PairingProps) {
   const [code, setCode] = useState('')
   const [name, setName] = useState(defaultName)
   const [problem, setProblem] = useState<string | null>(null)
-  const pair = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault()
+  const pair = async (): Promise<void> => {
     setProblem(null)
     const request = { code: code.trim(), name: name.trim() || defaultName() }
     setProblem(await errorMessageOf(bridge.call('guest/pair', request)))
@@ -171,7 +171,7 @@ function Pairing({ bridge, isConfirming, children }: PairingProps) {
   return (
     <Screen title={t('Pair with your computer')}>
       <p>{t('Your computer shows a code under Devices → Add a phone.')}</p>
-      <form className="phone-form" onSubmit={pair}>
+      <Form className="phone-form" onSubmit={pair}>
         <label>
           {t('Pairing code')}
           <input
@@ -195,7 +195,7 @@ function Pairing({ bridge, isConfirming, children }: PairingProps) {
         <Button type="submit" variant="main">
           {t('Pair')}
         </Button>
-      </form>
+      </Form>
       {children}
     </Screen>
   )

@@ -1,8 +1,7 @@
 import { useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { errorMessageOf, useBridge } from '../bridge/bridge.ts'
-import { Button } from '../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps } from '../ui/dialog.tsx'
+import { Dialog, type DialogProps, ConfirmActions } from '../ui/dialog.tsx'
 import { useLayout } from '../workspace/layout-store.ts'
 import { useRouter } from '../workspace/router.ts'
 import { forgetShared, type Shared } from './shared-text.ts'
@@ -30,12 +29,7 @@ export function ShareDialog({ shared, onClose }: DialogProps & { readonly shared
         <p className="phone-shared">{shared.body}</p>
         {problem === null ? null : <p role="alert">{problem}</p>}
       </div>
-      <DialogActions>
-        <Button onClick={close}>{t('Discard')}</Button>
-        <Button variant="main" onClick={save}>
-          {t('Save')}
-        </Button>
-      </DialogActions>
+      <ConfirmActions label={t('Save')} onClick={save} cancelLabel={t('Discard')} onCancel={close} />
     </Dialog>
   )
 }

@@ -3,8 +3,7 @@ import { createRoot } from 'react-dom/client'
 import { unknownType } from '../../src-shared/files/media.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type Exported, saveBlob } from '../bridge/bridge.ts'
-import { Button } from '../ui/button.tsx'
-import { Dialog, DialogActions, first } from '../ui/dialog.tsx'
+import { Dialog, first, ConfirmActions } from '../ui/dialog.tsx'
 
 /** `refused`: this browser does not share such data. */
 type Sharing = Exported | { readonly kind: 'refused' }
@@ -71,12 +70,7 @@ function askForTap(name: string): Promise<boolean> {
         <div className="dialog-body phone-dialog">
           <p className="phone-summary">{name}</p>
         </div>
-        <DialogActions>
-          <Button onClick={() => close(false)}>{t('Cancel')}</Button>
-          <Button variant="main" {...first} onClick={() => close(true)}>
-            {t('Continue')}
-          </Button>
-        </DialogActions>
+        <ConfirmActions label={t('Continue')} {...first} onClick={() => close(true)}  onCancel={() => close(false)} />
       </Dialog>,
     )
   })

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
-import { type ReactNode, useEffect, useId, useRef } from 'react'
+import { type ReactNode, useEffect, useId, useRef, type ComponentProps, type PropsWithChildren } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { classes, IconButton } from './button.tsx'
+import { classes, IconButton, Button } from './button.tsx'
 import { isComposingKey } from './composing-keys.ts'
 import { focusedElement } from './held-keys/holding-field.ts'
 import { formatShortcut } from './keys.ts'
@@ -97,4 +97,36 @@ export function Dialog({
 
 export function DialogActions({ children }: { readonly children: ReactNode }) {
   return <div className="dialog-actions">{children}</div>
+}
+
+type MainButtonProps = Omit<ComponentProps<typeof Button>, 'children'>
+
+interface ConfirmActionsProps extends MainButtonProps {
+  readonly label: string
+  readonly cancelLabel?: string
+  readonly onCancel: () => void
+}
+
+/** Cancel and the main button, which gets the other props. Without `onClick` it submits its form. */
+export function ConfirmActions({ label, cancelLabel, onCancel, ...button }: ConfirmActionsProps) {
+  return (
+    <DialogActions>
+      <Button onClick={onCancel}>{cancelLabel ?? t('Cancel')}</Button>
+      <Button variant="main" type={button.onClick ? 'button' : 'submit'} {...button}>
+        {label}
+      </Button>
+    </DialogActions>
+  )
+}
+
+/** `children`, and then the button Done, which gets the other props. */
+export function DoneActions({ children, ...button }: PropsWithChildren<MainButtonProps>) {
+  return (
+    <DialogActions>
+      {children}
+      <Button variant="main" {...button}>
+        {t('Done')}
+      </Button>
+    </DialogActions>
+  )
 }

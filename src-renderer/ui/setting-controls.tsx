@@ -1,3 +1,4 @@
+import { Radio } from './form.tsx'
 import { useId } from 'react'
 import type { ChoiceProps } from './segments.tsx'
 
@@ -9,15 +10,12 @@ export function Choices<T extends string>({ label, options, value, onChange }: C
       <legend>{label}</legend>
       <div className="choices-line">
         {(Object.keys(options) as T[]).map((key) => (
-          <label key={key} className={`choice choice-${key}`}>
-            <input
-              type="radio"
+          <Radio key={key} className={`choice choice-${key}`}
               name={name}
               checked={key === value}
-              onChange={() => onChange(key)}
-            />
+              onChange={() => onChange(key)}>
             <span>{options[key]}</span>
-          </label>
+          </Radio>
         ))}
       </div>
     </fieldset>

@@ -1,4 +1,5 @@
 /** The forms that ask for a passphrase. */
+import { Form } from '../ui/form.tsx'
 import { type ReactNode, useState } from 'react'
 import { translateText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -32,13 +33,10 @@ export function SecretForm(props: SecretFormProps) {
     setBusy(false)
   }
   return (
-    <form
+    <Form
       className="secret-form"
       onChange={() => setProblem(null)}
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (!isBusy) void submit()
-      }}
+      onSubmit={() => !isBusy && submit()}
     >
       {children}
       <p className="secret-problem" role="status">
@@ -52,7 +50,7 @@ export function SecretForm(props: SecretFormProps) {
           {cancelLabel}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }
 

@@ -3,7 +3,7 @@ import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { Dialog, first, DoneActions } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useFiles } from './note-files.ts'
 
@@ -26,7 +26,7 @@ export function PictureDialog() {
           <img className="large-picture" src={url} alt={alt} />
         )}
       </div>
-      <DialogActions>
+      <DoneActions {...first} onClick={close}>
         <span className="file-size">{formatSize(file.size)}</span>
         {url === null ? null : (
           <Button onClick={() => void copyPicture(url).then((label) => notices.notify(label))}>
@@ -60,10 +60,7 @@ export function PictureDialog() {
           </Button>
         ) : null}
         <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
-        <Button variant="main" {...first} onClick={close}>
-          {t('Done')}
-        </Button>
-      </DialogActions>
+</DoneActions>
     </Dialog>
   )
 }

@@ -1,4 +1,5 @@
-import { type SubmitEvent, useState } from 'react'
+import { Form } from '../../ui/form.tsx'
+import { useState } from 'react'
 import { errorText, fieldText, readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
@@ -36,10 +37,6 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
       .then((chosen) => setRejection(chosen.ok ? null : errorText(chosen.error)), unlessLost)
   }
   const start = (): void => startAt(path)
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault()
-    if (!isOn && path !== '') start()
-  }
   return (
     <div className="backups">
       <p className={classes('backup-summary', Boolean(status?.error) && 'attention')} role="status">
@@ -63,9 +60,9 @@ function MirrorSettings({ status }: { readonly status: MirrorStatus | null }) {
           'Quire keeps a copy of your notes in this folder as Markdown files, for use with other apps or Git. Files that you add or edit there are imported. Deleting a file doesn’t delete its note.',
         )}
       </p>
-      <form onSubmit={submit}>
+      <Form onSubmit={() => !isOn && path !== '' && start()}>
         <FolderField label={t('Mirror folder')} value={folder} onChange={setFolder} />
-      </form>
+      </Form>
       <div className="backup-actions">
         <Button
           variant={isOn ? 'plain' : 'main'}

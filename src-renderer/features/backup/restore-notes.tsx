@@ -1,3 +1,4 @@
+import { Form, Checkbox } from '../../ui/form.tsx'
 import { useEffect, useState } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
@@ -95,11 +96,8 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
           {t('Restoring replaces a note’s text. Your later edits stay in its version history.')}
         </p>
         {isLocked ? (
-          <form
-            onSubmit={(event) => {
-              event.preventDefault()
-              if (typed !== '') setAccess({ passphrase: typed })
-            }}
+          <Form
+            onSubmit={() => typed !== '' && setAccess({ passphrase: typed })}
           >
             <PassphraseField
               label={t('Passphrase or recovery code')}
@@ -109,7 +107,7 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
             >
               <Button type="submit">{t('Unlock')}</Button>
             </PassphraseField>
-          </form>
+          </Form>
         ) : null}
         <div className="labeled-field" hidden={notes.length === 0}>
           <input
@@ -135,11 +133,10 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
         <ul className="record-list" aria-label={t('Notes in this backup')}>
           {found.slice(0, visibleMax).map(({ id, title, trashed }) => (
             <li key={id}>
-              <label>
-                <input type="checkbox" checked={chosen.has(id)} onChange={() => toggle(id)} />
+              <Checkbox checked={chosen.has(id)} onChange={() => toggle(id)}>
                 <bdi>{title || t('Untitled')}</bdi>
                 {trashed ? <small>{t('In Trash')}</small> : null}
-              </label>
+              </Checkbox>
             </li>
           ))}
         </ul>

@@ -1,3 +1,4 @@
+import { Checkbox, Radio } from '../../ui/form.tsx'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CollectionInfo } from '../../../src-shared/ipc/collections.ts'
@@ -40,25 +41,19 @@ export function MoveDialog(props: MoveProps) {
       <div className="move-dialog">
         <fieldset className="move-targets" aria-label={t('Collections')}>
           {targets.map((each) => (
-            <label key={each.dataDir}>
-              <input
-                type="radio"
+            <Radio key={each.dataDir}
                 name="target"
                 checked={each === target}
-                onChange={() => setTarget(each)}
-              />
+                onChange={() => setTarget(each)}>
               <bdi>{each.name}</bdi>
-            </label>
+            </Radio>
           ))}
         </fieldset>
-        <label className="move-refile">
-          <input
-            type="checkbox"
+        <Checkbox className="move-refile"
             checked={isRefiled}
-            onChange={(event) => setRefiled(event.target.checked)}
-          />
+            onChange={setRefiled}>
           {t('Choose another notebook there')}
-        </label>
+        </Checkbox>
         {isRefiled && (
           <div className="name-field">
             <input

@@ -1,8 +1,8 @@
+import { Form } from '../../ui/form.tsx'
 import { useState } from 'react'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
 import '../../notes/name-dialog.css'
 
 export interface NameRequest {
@@ -27,11 +27,8 @@ export function CollectionNameDialog(props: DialogProps & NameRequest) {
   }
   return (
     <Dialog title={title} onClose={onClose}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault()
-          if (!isBusy) void confirm()
-        }}
+      <Form
+        onSubmit={() => !isBusy && confirm()}
       >
         <div className="dialog-body">
           <label className="name-field">
@@ -49,13 +46,8 @@ export function CollectionNameDialog(props: DialogProps & NameRequest) {
           </label>
           {error === null ? <p>{hint}</p> : <p role="alert">{error}</p>}
         </div>
-        <DialogActions>
-          <Button onClick={onClose}>{t('Cancel')}</Button>
-          <Button variant="main" type="submit">
-            {confirmLabel}
-          </Button>
-        </DialogActions>
-      </form>
+        <ConfirmActions label={confirmLabel}  onCancel={onClose} />
+      </Form>
     </Dialog>
   )
 }

@@ -1,3 +1,4 @@
+import { Form } from '../../ui/form.tsx'
 import { useState } from 'react'
 import {
   type Answers,
@@ -6,8 +7,7 @@ import {
 } from '../../../src-shared/daily/questions.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type SaveResult, useFieldDraft } from '../../session/drafts/field-draft.ts'
-import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
 import '../../notes/name-dialog.css'
 import './daily.css'
 
@@ -46,12 +46,9 @@ export function QuestionsDialog({ questions, done, onClose }: QuestionsDialogPro
   }
   return (
     <Dialog title={title} onClose={cancel}>
-      <form
+      <Form
         className="template-questions"
-        onSubmit={(event) => {
-          event.preventDefault()
-          void (draft.text === null ? save() : draft.commit(save))
-        }}
+        onSubmit={() => (draft.text === null ? save() : draft.commit(save))}
       >
         <div className="dialog-body">
           {questions.map((question, at) => {
@@ -81,13 +78,8 @@ export function QuestionsDialog({ questions, done, onClose }: QuestionsDialogPro
             )
           })}
         </div>
-        <DialogActions>
-          <Button onClick={cancel}>{t('Cancel')}</Button>
-          <Button variant="main" type="submit">
-            {t('Done')}
-          </Button>
-        </DialogActions>
-      </form>
+        <ConfirmActions label={t('Done')}  onCancel={cancel} />
+      </Form>
     </Dialog>
   )
 }

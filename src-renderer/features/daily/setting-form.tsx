@@ -1,4 +1,5 @@
-import { type SubmitEvent, useDeferredValue, useId, useMemo, useState } from 'react'
+import { Form } from '../../ui/form.tsx'
+import { useDeferredValue, useId, useMemo, useState } from 'react'
 import {
   cleanPath,
   needsIsoWeeks,
@@ -62,8 +63,7 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
   const checked = useDeferredValue(typed)
   const problem = useMemo(() => settingProblem(cleanSetting(checked)), [checked])
   const error = problem === null ? refusal : errorText(userError('does-not-fit', problem))
-  const save = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault()
+  const save = async (): Promise<void> => {
     const failure = await errorMessageOf(bridge.call('daily/configure', cleanSetting(typed)))
     if (failure !== null) return setRefusal(failure)
     await refresh('daily/settings')
@@ -74,11 +74,11 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
     .map(({ id, notebook, title }) => ({ id, path: cleanPath(`${notebook ?? ''}/${title}`) }))
     .sort((a, b) => byName(a.path, b.path))
   return (
-    <form
+    <Form
       ref={reveal}
       className="periodic-form"
       aria-label={label}
-      onSubmit={(event) => void save(event)}
+      onSubmit={save}
     >
       <label>
         {t('Name format')}
@@ -143,7 +143,7 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
           {t('Save')}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }
 

@@ -1,5 +1,6 @@
+import { Form } from '../../ui/form.tsx'
 import { MonitorSmartphone, Plus } from 'lucide-react'
-import { type SubmitEvent, useId, useState } from 'react'
+import { useId, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Nearby } from '../../../src-shared/ipc/devices.ts'
 import { useStatus } from '../../bridge/status.ts'
@@ -145,8 +146,7 @@ function AddressForm({ blocked, onAddress }: AddressFormProps) {
   const id = useId()
   const [typed, setTyped] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
-  const open = (event: SubmitEvent): void => {
-    event.preventDefault()
+  const open = (): void => {
     if (blocked !== null) return
     const address = typed.trim()
     if (addressPattern.test(address)) onAddress(address)
@@ -156,7 +156,7 @@ function AddressForm({ blocked, onAddress }: AddressFormProps) {
       )
   }
   return (
-    <form className="by-address" onSubmit={open}>
+    <Form className="by-address" onSubmit={open}>
       <label htmlFor={id}>{t('Not in the list? Enter its address:')}</label>
       <div className="by-address-line">
         <input
@@ -177,6 +177,6 @@ function AddressForm({ blocked, onAddress }: AddressFormProps) {
         </Button>
       </div>
       <Problem id={`${id}-problem`} text={problem} />
-    </form>
+    </Form>
   )
 }

@@ -1,5 +1,6 @@
+import { Form } from '../../ui/form.tsx'
 import { CircleCheck } from 'lucide-react'
-import { type SubmitEvent, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail } from '../../../src-shared/basics/outcome.ts'
 import {
@@ -17,7 +18,7 @@ import { errorMessage, errorMessageOf, unlessLost, useBridge } from '../../bridg
 import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, first, ConfirmActions, DoneActions } from '../../ui/dialog.tsx'
 import { Explained, ManualLink } from '../../workspace/manual-link.tsx'
 import { CodeField, isWhole } from './code-field.tsx'
 import { isDeadlocked, usePairing } from './devices-store.ts'
@@ -115,8 +116,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
     if (problem === null) onClose()
     else setStep({ kind: 'code', problem })
   }
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault()
+  const submit = (): void => {
     if (isWhole(code)) void add({ bring: isJoining, checkCollections: true, checkLeaving: true })
   }
   if (step.kind === 'added') return <CatchingUp added={step.added} onClose={onClose} />
@@ -189,7 +189,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
       title={purpose === 'add' ? t('Add {name}', { name }) : t('Join {name}', { name })}
       onClose={cancel}
     >
-      <form onSubmit={submit}>
+      <Form onSubmit={submit}>
         <div className="dialog-body">
           {purpose === 'add' ? <ReadableThere /> : null}
           <p>{t('Enter the code shown on that device.')}</p>
@@ -209,19 +209,11 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
             </p>
           ) : null}
         </div>
-        <DialogActions>
-          <Button onClick={cancel}>{t('Cancel')}</Button>
-          <Button
-            type="submit"
-            variant="main"
+        <ConfirmActions label={purpose === 'add' ? t('Add') : t('Join')}
             blocked={
               isWhole(code) ? (isConnecting ? t('Please wait.') : null) : t('Enter the whole code.')
-            }
-          >
-            {purpose === 'add' ? t('Add') : t('Join')}
-          </Button>
-        </DialogActions>
-      </form>
+            }  onCancel={cancel} />
+      </Form>
     </Dialog>
   )
 }
@@ -240,11 +232,7 @@ function Queued({ added, onClose }: AddedProps) {
         )}
         <p>{t('You won’t need another code.')}</p>
       </div>
-      <DialogActions>
-        <Button variant="main" {...first} onClick={onClose}>
-          {t('Done')}
-        </Button>
-      </DialogActions>
+      <DoneActions {...first} onClick={onClose} />
     </Dialog>
   )
 }
@@ -258,11 +246,7 @@ function Reconnected({ onClose }: DialogProps) {
           {t('Both were in this group already. They now sync with each other.')}
         </p>
       </div>
-      <DialogActions>
-        <Button variant="main" {...first} onClick={onClose}>
-          {t('Done')}
-        </Button>
-      </DialogActions>
+      <DoneActions {...first} onClick={onClose} />
     </Dialog>
   )
 }

@@ -1,4 +1,5 @@
-import { type ReactNode, type SubmitEvent, useId, useState } from 'react'
+import { Form } from '../../ui/form.tsx'
+import { type ReactNode, useId, useState } from 'react'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -47,8 +48,7 @@ export function DestructiveDialog(props: DestructiveDialogProps) {
   const blocked = isBusy
     ? t('Please wait.')
     : (notAllowedReason(consequences) ?? (isTyped ? null : t('Type {name} first.', { name })))
-  const submit = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault()
+  const submit = async (): Promise<void> => {
     if (blocked !== null) return
     setBusy(true)
     setResult(await run(typed))
@@ -64,7 +64,7 @@ export function DestructiveDialog(props: DestructiveDialogProps) {
     )
   return (
     <Dialog title={isDone ? doneTitle : title} onClose={onClose}>
-      <form className="long-form" onSubmit={(event) => void submit(event)}>
+      <Form className="long-form" onSubmit={submit}>
         <div className="dialog-body" role="status" aria-live="polite">
           {isDone ? result.value : explanation}
           {result?.ok === false ? <p className="problem">{result.error}</p> : null}
@@ -99,7 +99,7 @@ export function DestructiveDialog(props: DestructiveDialogProps) {
             </Button>
           )}
         </DialogActions>
-      </form>
+      </Form>
     </Dialog>
   )
 }

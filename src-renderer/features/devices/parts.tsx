@@ -1,7 +1,8 @@
 /** Small pieces that the sections of the devices screen share. */
 
+import { Form } from '../../ui/form.tsx'
 import { ChevronDown } from 'lucide-react'
-import { type InputHTMLAttributes, type SubmitEvent, useState } from 'react'
+import { type InputHTMLAttributes, useState } from 'react'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { deviceNameLengthMax } from '../../../src-shared/members/member.ts'
@@ -53,12 +54,8 @@ interface InlineFormProps extends InputHTMLAttributes<HTMLInputElement> {
 export function InlineForm(props: InlineFormProps) {
   const { initial = '', confirmLabel, blocked = null, onConfirm, onCancel, ...input } = props
   const [typed, setTyped] = useState(initial)
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault()
-    if (blocked === null) onConfirm(typed.trim())
-  }
   return (
-    <form className="rename" onSubmit={submit}>
+    <Form className="rename" onSubmit={() => blocked === null && onConfirm(typed.trim())}>
       <input
         {...input}
         value={typed}
@@ -71,7 +68,7 @@ export function InlineForm(props: InlineFormProps) {
         {blocked ?? confirmLabel}
       </Button>
       <Button onClick={onCancel}>{t('Cancel')}</Button>
-    </form>
+    </Form>
   )
 }
 

@@ -1,3 +1,4 @@
+import { Radio } from '../../ui/form.tsx'
 import { useId, useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ConflictChoice, ReviewConflict } from '../../../src-shared/ipc/history.ts'
@@ -60,21 +61,18 @@ export function ConflictChooser(props: ConflictChooserProps) {
     const isInUse = isSameChoice(inUse, own)
     const as = isInUse ? 'both' : own
     return (
-      <label className="review-option" key={JSON.stringify(own)}>
-        <input
-          type="radio"
+      <Radio className="review-option" key={JSON.stringify(own)}
           name={group}
           checked={isSameChoice(choice, as)}
           onChange={() => onChoose(as)}
-          {...(isRequested && as === 'both' && first)}
-        />
+          {...(isRequested && as === 'both' && first)}>
         <Side
           name={isInUse ? t('{name} (in use)', { name }) : name}
           parts={parts}
           before={before}
           after={after}
         />
-      </label>
+      </Radio>
     )
   }
   const options = versions.flatMap((version, at) => {
@@ -114,15 +112,12 @@ export function ConflictChooser(props: ConflictChooserProps) {
         </div>
       )}
       {options}
-      <label className="review-option is-edit">
-        <input
-          type="radio"
+      <Radio className="review-option is-edit"
           name={group}
           checked={typed !== null}
-          onChange={() => onChoose({ text: now })}
-        />
+          onChange={() => onChoose({ text: now })}>
         <span className="review-name">{t('Edit here')}</span>
-      </label>
+      </Radio>
       {typed === null ? null : (
         <textarea
           ref={focusAtEnd}

@@ -1,3 +1,4 @@
+import { Form } from '../../ui/form.tsx'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -37,10 +38,9 @@ export function DeletedTextDialog({ query, onSearch, onShow, onClose }: DeletedT
     request.query !== '' && problem === null && (progress?.state ?? 'running') === 'running'
   return (
     <Dialog title={t('Find deleted text')} placement="top" onClose={onClose}>
-      <form
+      <Form
         className="deleted-search"
-        onSubmit={(event) => {
-          event.preventDefault()
+        onSubmit={() => {
           setRequest({ query: typed.trim() })
           onSearch(typed.trim())
         }}
@@ -58,7 +58,7 @@ export function DeletedTextDialog({ query, onSearch, onShow, onClose }: DeletedT
         <Button variant="main" type="submit">
           {t('Search')}
         </Button>
-      </form>
+      </Form>
       <div className="deleted-status">
         <p role="status">{problem ?? (isRunning ? t('Searching…') : summaryOf(progress))}</p>
         {isRunning ? (

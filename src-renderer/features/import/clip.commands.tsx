@@ -1,11 +1,11 @@
+import { Form } from '../../ui/form.tsx'
 import { useEffect, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { typedPageAddress } from '../../../src-shared/ipc/clips.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
-import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
 import type { Services } from '../../workspace/services.ts'
 import '../../notes/name-dialog.css'
 import './clip.css'
@@ -71,11 +71,8 @@ function ClipDialog({ clip, onClose }: ClipProps) {
   }
   return (
     <Dialog title={t('Clip a web page')} onClose={onClose}>
-      <form
-        onSubmit={(event) => {
-          event.preventDefault()
-          if (!isClipping) void submit()
-        }}
+      <Form
+        onSubmit={() => !isClipping && submit()}
       >
         <div className="dialog-body">
           <label className="name-field">
@@ -102,13 +99,8 @@ function ClipDialog({ clip, onClose }: ClipProps) {
             </p>
           )}
         </div>
-        <DialogActions>
-          <Button onClick={onClose}>{t('Cancel')}</Button>
-          <Button variant="main" type="submit" blocked={isClipping ? t('Clipping…') : null}>
-            {isClipping ? t('Clipping…') : t('Clip')}
-          </Button>
-        </DialogActions>
-      </form>
+        <ConfirmActions label={isClipping ? t('Clipping…') : t('Clip')} blocked={isClipping ? t('Clipping…') : null}  onCancel={onClose} />
+      </Form>
     </Dialog>
   )
 }

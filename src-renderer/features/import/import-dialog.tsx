@@ -5,7 +5,7 @@ import type { ImportFormat, ImportReport } from '../../../src-shared/ipc/imports
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, first, DoneActions } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { Slot } from '../../workspace/feature.tsx'
 import { ManualLink } from '../../workspace/manual-link.tsx'
@@ -213,12 +213,9 @@ function Result({ title, action = null, children }: ResultProps) {
       <div className="dialog-body" role="status">
         {children}
       </div>
-      <DialogActions>
+      <DoneActions {...first} onClick={onClose}>
         {action}
-        <Button variant="main" {...first} onClick={onClose}>
-          {t('Done')}
-        </Button>
-      </DialogActions>
+</DoneActions>
     </Dialog>
   )
 }

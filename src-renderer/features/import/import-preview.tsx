@@ -1,3 +1,4 @@
+import { Checkbox } from '../../ui/form.tsx'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportPreview } from '../../../src-shared/ipc/imports.ts'
 import { useStatus } from '../../bridge/status.ts'
@@ -125,14 +126,11 @@ function KeepFolder() {
       <p>{t('This isn’t a folder of plain Markdown, so Quire only copies its notes.')}</p>
     ) : null
   return (
-    <label className="import-keep">
-      <input
-        type="checkbox"
+    <Checkbox className="import-keep"
         checked={isOn}
-        onChange={(event) => keepsFolder.set(event.currentTarget.checked)}
-      />
+        onChange={keepsFolder.set}>
       {t('Keep using this folder with other apps')}
-    </label>
+    </Checkbox>
   )
 }
 

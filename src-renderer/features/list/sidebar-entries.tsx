@@ -1,4 +1,5 @@
 /** Which of the sidebar's fixed entries this device shows. "All notes" and "Conflicts" cannot be hidden. */
+import { Checkbox } from '../../ui/form.tsx'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { titleOf } from '../../notes/browse.ts'
 import { undoAction, useNotices } from '../../ui/announce.ts'
@@ -58,14 +59,11 @@ export function SidebarEntriesDialog({ onClose }: DialogProps) {
     <Dialog title={t('Show in the sidebar')} onClose={onClose}>
       <div className="dialog-body sidebar-entries">
         {entries.map(({ id, label }) => (
-          <label key={id}>
-            <input
-              type="checkbox"
+          <Checkbox key={id}
               checked={!hidden.includes(id)}
-              onChange={({ target }) => setHidden(id, !target.checked)}
-            />
+              onChange={(isChecked) => setHidden(id, !isChecked)}>
             {label}
-          </label>
+          </Checkbox>
         ))}
       </div>
     </Dialog>

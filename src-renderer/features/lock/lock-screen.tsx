@@ -1,5 +1,6 @@
+import { Form } from '../../ui/form.tsx'
 import { LockKeyhole } from 'lucide-react'
-import { type ReactNode, type SubmitEvent, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { passphraseLengthMax } from '../../../src-shared/ipc/backup-passphrase.ts'
 import type { LockView } from '../../../src-shared/ipc/desktop.ts'
@@ -42,8 +43,7 @@ function SecretForm({ view, unlock }: LockScreenProps & { readonly view: Asking 
   const [problem, setProblem] = useState(view.problem)
   const [checking, setChecking] = useState<readonly string[]>([])
   useLayoutEffect(() => field.current?.focus(), [])
-  const submit = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault()
+  const submit = async (): Promise<void> => {
     const secret = field.current?.value ?? ''
     if (checking.includes(secret) || secret === '') return field.current?.focus()
     setChecking((others) => [...others, secret])
@@ -63,7 +63,7 @@ function SecretForm({ view, unlock }: LockScreenProps & { readonly view: Asking 
           ? t('Your notes keep syncing.')
           : t('Your notes start syncing when you unlock them.')}
       </p>
-      <form onSubmit={submit}>
+      <Form onSubmit={submit}>
         <label htmlFor="lock-secret">{t('Passphrase or recovery code')}</label>
         <input
           ref={field}
@@ -81,7 +81,7 @@ function SecretForm({ view, unlock }: LockScreenProps & { readonly view: Asking 
         <Button type="submit" variant="main">
           {checking.length > 0 ? t('Unlocking…') : t('Unlock')}
         </Button>
-      </form>
+      </Form>
       <Forgotten folder={view.folder} />
     </Frame>
   )

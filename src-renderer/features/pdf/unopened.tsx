@@ -1,3 +1,4 @@
+import { Form } from '../../ui/form.tsx'
 import { Lock } from 'lucide-react'
 import { type SubmitEvent, useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -50,14 +51,13 @@ function textsOf(reason: Failure): readonly [what: string, advice?: string] {
 function PasswordForm({ wasWrong, unlock }: Extract<PdfState, { kind: 'locked' }>) {
   const problem = useId()
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
     const field = event.currentTarget.querySelector('input')
     if (field === null || field.value === '') return
     unlock(field.value)
     field.value = ''
   }
   return (
-    <form className="pdf-unopened" onSubmit={submit}>
+    <Form className="pdf-unopened" onSubmit={submit}>
       <Lock size={22} strokeWidth={1.6} aria-hidden />
       <b>{t('This PDF is protected by a password.')}</b>
       <div className="pdf-password">
@@ -78,6 +78,6 @@ function PasswordForm({ wasWrong, unlock }: Extract<PdfState, { kind: 'locked' }
       <span id={problem} role="status" className={wasWrong ? 'find-problem' : undefined}>
         {wasWrong ? t('That password is wrong.') : t('Quire doesn’t save the password.')}
       </span>
-    </form>
+    </Form>
   )
 }

@@ -1,3 +1,4 @@
+import { Checkbox } from '../../ui/form.tsx'
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -61,17 +62,14 @@ export function HitList({ notes, isChecked, onCheck }: HitListProps) {
               aria-setsize={rows.length}
               style={{ top: start }}
             >
-              <label className={hit === null ? 'replace-note' : 'replace-hit'}>
-                <input
-                  type="checkbox"
+              <Checkbox className={hit === null ? 'replace-note' : 'replace-hit'}
                   checked={count > 0}
                   ref={(box) => {
                     if (box !== null) box.indeterminate = count > 0 && count < hits.length
                   }}
-                  onChange={() => onCheck(note, hits, count === 0)}
-                />
+                  onChange={() => onCheck(note, hits, count === 0)}>
                 {hit === null ? <NoteName note={note} /> : <HitLine note={note} hit={hit} />}
-              </label>
+              </Checkbox>
             </li>
           )
         })}

@@ -14,8 +14,8 @@ import { useCall } from '../../bridge/use-call.ts'
 import { titleOf } from '../../notes/browse.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
-import { Button, IconButton } from '../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { IconButton } from '../../ui/button.tsx'
+import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
 import { Field } from '../../ui/field.tsx'
 import { HitList } from './hit-list.tsx'
 import { replaceHits } from './replace-hits.ts'
@@ -127,16 +127,9 @@ export function ReplaceDialog({ start, scope, onClose }: ReplaceDialogProps) {
         </div>
         <HitList notes={notes} isChecked={isChecked} onCheck={check} />
       </fieldset>
-      <DialogActions>
-        <Button onClick={onClose}>{running === null ? t('Cancel') : t('Close')}</Button>
-        <Button
-          variant="main"
+      <ConfirmActions label={t('Replace')}
           blocked={readOnlyReason ?? (isReady ? null : status() || t('Type a search first.'))}
-          onClick={() => preview && void replace(preview.id)}
-        >
-          {t('Replace')}
-        </Button>
-      </DialogActions>
+          onClick={() => preview && void replace(preview.id)} cancelLabel={running === null ? t('Cancel') : t('Close')} onCancel={onClose} />
     </Dialog>
   )
 }

@@ -1,3 +1,4 @@
+import { Radio } from '../../ui/form.tsx'
 import { useState } from 'react'
 import {
   chooseLanguage,
@@ -23,36 +24,29 @@ export function LanguagePage({ bridge }: { readonly bridge: WindowBridge }) {
     setSetting(languageSetting())
     setFailed(true)
   }
-  const radio = (value: LanguageSetting) => (
-    <input
-      type="radio"
-      name="language"
-      checked={value === setting}
-      onChange={() => void choose(value)}
-    />
-  )
+  const radio = (value: LanguageSetting) => ({
+    name: 'language',
+    checked: value === setting,
+    onChange: () => void choose(value),
+  })
   const system = chooseLanguage('system', navigator.languages) as Offered
   return (
     <>
       <fieldset className="choices languages">
         <legend>{t('Language')}</legend>
-        {/* biome-ignore lint/a11y/noLabelWithoutControl: `radio` makes the control. */}
-        <label>
-          {radio('system')}
+        <Radio {...radio('system')}>
           {t('System')}
           <small lang={system} translate="no">
             {languageNames[system]}
           </small>
-        </label>
+        </Radio>
         {(Object.keys(languageNames) as Offered[]).map((language) => (
-          // biome-ignore lint/a11y/noLabelWithoutControl: `radio` makes the control.
-          <label key={language}>
-            {radio(language)}
+          <Radio key={language} {...radio(language)}>
             <span lang={language} translate="no">
               {languageNames[language]}
             </span>
             {language === 'en' ? null : <small>{t('Machine-translated')}</small>}
-          </label>
+          </Radio>
         ))}
       </fieldset>
       <p>

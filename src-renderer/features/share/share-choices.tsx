@@ -1,4 +1,5 @@
 /** The choices of the Share dialog, which this device remembers. */
+import { Checkbox } from '../../ui/form.tsx'
 import { usualPaper } from '../../../src-shared/files/paper-size.ts'
 import { userRegion } from '../../../src-shared/i18n/region.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -51,9 +52,8 @@ export function Choices({ format, onFormat }: Props) {
 function Flag({ label, flag }: { readonly label: string; readonly flag: Store<boolean> }) {
   const isOn = useStore(flag)
   return (
-    <label className="share-check">
-      <input type="checkbox" checked={isOn} onChange={({ target }) => flag.set(target.checked)} />
+    <Checkbox className="share-check" checked={isOn} onChange={flag.set}>
       {label}
-    </label>
+    </Checkbox>
   )
 }

@@ -6,7 +6,7 @@ import type { SavedPlace } from '../../../src-shared/ipc/desktop.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, first, DoneActions } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { type FormatName, formats, type Save } from './formats.ts'
@@ -184,13 +184,10 @@ function Saved({
       <div className="dialog-body">
         <p role="status">{t('Saved as {name}.', { name: escapeBidi(name) })}</p>
       </div>
-      <DialogActions>
+      <DoneActions {...first} onClick={onClose}>
         <Button onClick={() => void show('folder')}>{t('Show in folder')}</Button>
         <Button onClick={() => void show('program')}>{t('Open')}</Button>
-        <Button {...first} variant="main" onClick={onClose}>
-          {t('Done')}
-        </Button>
-      </DialogActions>
+</DoneActions>
     </Dialog>
   )
 }

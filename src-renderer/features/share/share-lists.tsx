@@ -1,4 +1,5 @@
 /** The lists of the Share dialog: the notes in their order, the linked attachments, and what comes along or is left out. */
+import { Checkbox } from '../../ui/form.tsx'
 import { ArrowDown, ArrowUp, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -97,16 +98,13 @@ export function Attachments({ attachments, checked, onChange }: AttachmentsProps
     <Section title={title} rows={attachments}>
       {({ path, name, size, keepsMetadata, read }) => (
         <li key={path} className="share-attachment">
-          <label className="share-check">
-            <input
-              type="checkbox"
+          <Checkbox className="share-check"
               disabled={checked === null || read === null}
               checked={read !== null && checked?.has(path) === true}
-              onChange={() => toggle(path)}
-            />
+              onChange={() => toggle(path)}>
             <bdi>{escapeBidi(name)}</bdi>
             <small>{read === null ? whyLeftOut(keepsMetadata) : formatSize(size)}</small>
-          </label>
+          </Checkbox>
         </li>
       )}
     </Section>

@@ -1,4 +1,5 @@
-import { type SubmitEvent, useState } from 'react'
+import { Form } from '../../ui/form.tsx'
+import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
@@ -10,13 +11,9 @@ export function Locked() {
   const bridge = useBridge()
   const [pasted, setPasted] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
-  const open = (event: SubmitEvent): void => {
-    event.preventDefault()
-    setProblem(bridge.unlock(pasted))
-  }
   return (
     <main className="locked">
-      <form className="locked-box" onSubmit={open}>
+      <Form className="locked-box" onSubmit={() => setProblem(bridge.unlock(pasted))}>
         <h1>{t('Reconnect to Quire')}</h1>
         <p>
           {t(
@@ -46,7 +43,7 @@ export function Locked() {
           {t('Reconnect')}
         </Button>
         <ManualLink section="notStarting" />
-      </form>
+      </Form>
     </main>
   )
 }

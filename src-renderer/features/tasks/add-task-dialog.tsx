@@ -1,3 +1,4 @@
+import { Form, Checkbox } from '../../ui/form.tsx'
 import { useState } from 'react'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
@@ -14,7 +15,7 @@ import { useFieldDraft } from '../../session/drafts/field-draft.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
 import { Picker } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStored } from '../../ui/stored.ts'
@@ -65,11 +66,8 @@ export function AddTaskDialog({ onClose }: DialogProps) {
   return (
     <>
       <Dialog title={title} onClose={cancel}>
-        <form
-          onSubmit={(event) => {
-            event.preventDefault()
-            if (problem === null) void draft.commit(save)
-          }}
+        <Form
+          onSubmit={() => problem === null && draft.commit(save)}
         >
           <div className="dialog-body add-task">
             <label className="name-field">
@@ -85,28 +83,20 @@ export function AddTaskDialog({ onClose }: DialogProps) {
               {dated === null ? (
                 t('End with a date in words, or leave it out.')
               ) : (
-                <label>
-                  <input
-                    type="checkbox"
+                <Checkbox
                     checked={usesDate}
-                    onChange={() => setUsesDate(!usesDate)}
-                  />
+                    onChange={() => setUsesDate(!usesDate)}>
                   {t('Due: {date}', { date: formatDue(dated.date.day, dated.date.time, today) })}
                   {dated.date.rule && ` · ${formatRule(dated.date.rule)}`}
-                </label>
+                </Checkbox>
               )}
             </div>
             <Button aria-haspopup="dialog" onClick={() => setChoosing(true)}>
               {t('Add to: {note}', { note: note ? displayTitle(note.title) : t('Today’s note') })}
             </Button>
           </div>
-          <DialogActions>
-            <Button onClick={cancel}>{t('Cancel')}</Button>
-            <Button variant="main" type="submit" blocked={problem}>
-              {t('Add')}
-            </Button>
-          </DialogActions>
-        </form>
+          <ConfirmActions label={t('Add')} blocked={problem}  onCancel={cancel} />
+        </Form>
       </Dialog>
       {isChoosing && <NotePicker onChoose={setNoteId} onClose={() => setChoosing(false)} />}
     </>

@@ -1,3 +1,4 @@
+import { Checkbox } from '../../ui/form.tsx'
 import { useState } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -129,15 +130,14 @@ function useOrphanedFiles(ids: readonly NoteId[]) {
   )
   const offer =
     files.length === 0 ? null : (
-      <label className="also">
-        <input type="checkbox" checked={isChosen} onChange={() => choose(!isChosen)} />
+      <Checkbox className="also" checked={isChosen} onChange={() => choose(!isChosen)}>
         <span>
           {t(
             'Also delete {count, plural, one {# attachment} other {# attachments}} that no other note uses: {names}',
             { count: files.length, names },
           )}
         </span>
-      </label>
+      </Checkbox>
     )
   const purge = async (areNotesDeleted: boolean): Promise<void> => {
     for (const { path } of isChosen && areNotesDeleted ? files : [])

@@ -1,3 +1,4 @@
+import { Form, Radio } from '../../../ui/form.tsx'
 import { useEffect, useState } from 'react'
 import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -5,8 +6,8 @@ import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
 import { useStatus } from '../../../bridge/status.ts'
 import { useCall } from '../../../bridge/use-call.ts'
-import { Button, classes } from '../../../ui/button.tsx'
-import { DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { classes } from '../../../ui/button.tsx'
+import { type DialogProps, first, ConfirmActions } from '../../../ui/dialog.tsx'
 import { useNow } from '../../../ui/time.ts'
 import { backupTime, detailOf } from '../backup-time.ts'
 import { FolderField } from '../folder-field.tsx'
@@ -34,11 +35,8 @@ export function ChooseBackup({ start, onChoose, onClose }: ChooseBackupProps) {
   })
   const hasSeveralSets = new Set(backups.map(setOf)).size > 1
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (chosen !== undefined) onChoose(chosen, folder)
-      }}
+    <Form
+      onSubmit={() => chosen !== undefined && onChoose(chosen, folder)}
     >
       <div className="dialog-body backups">
         <p>
@@ -54,34 +52,23 @@ export function ChooseBackup({ start, onChoose, onClose }: ChooseBackupProps) {
         {backups.length === 0 ? null : (
           <div role="radiogroup" aria-label={t('Backups')} className="restore-options">
             {backups.map((backup) => (
-              <label key={backup.path}>
-                <input
-                  type="radio"
+              <Radio key={backup.path}
                   name="backup"
                   checked={backup === chosen}
-                  onChange={() => setPicked(backup.path)}
-                />
+                  onChange={() => setPicked(backup.path)}>
                 <span className="backup-when">{backupTime(backup.createdAt, now)}</span>
                 <small className={classes(!backup.verified && 'attention')}>
                   {detailOf(backup, false)}
                   {hasSeveralSets && backup.isLocked ? ` · ${setOf(backup)}` : null}
                 </small>
-              </label>
+              </Radio>
             ))}
           </div>
         )}
       </div>
-      <DialogActions>
-        <Button onClick={onClose}>{t('Cancel')}</Button>
-        <Button
-          variant="main"
-          type="submit"
-          blocked={chosen === undefined ? t('Choose a folder first.') : null}
-        >
-          {t('Continue')}
-        </Button>
-      </DialogActions>
-    </form>
+      <ConfirmActions label={t('Continue')}
+          blocked={chosen === undefined ? t('Choose a folder first.') : null}  onCancel={onClose} />
+    </Form>
   )
 }
 

@@ -1,11 +1,11 @@
 /** Offers to encrypt the collection before the backup's first note is written into it. */
+import { Form, Radio } from '../../../ui/form.tsx'
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
 import type { RestorePlan } from '../../../../src-shared/ipc/restoring.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { Button } from '../../../ui/button.tsx'
-import { DialogActions, first } from '../../../ui/dialog.tsx'
+import { first, ConfirmActions } from '../../../ui/dialog.tsx'
 import { tryToStore } from '../../../ui/storage.ts'
 import { Slot } from '../../../workspace/feature.tsx'
 import { resumeKey } from './restore-start.ts'
@@ -68,24 +68,18 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
     setMakingKeys(refusal === null)
   }
   const option = (isOn: boolean, label: string, detail: string) => (
-    <label>
-      <input
-        type="radio"
+    <Radio
         name="encryption"
         {...(isOn && first)}
         checked={isWanted === isOn}
-        onChange={() => setWanted(isOn)}
-      />
+        onChange={() => setWanted(isOn)}>
       <span>{label}</span>
       <small>{detail}</small>
-    </label>
+    </Radio>
   )
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (whyBlocked() === null) void submit()
-      }}
+    <Form
+      onSubmit={() => whyBlocked() === null && submit()}
     >
       <div className="dialog-body backups">
         <p>
@@ -126,13 +120,8 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
           </>
         ) : null}
       </div>
-      <DialogActions>
-        <Button onClick={onBack}>{t('Back')}</Button>
-        <Button variant="main" type="submit" blocked={whyBlocked()}>
-          {t('Continue')}
-        </Button>
-      </DialogActions>
-    </form>
+      <ConfirmActions label={t('Continue')} blocked={whyBlocked()} cancelLabel={t('Back')} onCancel={onBack} />
+    </Form>
   )
 }
 

@@ -4,8 +4,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
 import type { RestorePlan } from '../../../../src-shared/ipc/restoring.ts'
 import { useCall, useQueries } from '../../../bridge/use-call.ts'
-import { Button } from '../../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { Dialog, type DialogProps, DoneActions } from '../../../ui/dialog.tsx'
 import { ManualLink } from '../../../workspace/manual-link.tsx'
 import { ChooseBackup } from './choose-backup.tsx'
 import { type EncryptionAnswer, EncryptionChoice } from './encryption-choice.tsx'
@@ -98,11 +97,7 @@ function NotHere({ onClose }: DialogProps) {
           <ManualLink section="restoring" />
         </p>
       </div>
-      <DialogActions>
-        <Button variant="main" autoFocus onClick={onClose}>
-          {t('Done')}
-        </Button>
-      </DialogActions>
+      <DoneActions autoFocus onClick={onClose} />
     </>
   )
 }

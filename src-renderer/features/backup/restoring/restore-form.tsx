@@ -1,11 +1,11 @@
+import { Form } from '../../../ui/form.tsx'
 import { useEffect, useRef, useState } from 'react'
 import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
 import { collectionNameLengthMax } from '../../../../src-shared/ipc/collections.ts'
 import { collectionsState } from '../../../bridge/collections-state.ts'
-import { Button } from '../../../ui/button.tsx'
-import { DialogActions } from '../../../ui/dialog.tsx'
+import { ConfirmActions } from '../../../ui/dialog.tsx'
 import { Field } from '../../../ui/field.tsx'
 import { useNow } from '../../../ui/time.ts'
 import { backupTime, detailOf } from '../backup-time.ts'
@@ -52,12 +52,9 @@ export function RestoreForm(props: RestoreFormProps) {
       collection: newCollection && { ...newCollection, name },
     })
   return (
-    <form
+    <Form
       ref={form}
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (blocked === null) void submit()
-      }}
+      onSubmit={() => blocked === null && submit()}
     >
       <div className="dialog-body backups">
         <p className="backup-summary">
@@ -90,13 +87,8 @@ export function RestoreForm(props: RestoreFormProps) {
         </p>
         {error === null ? null : <DamageReport damage={{ missing, older }} onOpen={onOpen} />}
       </div>
-      <DialogActions>
-        <Button onClick={onBack}>{t('Back')}</Button>
-        <Button variant="main" type="submit" blocked={blocked}>
-          {missing === null ? t('Restore') : t('Restore what is intact')}
-        </Button>
-      </DialogActions>
-    </form>
+      <ConfirmActions label={missing === null ? t('Restore') : t('Restore what is intact')} blocked={blocked} cancelLabel={t('Back')} onCancel={onBack} />
+    </Form>
   )
 }
 

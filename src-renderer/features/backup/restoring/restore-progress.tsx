@@ -3,7 +3,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { RestoreProgress } from '../../../../src-shared/ipc/restoring.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { Button } from '../../../ui/button.tsx'
-import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { DialogActions, type DialogProps, DoneActions } from '../../../ui/dialog.tsx'
 import { ManualLink } from '../../../workspace/manual-link.tsx'
 import { DamageReport } from '../damage-report.tsx'
 import type { Restored } from './use-restore.ts'
@@ -85,11 +85,7 @@ export function RestoreReport({
           <ManualLink section="restoring" />
         </p>
       </div>
-      <DialogActions>
-        <Button variant="main" autoFocus onClick={onClose}>
-          {t('Done')}
-        </Button>
-      </DialogActions>
+      <DoneActions autoFocus onClick={onClose} />
     </>
   )
 }

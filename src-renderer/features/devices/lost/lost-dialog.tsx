@@ -6,7 +6,7 @@ import type { LossAnswers, LossPlan } from '../../../../src-shared/ipc/devices.t
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { Button } from '../../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, first, DoneActions } from '../../../ui/dialog.tsx'
 import { LineList } from '../consequences.tsx'
 import { Problem } from '../parts.tsx'
 import { RecoverDialog } from '../recover-dialog.tsx'
@@ -76,11 +76,7 @@ export function LostDialog({ id, name, onClose }: LostProps) {
             <p>{t('{name} was removed, and can no longer connect.', { name })}</p>
             <LineList lines={plan.after} />
           </div>
-          <DialogActions>
-            <Button variant="main" {...first} onClick={onClose}>
-              {t('Done')}
-            </Button>
-          </DialogActions>
+          <DoneActions {...first} onClick={onClose} />
         </Dialog>
       )
   }

@@ -1,4 +1,5 @@
-import { type SubmitEvent, useState } from 'react'
+import { Form, Radio } from '../../../ui/form.tsx'
+import { useState } from 'react'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { LossAnswer, LossAnswers } from '../../../../src-shared/ipc/devices.ts'
@@ -20,13 +21,9 @@ export function Questions({ title, asked, onAnswer, onClose }: QuestionsProps) {
   const members = useStatus()?.members.filter(({ id }) => asked.includes(id)) ?? []
   const [answers, setAnswers] = useState<LossAnswers>({})
   const isComplete = asked.every((id) => id in answers)
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault()
-    if (isComplete) onAnswer(answers)
-  }
   return (
     <Dialog title={title} onClose={onClose}>
-      <form className="long-form" onSubmit={submit}>
+      <Form className="long-form" onSubmit={() => isComplete && onAnswer(answers)}>
         <div className="dialog-body">
           <p>{t('Too few devices are online to remove it now. What about the others?')}</p>
           {members
@@ -52,7 +49,7 @@ export function Questions({ title, asked, onAnswer, onClose }: QuestionsProps) {
             {t('Continue')}
           </Button>
         </DialogActions>
-      </form>
+      </Form>
     </Dialog>
   )
 }
@@ -78,15 +75,12 @@ function Question({ member, answer, onChange }: QuestionProps) {
         <bdi>{member.name}</bdi> <span>{memberState(member, 0, now)}</span>
       </legend>
       {options.map(([option, label]) => (
-        <label key={option}>
-          <input
-            type="radio"
+        <Radio key={option}
             name={member.id}
             checked={option === answer}
-            onChange={() => onChange(option)}
-          />
+            onChange={() => onChange(option)}>
           {label}
-        </label>
+        </Radio>
       ))}
     </fieldset>
   )

@@ -2,8 +2,7 @@
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { Button } from '../../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { Dialog, type DialogProps, ConfirmActions, DoneActions } from '../../../ui/dialog.tsx'
 import { Problem } from '../parts.tsx'
 import { Fingerprint, SetupAddress } from './install-step.tsx'
 import { StepBody, useStepAction } from './step.tsx'
@@ -27,11 +26,7 @@ export function CertificateDialog({ onClose }: DialogProps) {
           <SetupAddress listener={listener} />
           <Fingerprint fingerprint={listener.fingerprint} />
         </StepBody>
-        <DialogActions>
-          <Button variant="main" onClick={onClose}>
-            {t('Done')}
-          </Button>
-        </DialogActions>
+        <DoneActions onClick={onClose} />
       </Dialog>
     )
   }
@@ -45,12 +40,7 @@ export function CertificateDialog({ onClose }: DialogProps) {
         </p>
         <Problem text={failure} />
       </StepBody>
-      <DialogActions>
-        <Button onClick={onClose}>{t('Cancel')}</Button>
-        <Button variant="danger" onClick={replace}>
-          {t('Replace')}
-        </Button>
-      </DialogActions>
+      <ConfirmActions label={t('Replace')} variant="danger" onClick={replace}  onCancel={onClose} />
     </Dialog>
   )
 }

@@ -4,7 +4,7 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PhonesState } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { Button } from '../../../ui/button.tsx'
-import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { DialogActions, type DialogProps, ConfirmActions, DoneActions } from '../../../ui/dialog.tsx'
 import { CodeDigits, TimeLeft } from '../pairing-code.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
@@ -69,11 +69,7 @@ export function CodeStep({ state, onClose }: DialogProps & { readonly state: Pho
           </p>
           <p>{t('Keep Quire open on the phone until it has all your notes.')}</p>
         </StepBody>
-        <DialogActions key="added-actions">
-          <Button variant="main" onClick={onClose}>
-            {t('Done')}
-          </Button>
-        </DialogActions>
+        <DoneActions key="added-actions" onClick={onClose} />
       </>
     )
   }
@@ -83,12 +79,7 @@ export function CodeStep({ state, onClose }: DialogProps & { readonly state: Pho
         <p>{detail ?? t('The code is no longer valid.')}</p>
         <Problem text={failure} />
       </StepBody>
-      <DialogActions key="ended-actions">
-        <Button onClick={onClose}>{t('Cancel')}</Button>
-        <Button variant="main" onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}>
-          {t('Show a new code')}
-        </Button>
-      </DialogActions>
+      <ConfirmActions key="ended-actions" label={t('Show a new code')} onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}  onCancel={onClose} />
     </>
   )
 }

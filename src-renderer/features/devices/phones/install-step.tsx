@@ -1,11 +1,11 @@
+import { Checkbox } from '../../../ui/form.tsx'
 import { useState } from 'react'
 import { encode } from 'uqr'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { fingerprintRows } from '../../../../src-shared/ipc/fingerprint.ts'
 import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { Button } from '../../../ui/button.tsx'
-import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { type DialogProps, ConfirmActions } from '../../../ui/dialog.tsx'
 import { ManualLink } from '../../../workspace/manual-link.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
@@ -30,28 +30,18 @@ export function InstallStep({ listener, onDone, onClose }: InstallStepProps) {
         ) : (
           <>
             <Fingerprint fingerprint={fingerprint} />
-            <label className="add-phone-check">
-              <input
-                type="checkbox"
+            <Checkbox className="add-phone-check"
                 checked={isTrusted}
-                onChange={() => setCompared(isTrusted ? null : fingerprint)}
-              />
+                onChange={() => setCompared(isTrusted ? null : fingerprint)}>
               {t('The phone’s settings show the same fingerprint')}
-            </label>
+            </Checkbox>
           </>
         )}
         <Problem text={failure} />
       </StepBody>
-      <DialogActions>
-        <Button onClick={onClose}>{t('Cancel')}</Button>
-        <Button
-          variant="main"
+      <ConfirmActions label={t('Show code')}
           blocked={isTrusted ? null : t('Compare the fingerprint first.')}
-          onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}
-        >
-          {t('Show code')}
-        </Button>
-      </DialogActions>
+          onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}  onCancel={onClose} />
     </>
   )
 }

@@ -1,10 +1,10 @@
 /** Moves the listener for phones to another port. It is loaded on first use. */
-import { type SubmitEvent, useState } from 'react'
+import { Form } from '../../../ui/form.tsx'
+import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PhonePort } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { Button } from '../../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { Dialog, type DialogProps, ConfirmActions, DoneActions } from '../../../ui/dialog.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
 import { usePhonePort, usePhones } from './use-phones.ts'
@@ -41,15 +41,10 @@ function PortForm({ stored, onDone, onClose }: PortFormProps) {
   const [typed, setTyped] = useState(String(stored.suggested))
   const port = /^\d+$/.test(typed.trim()) ? Number(typed) : 0
   const { failure, run } = useStepAction(() => onDone(port))
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault()
-    void run(
-      async () =>
-        refusalOf(port, stored) ?? errorMessageOf(bridge.call('phones/set-port', { port })),
-    )
-  }
+  const submit = () =>
+    run(async () => refusalOf(port, stored) ?? errorMessageOf(bridge.call('phones/set-port', { port })))
   return (
-    <form className="add-phone-form" onSubmit={submit}>
+    <Form className="add-phone-form" onSubmit={submit}>
       <StepBody>
         {stored.hasProxy ? (
           <p>
@@ -69,13 +64,8 @@ function PortForm({ stored, onDone, onClose }: PortFormProps) {
         </label>
         <Problem text={failure} />
       </StepBody>
-      <DialogActions>
-        <Button onClick={onClose}>{t('Cancel')}</Button>
-        <Button type="submit" variant="main">
-          {t('Change port')}
-        </Button>
-      </DialogActions>
-    </form>
+      <ConfirmActions label={t('Change port')}  onCancel={onClose} />
+    </Form>
   )
 }
 
@@ -140,11 +130,7 @@ function NextSteps({ stored, onClose }: Omit<PortFormProps, 'onDone'>) {
           </>
         )}
       </StepBody>
-      <DialogActions>
-        <Button variant="main" onClick={onClose}>
-          {t('Done')}
-        </Button>
-      </DialogActions>
+      <DoneActions onClick={onClose} />
     </>
   )
 }

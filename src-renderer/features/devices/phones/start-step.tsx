@@ -1,10 +1,10 @@
-import { type SubmitEvent, useState } from 'react'
+import { Form, Checkbox } from '../../../ui/form.tsx'
+import { useState } from 'react'
 import { readField } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PhonesState } from '../../../../src-shared/ipc/phones.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
-import { Button } from '../../../ui/button.tsx'
-import { DialogActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { type DialogProps, ConfirmActions } from '../../../ui/dialog.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
 import { turnPhonesOn } from './use-phones.ts'
@@ -23,18 +23,16 @@ export function StartStep({ state, onDone, onClose }: StartStepProps) {
   const { failure, run } = useStepAction(onDone)
   const proxy = hasProxy ? originOf(typed) : null
   const isChanged = hasProxy !== (present !== null) || proxy !== present
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault()
-    void run(async () => {
+  const submit = () =>
+    run(async () => {
       if (hasProxy && proxy === null) {
         return t('Enter an address like https://notes.example.org, without a path.')
       }
       // While phone access is off, the window does not know of a proxy that its phones still use.
       return turnPhonesOn(bridge, isChanged || state.phones.length === 0 ? { proxy } : {})
     })
-  }
   return (
-    <form className="add-phone-form" onSubmit={submit}>
+    <Form className="add-phone-form" onSubmit={submit}>
       <StepBody>
         <p>
           {t(
@@ -48,10 +46,9 @@ export function StartStep({ state, onDone, onClose }: StartStepProps) {
                 'This device will listen for phones on a port of its own. The phone must install a root certificate, which is valid only for this device’s name and private network addresses.',
               )}
         </p>
-        <label className="add-phone-check">
-          <input type="checkbox" checked={hasProxy} onChange={() => setHasProxy(!hasProxy)} />
+        <Checkbox className="add-phone-check" checked={hasProxy} onChange={() => setHasProxy(!hasProxy)}>
           {t('Use my own HTTPS proxy')}
-        </label>
+        </Checkbox>
         {hasProxy ? (
           <input
             className="add-phone-proxy"
@@ -69,13 +66,8 @@ export function StartStep({ state, onDone, onClose }: StartStepProps) {
         ) : null}
         <Problem text={failure ?? readField(state, 'problem')} />
       </StepBody>
-      <DialogActions>
-        <Button onClick={onClose}>{t('Cancel')}</Button>
-        <Button type="submit" variant="main">
-          {t('Continue')}
-        </Button>
-      </DialogActions>
-    </form>
+      <ConfirmActions label={t('Continue')}  onCancel={onClose} />
+    </Form>
   )
 }
 

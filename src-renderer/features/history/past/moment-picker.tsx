@@ -1,5 +1,6 @@
 /** The first dialog of "Go back in time". The user enters a time, or picks a burst (a run of changes) to go to just before it. */
 
+import { Form } from '../../../ui/form.tsx'
 import { type ChangeEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
@@ -47,13 +48,10 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
   }
   return (
     <Dialog title={t('Go back in time')} placement="top" onClose={onClose}>
-      <form
+      <Form
         className="moment-form"
         noValidate
-        onSubmit={(event) => {
-          event.preventDefault()
-          void submit()
-        }}
+        onSubmit={submit}
       >
         <p>{t('See all your notes as they were. Nothing changes unless you restore them.')}</p>
         <PendingHint />
@@ -64,7 +62,7 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
           {t('Show notes')}
         </Button>
         {problem === null ? null : <p role="alert">{problem}</p>}
-      </form>
+      </Form>
       <div className="dialog-body moment-bursts">
         <h3>{t('Or go to just before one of these changes')}</h3>
         {bursts === null ? <p role="status">{error ?? t('Reading the history…')}</p> : null}

@@ -1,3 +1,4 @@
+import { Checkbox } from '../../../ui/form.tsx'
 import { useState } from 'react'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -84,17 +85,14 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
         </p>
         <FileChanges changes={fileChanges ?? []} />
         {waiting === 0 ? null : (
-          <label className="revert-overlap past-waiting">
-            <input
-              type="checkbox"
+          <Checkbox className="revert-overlap past-waiting"
               checked={replacesWaiting}
-              onChange={(event) => setReplacesWaiting(event.target.checked)}
-            />
+              onChange={setReplacesWaiting}>
             {t(
               'Include {count, plural, one {# note} other {# notes}} with edits that haven’t synced yet. Those edits stay in the version history.',
               { count: waiting },
             )}
-          </label>
+          </Checkbox>
         )}
         {failure === null ? null : (
           <p role="alert" className="revert-overlap">

@@ -1,5 +1,6 @@
+import { Form } from '../../../ui/form.tsx'
 import { X } from 'lucide-react'
-import { type SubmitEvent, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isRuleUnderstood } from '../../../../src-shared/tasks/recurrence.ts'
 import type { Schedule, ScheduleChange } from '../../../../src-shared/tasks/schedule.ts'
@@ -64,16 +65,12 @@ export function DatePicker({
     if (changed.length > 0) save(Object.fromEntries(changed))
     close()
   }
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault()
-    if (problem === null) finish({ day, time, rule })
-  }
   return (
     <Popup label={isPlanned ? t('Date') : t('Due date')} at={at} onClose={close}>
-      <form
+      <Form
         ref={form}
         className={classes('date-picker', day === null && 'is-undated')}
-        onSubmit={submit}
+        onSubmit={() => problem === null && finish({ day, time, rule })}
       >
         <div className="date-picker-body">
           <input
@@ -152,7 +149,7 @@ export function DatePicker({
             {t('Save')}
           </Button>
         </DialogActions>
-      </form>
+      </Form>
     </Popup>
   )
 }

@@ -1,3 +1,4 @@
+import { Form } from '../../../ui/form.tsx'
 import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -52,12 +53,9 @@ export function ColumnForm({ id, spec, view, subject, actions, onDone }: ColumnF
     if (isSaved) onDone()
   }
   return (
-    <form
+    <Form
       className="base-form"
-      onSubmit={(event) => {
-        event.preventDefault()
-        save()
-      }}
+      onSubmit={save}
       onKeyDown={(event) => {
         if (event.shiftKey) return
         const isEntered = event.key === 'Enter' && event.target instanceof HTMLTextAreaElement
@@ -114,6 +112,6 @@ export function ColumnForm({ id, spec, view, subject, actions, onDone }: ColumnF
           {t('Save')}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }

@@ -1,3 +1,4 @@
+import { Checkbox } from '../../../ui/form.tsx'
 import { Code, ListFilter, ListTree } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -71,14 +72,11 @@ export function FilterPanel({ isSetUp, ...props }: PanelProps & { readonly isSet
       <Segments label={t('Filters for')} options={options} value={scope} onChange={setScope} />
       {scope === 'spec' ? (
         <div className="base-item">
-          <label>
-            <input
-              type="checkbox"
+          <Checkbox
               checked={shared.isNotesOnly}
-              onChange={({ target }) => changeShared({ isNotesOnly: target.checked })}
-            />
+              onChange={(isChecked) => changeShared({ isNotesOnly: isChecked })}>
             <span>{t('Leave out attachments')}</span>
-          </label>
+          </Checkbox>
         </div>
       ) : null}
       <Filters

@@ -1,3 +1,4 @@
+import { Checkbox } from '../../../ui/form.tsx'
 import { ArrowDown, ArrowUp, GripVertical, Pencil, SquareFunction } from 'lucide-react'
 import { type DragEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -65,18 +66,15 @@ export function PropertiesPanel(props: PanelProps & { readonly request: ViewRequ
         onDragEnd={() => setDrag(null)}
       >
         <GripVertical size={14} aria-hidden className={classes('base-grip', at < 0 && 'is-idle')} />
-        <label>
-          <input
-            type="checkbox"
+        <Checkbox
             checked={at >= 0}
             disabled={at >= 0 && shown.length === 1 && !(view.type === 'cards' && view.image)}
-            onChange={({ target }) => toggle(id, target.checked)}
-          />
+            onChange={(isChecked) => toggle(id, isChecked)}>
           <span dir="auto">{title}</span>
           {id.startsWith('note.') ? null : (
             <small>{id.startsWith('file.') ? t('File') : t('Formula')}</small>
           )}
-        </label>
+        </Checkbox>
         {at < 0 ? null : (
           <>
             <IconButton
