@@ -1,3 +1,4 @@
+import { until } from './ui/store.ts'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { closing } from './editor/hang-mark.ts'
@@ -168,16 +169,7 @@ function loadWhenIdle(): void {
 
 /** Until then the window is idle only because it waits for the device, which needs the processor more. */
 function listAnswered({ store }: Services): Promise<void> {
-  return new Promise((resolve) => {
-    const check = (): void => {
-      const { phase, first } = store.get()
-      if (phase === 'loading' && first.length === 0) return
-      unsubscribe()
-      resolve()
-    }
-    const unsubscribe = store.subscribe(check)
-    check()
-  })
+  return until(store, () => store.get().phase !== 'loading' || store.get().first.length > 0)
 }
 
 /** Loads the text and UI fonts before the first render, because the editor caches its text measurements. */

@@ -1,4 +1,5 @@
 /** The window's cache of responses. A query is one call with its parameters; the device's events say when it is outdated. */
+import { memoizeWeakly } from '../../src-shared/basics/collections.ts'
 import {
   type Query,
   QueryCache,
@@ -36,14 +37,8 @@ export type Queries = ReturnType<typeof createQueries>
 
 type Device = Pick<WindowBridge, 'call' | 'subscribe' | 'connection'>
 
-const caches = new WeakMap<Device, Queries>()
-
 /** The one cache of this bridge. */
-export function queriesOf(bridge: Device): Queries {
-  const queries = caches.get(bridge) ?? createQueries(bridge)
-  caches.set(bridge, queries)
-  return queries
-}
+export const queriesOf: (bridge: Device) => Queries = memoizeWeakly(createQueries)
 
 function createQueries(bridge: Device) {
   const client = new QueryClient({

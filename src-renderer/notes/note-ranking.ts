@@ -1,4 +1,5 @@
 /** Ranks notes by title, path and alias for the quick switcher. It runs in the window, so Enter never acts on an outdated list. */
+import { memoizeWeakly } from '../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { FirstRow } from '../../src-shared/ipc/contract.ts'
 import { nameRanker, searchForm } from '../../src-shared/links/name-ranking.ts'
@@ -18,7 +19,7 @@ const aliasPenalty = 0.5
 /** So does a path, which is the notebook and the title. It counts only if a slash is typed. */
 const pathPenalty = 0.75
 const noAliases: readonly string[] = []
-const titleForms = new WeakMap<FirstRow, string>()
+const titleFormOf = memoizeWeakly((note: FirstRow) => searchForm(note.title))
 
 /** The best matches outside the trash: exact, then beginning, word, substring, and letters in order. */
 export function rankNotes(
@@ -54,12 +55,4 @@ export function rankNotes(
 
 function compare(a: RankedNote, b: RankedNote): number {
   return a.rank - b.rank || a.note.title.length - b.note.title.length || byAge(a.note, b.note)
-}
-
-function titleFormOf(note: FirstRow): string {
-  const known = titleForms.get(note)
-  if (known !== undefined) return known
-  const form = searchForm(note.title)
-  titleForms.set(note, form)
-  return form
 }

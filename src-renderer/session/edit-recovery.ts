@@ -9,7 +9,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import type { Status } from '../../src-shared/ipc/status.ts'
 import { unlessLost, type WindowBridge, whenConnected } from '../bridge/bridge.ts'
 import type { NoticeAction, Notices } from '../ui/announce.ts'
-import { createStore, type Readable, when } from '../ui/store.ts'
+import { createStore, type Readable, when, until } from '../ui/store.ts'
 import { textOf } from './difference.ts'
 import { pushEnds, resynchronize } from './resynchronize.ts'
 import type { NoteSession } from './session.ts'
@@ -163,7 +163,7 @@ export function preserveUnsentEdits(ports: Ports): EditRecovery {
   return {
     now: () => save(Number.NEGATIVE_INFINITY),
     otherDevice,
-    resending: new Promise((resolve) => when(isResending, isResending.get, resolve)),
+    resending: until(isResending, isResending.get),
   }
 }
 

@@ -9,7 +9,7 @@ import type { Unconfirmed } from '../../src-shared/ipc/desktop.ts'
 import type { Status } from '../../src-shared/ipc/status.ts'
 import type { Connection, WindowBridge } from '../bridge/bridge.ts'
 import { createService } from '../ui/service.ts'
-import { createStore, type Readable, when } from '../ui/store.ts'
+import { createStore, type Readable, when, until } from '../ui/store.ts'
 import { settledMs } from '../ui/use-settled.ts'
 import type { Additions } from './additions.ts'
 import type { Drafts } from './drafts/drafts.ts'
@@ -157,7 +157,7 @@ export function followUnconfirmed(ports: Ports): UnconfirmedEdits {
 
 /** Resolves when all of the session's edits are durable. */
 export function whenAllDurable({ status }: NoteSession): Promise<void> {
-  return new Promise((resolve) => when(status, () => status.get().unsent === 0, resolve))
+  return until(status, () => status.get().unsent === 0)
 }
 
 export function ageOf({ status }: NoteSession): number {

@@ -1,3 +1,5 @@
+import { jsonIn } from '../../src-shared/basics/json.ts'
+
 /** False if the storage is full. An error thrown inside the editor's update would drop the key that was typed. */
 export function tryToStore(storage: Pick<Storage, 'setItem'>, key: string, value: string): boolean {
   try {
@@ -11,11 +13,7 @@ export function tryToStore(storage: Pick<Storage, 'setItem'>, key: string, value
 
 /** Null if the text is missing or corrupt. */
 export function parseJson(text: string | null): unknown {
-  try {
-    return JSON.parse(text ?? 'null')
-  } catch {
-    return null
-  }
+  return jsonIn(text ?? 'null') ?? null
 }
 
 /** Empty for anything but an object. */

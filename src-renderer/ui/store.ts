@@ -49,6 +49,14 @@ export function when(
   })
 }
 
+/** `when` as a promise. */
+export function until(
+  store: Pick<Readable<unknown>, 'subscribe'>,
+  isReady: () => boolean,
+): Promise<void> {
+  return new Promise((resolve) => when(store, isReady, resolve))
+}
+
 /** A map derived from another store. Its identity changes only when an entry changes. */
 export function createMapOf<S, V>(
   watched: Readable<S>,

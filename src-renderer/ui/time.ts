@@ -1,3 +1,4 @@
+import { memoizeWeakly } from '../../src-shared/basics/collections.ts'
 import { useSyncExternalStore } from 'react'
 import { regionalVariantOf } from '../../src-shared/i18n/region.ts'
 import { currentLocale, t } from '../../src-shared/i18n/translate.ts'
@@ -114,17 +115,15 @@ const dayStyles = {
 const wallClock: Intl.DateTimeFormatOptions = { timeStyle: 'short', timeZone: 'UTC' }
 
 /** Cached, because creating a formatter takes longer than rendering a row of the list. */
-const formats = new WeakMap<Intl.DateTimeFormatOptions, Intl.DateTimeFormat>()
+const formatterOf = memoizeWeakly((options: Intl.DateTimeFormatOptions) => {
+  const locale = currentLocale()
+  const regional = regionalVariantOf(locale)
+  return new Intl.DateTimeFormat(regional ?? (locale === 'en' ? 'en-GB' : locale), options)
+})
 
 /** Writes in the window's language, in the user's regional variant of it if there is one. */
 function format(at: number, options: Intl.DateTimeFormatOptions): string {
-  const known = formats.get(options)
-  if (known !== undefined) return known.format(at)
-  const locale = currentLocale()
-  const regional = regionalVariantOf(locale)
-  const made = new Intl.DateTimeFormat(regional ?? (locale === 'en' ? 'en-GB' : locale), options)
-  formats.set(options, made)
-  return made.format(at)
+  return formatterOf(options).format(at)
 }
 
 /** The current time in ms, rounded up to 20 seconds and updated as often. */

@@ -33,6 +33,29 @@ export function memoize<K, V>(compute: (key: K) => V): (key: K) => V {
   }
 }
 
+/** `memoize` for keys that are objects. A result is kept as long as its key lives. */
+export function memoizeWeakly<K extends object, V>(compute: (key: K) => V): (key: K) => V {
+  const known = new WeakMap<K, V>()
+  return (key) => {
+    if (!known.has(key)) known.set(key, compute(key))
+    return known.get(key) as V
+  }
+}
+
+/** Splits the items into runs of neighbors. An item joins the run before it if it `continues` that run's last item. */
+export function runsOf<T>(
+  items: Iterable<T>,
+  continues: (last: T, item: T) => boolean,
+): [T, ...T[]][] {
+  const runs: [T, ...T[]][] = []
+  for (const item of items) {
+    const run = runs.at(-1)
+    if (run !== undefined && continues(run.at(-1) as T, item)) run.push(item)
+    else runs.push([item])
+  }
+  return runs
+}
+
 export function byId<T extends { readonly id: string }>(
   items: readonly T[],
 ): ReadonlyMap<string, T> {

@@ -1,4 +1,5 @@
 /** Reads and writes JSON Canvas 1.0. Items stay as they were stored, so that unknown keys survive an edit. */
+import { memoizeWeakly } from '../basics/collections.ts'
 import { isFields, isWithinDepth, jsonIn } from '../basics/json.ts'
 
 /** In UTF-16 units. */
@@ -35,15 +36,7 @@ export function readCanvas(text: string): Canvas | null {
 }
 
 /** Each key in a card writes the whole canvas, of which one item is new. */
-const lines = new WeakMap<Item, string>()
-
-function lineOf(item: Item): string {
-  const known = lines.get(item)
-  if (known !== undefined) return known
-  const line = `\t\t${JSON.stringify(item)}`
-  lines.set(item, line)
-  return line
-}
+const lineOf = memoizeWeakly((item: Item) => `\t\t${JSON.stringify(item)}`)
 
 /** In the layout that Obsidian writes: one item on each line. */
 export function writeCanvas({ nodes, edges, rest }: Canvas): string {

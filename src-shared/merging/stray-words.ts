@@ -3,7 +3,7 @@
  * today", and the other side's change of that word would land in the wrong line.
  */
 
-import { countsOf } from '../basics/collections.ts'
+import { countsOf, runsOf } from '../basics/collections.ts'
 import type { Segment } from './segments.ts'
 import { lettersOf, wordTokensOf } from './tokens.ts'
 
@@ -25,13 +25,7 @@ export function withoutStrays(
   side: 'segment' | 'other',
   parts: readonly Segment[],
 ): readonly SharedWords[] {
-  const groups: SharedWords[][] = []
-  for (const both of pairs) {
-    const last = groups.at(-1)
-    if (last?.[0]?.[side] === both[side]) last.push(both)
-    else groups.push([both])
-  }
-  return groups.flatMap((group) => {
+  return runsOf(pairs, (last, both) => last[side] === both[side]).flatMap((group) => {
     if (group.length === 1) return group
     const matched = countsOf(group.flatMap(({ words }) => words))
     const all = group.reduce((sum, { letters }) => sum + letters, 0)

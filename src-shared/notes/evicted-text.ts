@@ -7,7 +7,7 @@ import { assert } from '../basics/assert.ts'
 import { dataKindOf } from '../basics/data-kind.ts'
 import { fromUtf8, toUtf8 } from '../basics/utf8.ts'
 import { asMarkdown } from '../canvas/projection.ts'
-import { fileLinkOf, pathIn } from '../files/links.ts'
+import { pathIn, linksIn } from '../files/links.ts'
 import { eachLink, type MarkdownLink } from '../markdown/links.ts'
 import { isEditedInTrash } from './edited-in-trash.ts'
 import type { FieldMap } from './replicated/field-map.ts'
@@ -118,7 +118,7 @@ export function fileLinksIn(
   text: string,
   links: Iterable<MarkdownLink> = eachLink(text),
 ): readonly string[] {
-  return [...new Set(Iterator.from(links).map(fileLinkOf))]
+  return linksIn(text, links)
     .filter((link) => pathIn(link) !== null)
     .map(copyString)
 }

@@ -2,6 +2,7 @@
  * The table of note fields. Windows, the API and exports all use these names. `note.set` can carry any field, and members also
  * keep fields that their app version does not know (replicated/field-map.ts).
  */
+import { memoizeWeakly } from '../basics/collections.ts'
 import { validateName } from './replicated/command-check.ts'
 import {
   type FieldMap,
@@ -57,22 +58,18 @@ export function validateField(name: string, value: unknown): string | null {
   return rowOf(name)?.validate(value) ?? null
 }
 
-/** Cache, keyed by the immutable field map: the list reads the fields of ten thousand notes repeatedly. */
-const known = new WeakMap<object, FieldValues>()
-
-/** The value of every known field. A missing or invalid value is shown as the default. */
-export function fieldsWithDefaults(fields: Readonly<Record<string, unknown>>): FieldValues {
-  const before = known.get(fields)
-  if (before !== undefined) return before
+/**
+ * The value of every known field. A missing or invalid value is shown as the default. Cached by the immutable field map: the list
+ * reads the fields of ten thousand notes repeatedly.
+ */
+export const fieldsWithDefaults = memoizeWeakly((fields: Readonly<Record<string, unknown>>) => {
   const entries = fieldNames.map((name) => {
     const { unset, validate } = noteFields[name]
     const value = fields[name]
     return [name, value === undefined || validate(value) !== null ? unset : value]
   })
-  const values = Object.fromEntries(entries) as FieldValues
-  known.set(fields, values)
-  return values
-}
+  return Object.fromEntries(entries) as FieldValues
+})
 
 /** Picks the properties that are note fields. */
 export function fieldsIn<FieldInput extends Partial<FieldValues>>(

@@ -4,6 +4,7 @@
  * Invariant: quoting only inserts. The quote reads back as the same words with the same links, and the rest of the note parses as it
  * did before. Each way to write it is checked against that, and the first that holds is taken.
  */
+import { isWithin } from '../../../src-shared/markdown/labels.ts'
 import { isolateHistory } from '@codemirror/commands'
 import type { SelectionRange } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
@@ -103,10 +104,6 @@ export function quoteEdit(
     }
   }
   return null
-}
-
-function isWithin(inner: Span, outer: Span): boolean {
-  return inner.from >= outer.from && inner.to <= outer.to
 }
 
 /** The kinds and starts of all nodes, as if `added` were not there. */

@@ -1,4 +1,5 @@
 /** Draws the visible part of a note: one walk over the syntax tree that hands each node to its constructs. */
+import { memoize } from '../../../src-shared/basics/collections.ts'
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import type { EditorState, Extension, Line, Range, Transaction } from '@codemirror/state'
 import {
@@ -22,13 +23,7 @@ import { isRedrawRequested, isRevealed, needsRedraw } from './revealing.ts'
 const hidden = Decoration.replace({})
 
 /** By class names, of which the constructs have a fixed number. */
-const marks = new Map<string, Decoration>()
-
-function markOf(classes: string): Decoration {
-  const mark = marks.get(classes) ?? Decoration.mark({ class: classes })
-  marks.set(classes, mark)
-  return mark
-}
+const markOf = memoize((classes: string) => Decoration.mark({ class: classes }))
 
 /** Words between hidden marks, such as a link's label. */
 interface Enclosure {

@@ -1,10 +1,6 @@
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import {
-  type ActivityEvent,
-  activityEventsMax,
-  activityPageSize,
-} from '../../../src-shared/ipc/activity.ts'
+import { activityEventsMax, activityPageSize } from '../../../src-shared/ipc/activity.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { ShowMore } from '../../ui/button.tsx'
 import { calendarDate, sameDay, useNow } from '../../ui/time.ts'
@@ -17,6 +13,7 @@ export function ActivityPage({ before }: Pick<PageProps, 'before'>) {
   const [limit, setLimit] = useState(activityPageSize)
   const { data, error } = useCall('activity/list', { limit }, { follows: { event: 'activity' } })
   const now = useNow()
+  const byDay = Map.groupBy(data?.events ?? [], ({ at }) => new Date(at).toDateString())
   return (
     <>
       <header className="pane-bar page-bar">
@@ -40,7 +37,7 @@ export function ActivityPage({ before }: Pick<PageProps, 'before'>) {
             <p>{t('Changes from your other devices, backups and problems will be listed here.')}</p>
           </div>
         ) : null}
-        {byDay(data?.events ?? []).map(([day, events]) => (
+        {[...byDay].map(([day, events]) => (
           <div key={day} className="activity-day">
             <h3>{dayLabel(events[0]?.at ?? '', now)}</h3>
             <ul>
@@ -57,15 +54,6 @@ export function ActivityPage({ before }: Pick<PageProps, 'before'>) {
       </section>
     </>
   )
-}
-
-function byDay(events: readonly ActivityEvent[]): [string, ActivityEvent[]][] {
-  const days = new Map<string, ActivityEvent[]>()
-  for (const event of events) {
-    const day = new Date(event.at).toDateString()
-    days.set(day, [...(days.get(day) ?? []), event])
-  }
-  return [...days]
 }
 
 function dayLabel(iso: string, now: number): string {

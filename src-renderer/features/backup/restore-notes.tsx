@@ -57,11 +57,7 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
   const found = notes.filter(({ title }) =>
     title.toLowerCase().includes(filter.trim().toLowerCase()),
   )
-  const toggle = (id: NoteId): void => {
-    const next = new Set(chosen)
-    if (!next.delete(id)) next.add(id)
-    setChosen(next)
-  }
+  const toggle = (id: NoteId): void => setChosen(chosen.symmetricDifference(new Set([id])))
   /** The user has seen what is missing. */
   const isPartial = damage !== null && damage.missing !== null
   const reportError = ({ missing = null, older = null, ...error }: RestoreError): void => {

@@ -1,5 +1,5 @@
 /** Finds the words to highlight in the versions of a conflict. */
-import { align } from '../../../src-shared/merging/align.ts'
+import { alignTexts } from '../../../src-shared/merging/align.ts'
 import { effortMax } from '../../../src-shared/merging/diff.ts'
 
 /** The parts of a text, joined, are that text. */
@@ -25,10 +25,8 @@ function wordsOf(text: string): readonly string[] {
 
 /** For each of `words`: whether `other` lacks it at that place. */
 function missingFrom(words: readonly string[], other: string): readonly boolean[] {
-  const ids = new Map<string, number>()
-  const idOf = (word: string): number => ids.get(word) ?? ids.set(word, ids.size).size - 1
   const missing = words.map(() => false)
-  for (const { from, to } of align(words.map(idOf), wordsOf(other).map(idOf), effortMax)) {
+  for (const { from, to } of alignTexts(words, wordsOf(other), effortMax)) {
     missing.fill(true, from, to)
   }
   return missing

@@ -3,6 +3,7 @@
  * device wrote in one spot, without a long pause, are joined into one change.
  */
 
+import { runsOf } from '../../../src-shared/basics/collections.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import type { VersionGroup } from './version-groups.ts'
@@ -39,19 +40,6 @@ export function changesOf({ versions }: VersionGroup, oldestKept: number): reado
 export function wholeChange({ versions }: VersionGroup, oldestKept: number): OldChange | null {
   const [first, ...rest] = versions.filter(({ rev }) => rev > oldestKept).reverse()
   return first === undefined ? null : changeOf([first, ...rest])
-}
-
-function runsOf(
-  versions: readonly NoteVersion[],
-  isJoined: (earlier: NoteVersion, later: NoteVersion) => boolean,
-): Run[] {
-  const runs: Run[] = []
-  for (const version of versions) {
-    const run = runs.at(-1)
-    if (run !== undefined && isJoined(run.at(-1) ?? run[0], version)) run.push(version)
-    else runs.push([version])
-  }
-  return runs
 }
 
 function continuesChange(earlier: NoteVersion, later: NoteVersion): boolean {

@@ -19,7 +19,7 @@ import { announceRename, withUpdatedLinks } from '../../notes/rename-notice.ts'
 import { isInCard, noteOf } from '../../session/note-of.ts'
 import type { Sessions } from '../../session/sessions.ts'
 import { keysWaitFor } from '../../ui/held-keys/held-keys.ts'
-import { when } from '../../ui/store.ts'
+import { until } from '../../ui/store.ts'
 import type { LinkActions } from '../../workspace/link-actions.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 import { createFollowing, type FollowingPorts } from './following.ts'
@@ -157,7 +157,7 @@ async function waitUntilCreated(
   sessions: NoteLinksPorts['sessions'],
   state: EditorState,
 ): Promise<NoteId> {
-  await new Promise<void>((resolve) => when(sessions.unsent, () => noteOf(state) !== null, resolve))
+  await until(sessions.unsent, () => noteOf(state) !== null)
   return noteOf(state) as NoteId
 }
 
@@ -169,7 +169,7 @@ export async function waitUntilSent(
   // The editor calls during an update, before the session has counted the last keystroke.
   await Promise.resolve()
   const isSent = () => !sessions.unconfirmed().some((session) => session.id === id)
-  await new Promise<void>((resolve) => when(sessions.unsent, isSent, resolve))
+  await until(sessions.unsent, isSent)
 }
 
 /** Notes that are dragged from the list into the text become links there. `linksTo` resolves to null if it fails. */

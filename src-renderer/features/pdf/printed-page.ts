@@ -4,7 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { element } from '../../markdown/element.ts'
-import { when } from '../../ui/store.ts'
+import { until } from '../../ui/store.ts'
 import { openShared } from './open-document.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 
@@ -20,9 +20,7 @@ export function printedPage(ports: PdfPorts, file: FileInfo, page = 1): Promise<
   return lock.run(async () => {
     const document = openShared(ports, file)
     const draw = async (): Promise<Node | null> => {
-      await new Promise<void>((resolve) =>
-        when(document, () => document.get().kind !== 'loading', resolve),
-      )
+      await until(document, () => document.get().kind !== 'loading')
       const state = document.get()
       if (state.kind !== 'open') return null
       const total = state.pdf.numPages

@@ -6,7 +6,7 @@ import { changedShortcuts, currentKeys } from '../../ui/changed-shortcuts.ts'
 import { defer } from '../../ui/deferred.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { languageSetting, onLanguageStored } from '../../ui/language.ts'
-import { createStore } from '../../ui/store.ts'
+import { createStore, when } from '../../ui/store.ts'
 import type { Feature, SettingsPage } from '../../workspace/feature.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { appearance } from './appearance.ts'
@@ -48,13 +48,8 @@ export function settingsFeature(
 
 /** Resolves when the user's CSS is applied. Its code loads only once there is some. */
 async function followSnippet(notices: Services['notices']): Promise<void> {
-  if (snippet.get().css === '') {
-    const unsubscribe = snippet.subscribe(() => {
-      unsubscribe()
-      void followSnippet(notices)
-    })
-    return
-  }
+  const hasCss = (): boolean => snippet.get().css !== ''
+  if (!hasCss()) return when(snippet, hasCss, () => void followSnippet(notices))
   const { applySnippet } = await import('./snippet/apply-snippet.ts')
   applySnippet(() =>
     notices.notify(t('Your CSS snippet was turned off, because it hid the way to Settings.')),

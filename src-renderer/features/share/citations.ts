@@ -1,5 +1,6 @@
 /** On paper, nothing shows that the link of a quote is not among the quoted words. So it becomes a citation in parentheses. */
 
+import { runsOf } from '../../../src-shared/basics/collections.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { numberIn, pageLabel } from '../../markdown/link-label.ts'
 
@@ -14,22 +15,19 @@ interface Citation {
 
 /** Only these links, and the space before one that moves, change: the quoted words stay as they are. */
 export function citeQuotes(links: ReadonlyMap<HTMLElement, MarkdownLink>): void {
-  const quotes: Citation[][] = []
+  const cited: Citation[] = []
   for (const [anchor, link] of links) {
     if (link.isEmbed || pageLabel(link) === undefined) continue
     if (!anchor.closest('blockquote') || anchor.closest('.rendered-callout-title')) continue
-    const citation: Citation = {
+    cited.push({
       anchor,
       path: link.path,
       page: numberIn(link.heading ?? '', 'page') ?? 0,
       before: textBeside(anchor, 'previousSibling'),
       after: textBeside(anchor, 'nextSibling'),
-    }
-    const last = quotes.at(-1)?.at(-1)
-    if (last !== undefined && continues(last, citation)) quotes.at(-1)?.push(citation)
-    else quotes.push([citation])
+    })
   }
-  for (const citations of quotes) {
+  for (const citations of runsOf(cited, continues)) {
     const last = citations.at(-1)
     if (last === undefined || isInParentheses(last)) continue
     const { anchor } = last

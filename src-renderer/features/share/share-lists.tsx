@@ -89,11 +89,7 @@ export function Attachments({ attachments, checked, onChange }: AttachmentsProps
     checked === null
       ? t('Linked attachments, which only a website can include')
       : t('Linked attachments')
-  const toggle = (path: string): void => {
-    const next = new Set(checked)
-    if (!next.delete(path)) next.add(path)
-    onChange(next)
-  }
+  const toggle = (path: string) => onChange(new Set(checked).symmetricDifference(new Set([path])))
   return (
     <Section title={title} rows={attachments}>
       {({ path, name, size, keepsMetadata, read }) => (

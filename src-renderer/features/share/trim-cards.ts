@@ -1,4 +1,5 @@
 /** A canvas goes as it is drawn: a card may show only the first lines of a long note, or lie under another. */
+import { firstWhere } from '../../../src-shared/basics/collections.ts'
 import { element } from '../../markdown/element.ts'
 import type { AddRemark } from './remarks.ts'
 
@@ -57,16 +58,12 @@ function clippedIn(parent: Node, frame: DOMRect): readonly Range[] {
       return node instanceof Element && node.matches('.katex') ? [] : clippedIn(node, frame)
     // Finds the first word from which on the rest is outside.
     const starts = Array.from(node.data.matchAll(word), ({ index }) => index)
-    let low = 0
-    let high = starts.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      range.setStart(node, starts[middle] ?? 0)
-      if (isOutside(range)) high = middle
-      else low = middle + 1
-    }
-    if (low === starts.length) return []
-    range.setStart(node, starts[low] ?? 0)
+    const first = firstWhere(starts, (start) => {
+      range.setStart(node, start)
+      return isOutside(range)
+    })
+    if (first === starts.length) return []
+    range.setStart(node, starts[first] ?? 0)
     return [range]
   })
 }

@@ -12,7 +12,7 @@ import { addFiles, markdownFor } from '../../features/attachments/adding-files.t
 import { textOf } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { whenAllDurable } from '../../session/unconfirmed.ts'
-import { when } from '../../ui/store.ts'
+import { until } from '../../ui/store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { holdNoteOf } from './note-of-pick.ts'
 import {
@@ -206,9 +206,7 @@ export class FilePick {
     const picked = this.#unstored.get(file.id) ?? storedBytes(file, this.#stored.pickedAt)
     const bytes = await convertHeic(picked)
     for (let uploads = 1; ; uploads++) {
-      await new Promise<void>((resolve) =>
-        when(connection, () => connection.get().kind === 'open', resolve),
-      )
+      await until(connection, () => connection.get().kind === 'open')
       const before = connection.get()
       const added = await upload(bridge, note, bytes)
       if (added.ok || connection.get() === before || uploads === uploadsMax) return added

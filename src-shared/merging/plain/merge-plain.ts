@@ -1,5 +1,5 @@
 /** The plain merge by whole lines, for changes that lie apart [M3]. */
-import { firstWhere } from '../../basics/collections.ts'
+import { firstWhere, runsOf } from '../../basics/collections.ts'
 import type { Span } from '../../markdown/span.ts'
 import { lineStart, type Outline } from '../outline.ts'
 import { applyReplacements } from '../replacements.ts'
@@ -85,13 +85,7 @@ function onlyBorders({ from, to }: Span, edit: Edit): boolean {
 
 /** Groups the edits that only blank lines separate. */
 function neighboring(text: string, edits: readonly Edit[]): readonly (readonly Edit[])[] {
-  const groups: Edit[][] = []
-  for (const edit of edits) {
-    const group = groups.at(-1)
-    if (group && text.slice(group.at(-1)?.to, edit.from).trim() === '') group.push(edit)
-    else groups.push([edit])
-  }
-  return groups
+  return runsOf(edits, (last, edit) => text.slice(last.to, edit.from).trim() === '')
 }
 
 function haveBothSides(edits: readonly Edit[]): boolean {

@@ -1,3 +1,4 @@
+import { rowForKey } from '../../../ui/keys.ts'
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { Pin } from 'lucide-react'
 import { type KeyboardEvent, useCallback, useId, useMemo, useRef } from 'react'
@@ -65,18 +66,9 @@ export function PastRows(props: PastRowsProps) {
   const items = virtual.getVirtualItems()
   const at = rows.findIndex(({ id }) => id === chosen)
   const move = (event: KeyboardEvent): void => {
-    const targets: Readonly<Record<string, number>> = {
-      ArrowDown: at + 1,
-      ArrowUp: at - 1,
-      PageDown: at + rowsPerPage,
-      PageUp: at - rowsPerPage,
-      Home: 0,
-      End: rows.length,
-    }
-    const target = targets[event.key]
-    if (target === undefined) return
+    const next = rowForKey(event.key, at, rows.length, rowsPerPage)
+    if (next === undefined) return
     event.preventDefault()
-    const next = Math.max(0, Math.min(target, rows.length - 1))
     const row = rows[next]
     if (row !== undefined) onChoose(row.id)
     virtual.scrollToIndex(next)

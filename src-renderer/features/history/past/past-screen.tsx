@@ -1,5 +1,6 @@
 /** The main screen of "Go back in time": a read-only sidebar, list and note, as they were at a past moment. */
 
+import { byId } from '../../../../src-shared/basics/collections.ts'
 import { History, Search } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
@@ -98,8 +99,8 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
   const found = usePastSearch(index, query)
   const isSearch = hasQuery(query)
   const known = list.value ?? (filter.kind === 'all' && !isSearch ? top.value : null)
-  const notes = useMemo(() => byId(known), [known])
-  const changes = useMemo(() => byId(changed.value), [changed.value])
+  const notes = useMemo(() => byId(known ?? []), [known])
+  const changes = useMemo(() => byId(changed.value ?? []), [changed.value])
   const rows = useMemo(
     () => buildRows(notes, changes, filter, isSearch ? (found.value ?? []) : null),
     [notes, changes, filter, isSearch, found.value],
@@ -191,10 +192,6 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
       </div>
     </div>
   )
-}
-
-function byId<T extends { readonly id: NoteId }>(all: readonly T[] | null): ReadonlyMap<NoteId, T> {
-  return new Map(all?.map((each) => [each.id, each]))
 }
 
 function emptyText(filter: PastFilter, isSearch: boolean): string {

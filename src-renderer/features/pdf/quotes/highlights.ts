@@ -1,4 +1,5 @@
 /** Draws the quoted passages over the pages. The PDF itself never changes. */
+import { element } from '../../../markdown/element.ts'
 import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import type { FileQuote } from '../../../../src-shared/ipc/files.ts'
 import type { Components } from '../components.ts'
@@ -71,11 +72,11 @@ export function drawHighlights(view: View, signal: AbortSignal): Highlights {
     if (signal.aborted || elementsOf(viewer, page) !== elements) return
     sheet.querySelector('.pdf-highlights')?.remove()
     if (items.length === 0) return
-    const layer = sheet.appendChild(element('pdf-highlights'))
+    const layer = sheet.appendChild(element('div', 'pdf-highlights'))
     const frame = layer.getBoundingClientRect()
     const markOf = (selection: string, words: string): HTMLElement => {
       const passage = locate(items, selection, words)
-      const mark = element('pdf-highlight')
+      const mark = element('div', 'pdf-highlight')
       if (passage !== null)
         mark.append(...boxesOf(elements, items, passage).map((box) => boxIn(frame, box)))
       return mark
@@ -130,10 +131,6 @@ export function drawHighlights(view: View, signal: AbortSignal): Highlights {
         .sort((a, b) => a.words.length - b.words.length)[0]
     },
   }
-}
-
-function element(className: string): HTMLElement {
-  return Object.assign(document.createElement('div'), { className })
 }
 
 /** In shares of the page, which hold at any zoom. */

@@ -9,7 +9,7 @@ import type { PropertyChange } from '../../../../src-shared/properties/property-
 import type { Connection } from '../../../bridge/bridge.ts'
 import type { FieldDrafts, SaveResult } from '../../../session/drafts/field-draft.ts'
 import { type Notices, undoAction } from '../../../ui/announce.ts'
-import { createStore, type Readable, when } from '../../../ui/store.ts'
+import { createStore, type Readable, until } from '../../../ui/store.ts'
 import { type CellChange, type CellDraft, storedForm } from './cell-draft.ts'
 import { cellText } from './cell-text.ts'
 
@@ -158,7 +158,7 @@ export function createCellWrites(ports: CellWritesPorts): CellWrites {
   const refresh = () => Promise.all([...views].map((each) => each()))
 
   const waitForConnection = (): Promise<void> =>
-    new Promise((resolve) => when(connection, () => connection.get().kind === 'open', resolve))
+    until(connection, () => connection.get().kind === 'open')
   /** A change may be sent twice, because the second time changes nothing. */
   const deliver = async (...request: Parameters<typeof send>): Promise<Response> => {
     for (;;) {

@@ -148,10 +148,8 @@ export function useGrid({ view, result, perLine, rowHeight }: GridOptions) {
   })
 
   const toggleGroup = (group: number): void => {
-    const next = new Set(collapsed)
     const name = groupKey(result.groups[group]?.value ?? null)
-    if (!next.delete(name)) next.add(name)
-    setCollapsed(next)
+    setCollapsed(collapsed.symmetricDifference(new Set([name])))
   }
   const line: Line | undefined = lines[cursor.line]
   /** Moves the cursor, and folds a group. Returns whether the key was one of these. */
