@@ -1,5 +1,5 @@
 import { forceParsing, syntaxTree } from '@codemirror/language'
-import { Decoration, type EditorView, WidgetType } from '@codemirror/view'
+import { Decoration, type EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
@@ -96,20 +96,13 @@ function drawChip(draw: InlineDraw, chip: Chip, lineEnd: number): void {
   draw.add(Decoration.mark({ class: 'task-chip is-source', attributes }), chip.from, chip.to)
 }
 
-class ChipWidget extends WidgetType {
-  readonly chip: Chip
-
-  constructor(chip: Chip) {
-    super()
-    this.chip = chip
-  }
-
-  override eq({ chip }: ChipWidget): boolean {
-    return chip.source === this.chip.source && chip.deadline === this.chip.deadline
+class ChipWidget extends PropsWidget<Chip> {
+  override eq({ props }: ChipWidget): boolean {
+    return props.source === this.props.source && props.deadline === this.props.deadline
   }
 
   override toDOM(): HTMLElement {
-    return chipElement(this.chip)
+    return chipElement(this.props)
   }
 
   override ignoreEvent(): boolean {

@@ -1,9 +1,9 @@
-import { type EditorView, WidgetType } from '@codemirror/view'
+import type { EditorView } from '@codemirror/view'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { unlessLost } from '../../bridge/bridge.ts'
 import type { FileEmbed } from '../../editor/media/file-embedder.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
-import { enterOnClick, iconButton } from '../../editor/preview/widgets.ts'
+import { enterOnClick, iconButton, PropsWidget } from '../../editor/preview/widgets.ts'
 import { element } from '../../markdown/element.ts'
 import { whereForLink } from '../../workspace/open-options.ts'
 import type { Services } from '../../workspace/services.ts'
@@ -17,19 +17,10 @@ const tagName = 'quire-canvas'
 const height = 400
 
 /** `![[Board.canvas]]`: a picture of the whole canvas, which opens it. */
-export class CanvasWidget extends WidgetType {
-  readonly #embed: FileEmbed
-  readonly #ports: Ports
-
-  constructor(embed: FileEmbed, ports: Ports) {
-    super()
-    this.#embed = embed
-    this.#ports = ports
-  }
-
+export class CanvasWidget extends PropsWidget<{ embed: FileEmbed; ports: Ports }> {
   override eq(other: CanvasWidget): boolean {
-    const mine = this.#embed
-    const theirs = other.#embed
+    const mine = this.props.embed
+    const theirs = other.props.embed
     return (
       mine.file.hash === theirs.file.hash &&
       mine.file.path === theirs.file.path &&
@@ -42,13 +33,13 @@ export class CanvasWidget extends WidgetType {
   }
 
   override toDOM(view: EditorView): HTMLElement {
-    const { file, found } = this.#embed
+    const { file, found } = this.props.embed
     const { path } = file
-    const { bridge, router } = this.#ports
+    const { bridge, router } = this.props.ports
     const name = nameOf(file)
     const open = iconButton('maximize', '', t('Open {name}', { name }))
     const save = iconButton('download', '', t('Save {name}', { name }))
-    save.addEventListener('click', this.#embed.save)
+    save.addEventListener('click', this.props.embed.save)
     const bar = element('span', 'canvas-embed-bar', element('bdi', '', name), save, open)
     const box = element('span', 'canvas-embed-box')
     for (const target of [open, box])
@@ -66,7 +57,7 @@ export class CanvasWidget extends WidgetType {
         import('./embedded-canvas.ts'),
         bridge.call('files/text', { path }),
       ])
-      return drawCanvas({ path, file: text }, box, view, this.#ports)
+      return drawCanvas({ path, file: text }, box, view, this.props.ports)
     }
     return host
   }

@@ -18,7 +18,7 @@ export function canvasViewer({ bridge, router }: Services, ports: CardPorts): Fi
     shows: isCanvas,
     waitsForBytes: true,
     embed: (embed) =>
-      embed.file.isHere ? new CanvasWidget(embed, { ...ports, bridge, router }) : null,
+      embed.file.isHere ? new CanvasWidget({ embed, ports: { ...ports, bridge, router } }) : null,
     locationOf: () => ({}),
     print: async ({ file: { path }, content }, _picture, markdown) => {
       if (markdown === null) return null

@@ -48,11 +48,12 @@ export function sceneFileViewer({ bridge, router }: Services): FileViewer {
     Page: SceneFilePage,
     embed: ({ file: { hash, path }, found: { alt, width } }) => {
       const label = `${alt}|${width ?? ''}`
-      return new SceneFileWidget(`${hash} ${path} ${label}`, async () => {
+      const draw = async (): Promise<HTMLElement> => {
         const drawn = placeDrawing(await pictureOf(hash, false), label)
         drawn.addEventListener('click', () => router.openFile(path))
         return drawn
-      })
+      }
+      return new SceneFileWidget({ key: `${hash} ${path} ${label}`, draw })
     },
     print: ({ file }) => pictureOf(file.hash, true),
   }

@@ -1,5 +1,6 @@
 /** Plain `.excalidraw` files, which are attachments and are only read. */
-import { type EditorView, WidgetType } from '@codemirror/view'
+import { PropsWidget } from '../../editor/preview/widgets.ts'
+import type { EditorView } from '@codemirror/view'
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import { element } from '../../markdown/element.ts'
 
@@ -9,24 +10,15 @@ export async function sceneFileText(bridge: WindowBridge, hash: string): Promise
   return bytes === null ? '' : new TextDecoder().decode(bytes)
 }
 
-export class SceneFileWidget extends WidgetType {
-  readonly #key: string
-  readonly #draw: () => Promise<HTMLElement>
-
+export class SceneFileWidget extends PropsWidget<{ key: string; draw(): Promise<HTMLElement> }> {
   /** The picture is drawn again only when `key` changes. */
-  constructor(key: string, draw: () => Promise<HTMLElement>) {
-    super()
-    this.#key = key
-    this.#draw = draw
-  }
-
   override eq(other: SceneFileWidget): boolean {
-    return other.#key === this.#key
+    return other.props.key === this.props.key
   }
 
   override toDOM(view: EditorView): HTMLElement {
     const box = element('span', 'note-embed')
-    void this.#draw().then((picture) => {
+    void this.props.draw().then((picture) => {
       box.append(picture)
       view.requestMeasure()
     })

@@ -1,4 +1,5 @@
-import { type EditorView, WidgetType } from '@codemirror/view'
+import { PropsWidget } from '../../editor/preview/widgets.ts'
+import type { EditorView } from '@codemirror/view'
 import type { FileEmbed } from '../../editor/media/file-embedder.ts'
 import { parseFragment } from './pdf-link.ts'
 import type { PdfPorts } from './pdf-ports.ts'
@@ -8,19 +9,10 @@ import './embed-widget.css'
 const frameHeight = 42
 const tagName = 'quire-pdf'
 
-export class PdfWidget extends WidgetType {
-  readonly #embed: FileEmbed
-  readonly #ports: PdfPorts
-
-  constructor(embed: FileEmbed, ports: PdfPorts) {
-    super()
-    this.#embed = embed
-    this.#ports = ports
-  }
-
+export class PdfWidget extends PropsWidget<{ embed: FileEmbed; ports: PdfPorts }> {
   override eq(other: PdfWidget): boolean {
-    const mine = this.#embed
-    const theirs = other.#embed
+    const mine = this.props.embed
+    const theirs = other.props.embed
     return (
       mine.file.hash === theirs.file.hash &&
       mine.file.path === theirs.file.path &&
@@ -31,13 +23,13 @@ export class PdfWidget extends WidgetType {
   }
 
   override get estimatedHeight(): number {
-    return parseFragment(this.#embed.fragment).height + frameHeight
+    return parseFragment(this.props.embed.fragment).height + frameHeight
   }
 
   override toDOM(view: EditorView): HTMLElement {
     if (customElements.get(tagName) === undefined) customElements.define(tagName, EmbedHost)
     const host = new EmbedHost()
-    const { width } = this.#embed.found
+    const { width } = this.props.embed.found
     host.style.height = `${this.estimatedHeight}px`
     if (width !== null) host.style.maxWidth = `${width}px`
     host.parts = {
@@ -45,7 +37,7 @@ export class PdfWidget extends WidgetType {
       view,
       load: async () => {
         const { mountEmbed } = await import('./pdf-embed.tsx')
-        return (box) => mountEmbed({ box, view, embed: this.#embed, ports: this.#ports })
+        return (box) => mountEmbed({ box, view, ...this.props })
       },
     }
     return host

@@ -32,7 +32,7 @@ export function pdfViewer(
       passage: selectionIn(fragment),
     }),
     Page: (props) => <PdfPage {...props} ports={ports} />,
-    embed: (embed) => new PdfWidget(embed, ports),
+    embed: (embed) => new PdfWidget({ embed, ports }),
     print: async ({ file, fragment }) =>
       (await import('./printed-page.ts')).printedPage(ports, file, parseFragment(fragment).page),
   }
