@@ -1,4 +1,5 @@
 /** Recognizes a drawing and finds its parts, without decoding the scene. The Markdown parser asks, so this imports nothing of it. */
+import type { Span } from '../markdown/span.ts'
 
 export const drawingProperty = 'excalidraw-plugin'
 
@@ -15,19 +16,14 @@ export function isDrawing(text: string): boolean {
   return end >= 0 && /^---[ \t]*[\r\n]/.test(start) && property.test(start.slice(0, end))
 }
 
-export interface Part {
-  readonly from: number
-  readonly to: number
-}
-
 /** The Markdown ends where `sections` begins, and may go on after `scene`. */
 export interface Layout {
   /** Text Elements, Element Links and Embedded Files, with their headings. */
-  readonly sections: Part
+  readonly sections: Span
   /** From the heading "Drawing", or from the `%%` above it, to the end of the closing fence. */
-  readonly scene: Part
+  readonly scene: Span
   /** Between the fences. It is empty if the note has no scene. */
-  readonly data: Part
+  readonly data: Span
   /** Where the opening fence begins. */
   readonly fenceAt: number
   readonly isCompressed: boolean

@@ -35,27 +35,15 @@ function entry<const Id extends string>(
   return { id, label, group, accelerator, keys, inBrowser, needs }
 }
 
-/** A command that needs an open note. */
-function ofNote<const Id extends string>(
-  group: CommandEntry['group'],
-  id: Id,
-  label: string,
-  accelerator: string | null = null,
-  more: More = {},
-): CommandEntry & { readonly id: Id } {
-  return entry(group, id, label, accelerator, { ...more, needs: 'note' })
+function needing(needs: CommandEntry['needs']): typeof entry {
+  return (group, id, label, accelerator, more) =>
+    entry(group, id, label, accelerator, { ...more, needs })
 }
 
+/** A command that needs an open note. */
+const ofNote = needing('note')
 /** A command that changes the open note's text. */
-function ofText<const Id extends string>(
-  group: CommandEntry['group'],
-  id: Id,
-  label: string,
-  accelerator: string | null = null,
-  more: More = {},
-): CommandEntry & { readonly id: Id } {
-  return entry(group, id, label, accelerator, { ...more, needs: 'text' })
-}
+const ofText = needing('text')
 
 /** In the order of the palette. `menu-layout.ts` of the desktop shell places them in its menus. */
 export const commands = [

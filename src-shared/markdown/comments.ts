@@ -4,7 +4,6 @@ import { citedOnlyBy } from './comments/citations.ts'
 import { commentOpening, commentsIn } from './comments/signs.ts'
 import { labelsOf } from './labels.ts'
 import { parseMarkdown } from './parse.ts'
-import type { Span } from './span.ts'
 
 interface Omitted {
   /** As written: a comment with its signs, or a definition with its label. */
@@ -17,12 +16,6 @@ interface WithoutComments {
   readonly text: string
   /** The comments in order, then the definitions that only they cite. */
   readonly omitted: readonly Omitted[]
-}
-
-/** With their signs, in order. */
-export function commentsOf(text: string): readonly Span[] {
-  if (!commentOpening.test(text)) return []
-  return commentsIn(text, parseMarkdown(text)).map(({ from, to }) => ({ from, to }))
 }
 
 /** Below a parent that is commented out, items read as code. Their own comments show only once the parent's line is gone. */

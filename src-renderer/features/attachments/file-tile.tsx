@@ -31,17 +31,11 @@ import { showMenu } from '../../ui/show-menu.tsx'
 import { useStore } from '../../ui/store.ts'
 import { type Where, whereFor } from '../../workspace/open-options.ts'
 import { type Router, useRouter } from '../../workspace/router.ts'
-import { Uses } from './file-uses.tsx'
+import { Uses, type UsesProps } from './file-uses.tsx'
 import { type NoteFiles, useFiles } from './note-files.ts'
 
-interface FileTileProps {
-  readonly file: ListedFile
-  /** How many older note versions use the file, if no note uses it now. */
-  readonly versions: number
-}
-
 /** One file of the Attachments page. */
-export function FileTile({ file, versions }: FileTileProps) {
+export function FileTile({ file, versions }: UsesProps) {
   const attachments = useFiles()
   const router = useRouter()
   const isPhone = useBridge().shell === 'phone'
@@ -179,7 +173,7 @@ function show(files: NoteFiles, router: Router, file: FileInfo, where: Where): v
   else files.save(file)
 }
 
-function Thumbnail({ file }: Pick<FileTileProps, 'file'>) {
+function Thumbnail({ file }: Pick<UsesProps, 'file'>) {
   const files = useFiles()
   const router = useRouter()
   const { store } = files
@@ -230,7 +224,7 @@ const unreadReasons: Readonly<Record<UnreadReason, () => string>> = {
 }
 
 /** On the tile of a PDF or a picture: that a search misses its words, and why. */
-function SearchMark({ file }: Pick<FileTileProps, 'file'>) {
+function SearchMark({ file }: Pick<UsesProps, 'file'>) {
   const { search } = file
   if (search === undefined || !('reason' in search)) return null
   // A picture that Quire shows may still be of a kind that the reader cannot decode.

@@ -17,7 +17,7 @@ import './file-uses.css'
 /** The least time between two refreshes while notes are being edited, in ms. */
 const usesGapMs = 2_000
 
-interface UsesProps {
+export interface UsesProps {
   /** How many older note versions use the file, if no note uses it now. */
   readonly versions: number
   readonly file: ListedFile

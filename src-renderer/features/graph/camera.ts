@@ -1,13 +1,10 @@
+import type { Size } from '../../editor/media/picture-sizes.ts'
+
 /** Maps the graph's coordinates to the canvas: screen = position × scale + shift, in CSS pixels. */
 export interface Camera {
   readonly scale: number
   readonly x: number
   readonly y: number
-}
-
-export interface Size {
-  readonly width: number
-  readonly height: number
 }
 
 const scales = { min: 0.01, max: 6, fittedMax: 1.7 } as const

@@ -1,6 +1,7 @@
 /** Draws one frame of the graph. The work per frame is bounded, however many notes and links there are. */
+import type { Size } from '../../editor/media/picture-sizes.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
-import type { Camera, Size } from './camera.ts'
+import type { Camera } from './camera.ts'
 import { degreeOf, type GraphModel } from './graph-model.ts'
 
 export interface Scene {

@@ -20,7 +20,7 @@ import { useDeletedSearch } from './use-deleted-search.ts'
 import { usePutBack } from './use-put-back.ts'
 import '../../ui/progress.css'
 
-export interface DeletedTextProps extends DialogProps {
+interface DeletedTextProps extends DialogProps {
   /** Searched for at once, unless it is empty. */
   readonly query: string
   readonly onSearch: (query: string) => void

@@ -27,7 +27,7 @@ import { VersionGroupList } from './version-group-list.tsx'
 import { type Choice, findVersion, groupVersions, revOfChoice } from './version-groups.ts'
 import './history.css'
 
-export interface OpenNoteProps extends DialogProps {
+interface OpenNoteProps extends DialogProps {
   /** The revision that is selected at first; absent: the newest. */
   readonly rev?: number | undefined
 }

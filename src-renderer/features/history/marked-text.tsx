@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { highlightSpans } from '../../notes/highlighted.tsx'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import './answers.css'
@@ -13,20 +13,7 @@ export function MarkedText({
 }) {
   return (
     <blockquote className="answer-text" dir="auto">
-      {highlightSpans(text, spans)}
+      {highlightSpans(escapeBidi(text), spans)}
     </blockquote>
   )
-}
-
-export function highlightSpans(text: string, spans: readonly Span[]): ReactNode[] {
-  const parts: ReactNode[] = []
-  let at = 0
-  for (const { from, to } of spans) {
-    parts.push(
-      escapeBidi(text.slice(at, from)),
-      <mark key={from}>{escapeBidi(text.slice(from, to))}</mark>,
-    )
-    at = to
-  }
-  return [...parts, escapeBidi(text.slice(at))]
 }

@@ -1,9 +1,8 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
-import type { OpenNoteProps } from './history-dialog.tsx'
 
-const HistoryOfOpenNote = defer<OpenNoteProps>(
+const HistoryOfOpenNote = defer(
   async () => (await import('./history-dialog.tsx')).HistoryOfOpenNote,
 )
 

@@ -9,9 +9,8 @@ import { selectionActions } from '../../editor/formatting/selection-actions.ts'
 import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { openHistory } from './open-history.tsx'
-import type { OriginsProps } from './origins-dialog.tsx'
 
-const Origins = defer<OriginsProps>(
+const Origins = defer(
   async () => (await import('./origins-dialog.tsx')).OriginsDialog,
 )
 

@@ -17,7 +17,7 @@ import {
   type Surroundings,
 } from './origin-wording.ts'
 
-export interface OriginsProps extends DialogProps {
+interface OriginsProps extends DialogProps {
   readonly id: string
   readonly session: NoteSession
   /** The selection. */

@@ -4,11 +4,10 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandTable } from '../../commands/commands.ts'
 import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
-import type { DeletedTextProps } from './deleted-text-dialog.tsx'
 import { openHistory } from './open-history.tsx'
 import { openOrigins } from './open-origins.tsx'
 
-const DeletedText = defer<DeletedTextProps>(
+const DeletedText = defer(
   async () => (await import('./deleted-text-dialog.tsx')).DeletedTextDialog,
 )
 

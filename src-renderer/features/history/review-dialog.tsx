@@ -17,7 +17,7 @@ import './review.css'
 
 export type ResolvedAs = Calls['notes/resolve']['params']['as']
 
-export interface ReviewDialogProps extends DialogProps {
+interface ReviewDialogProps extends DialogProps {
   readonly note: NoteId
   readonly review: Review
   /** The edits may have been made while both devices were online. */

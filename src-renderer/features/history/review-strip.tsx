@@ -35,12 +35,12 @@ import {
   noMarks,
   setMarks,
 } from './conflict-marks.ts'
-import type { ResolvedAs, ReviewDialogProps } from './review-dialog.tsx'
+import type { ResolvedAs } from './review-dialog.tsx'
 import { nameInReview, timingSentence } from './review-labels.ts'
 import { carriedSentence, reviewSentence, useCarriedConflicts, useReviews } from './reviews.ts'
 import { undoTextAction } from './undo-text-action.ts'
 
-const ReviewDialog = defer<ReviewDialogProps>(
+const ReviewDialog = defer(
   async () => (await import('./review-dialog.tsx')).ReviewDialog,
 )
 

@@ -23,7 +23,7 @@ import { usePreview } from './use-preview.ts'
 import '../../ui/progress.css'
 import './replace.css'
 
-export interface ReplaceDialogProps extends DialogProps {
+interface ReplaceDialogProps extends DialogProps {
   readonly start: ReplaceQuery
   readonly scope: Scope
 }

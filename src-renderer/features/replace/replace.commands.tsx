@@ -3,9 +3,8 @@ import type { CommandTable } from '../../commands/commands.ts'
 import { soughtIn } from '../../notes/search-state.ts'
 import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
-import type { ReplaceDialogProps } from './replace-dialog.tsx'
 
-const ReplaceDialog = defer<ReplaceDialogProps>(
+const ReplaceDialog = defer(
   async () => (await import('./replace-dialog.tsx')).ReplaceDialog,
   { isPreloaded: false },
 )

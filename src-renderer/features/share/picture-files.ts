@@ -1,10 +1,6 @@
 /** A picture's bytes as an address, and drawn anew. */
+import type { Size } from '../../editor/media/picture-sizes.ts'
 import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
-
-export interface Size {
-  readonly width: number
-  readonly height: number
-}
 
 export interface PictureFile {
   readonly bytes: Uint8Array

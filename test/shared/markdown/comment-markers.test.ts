@@ -1,7 +1,8 @@
 /** Random notes in which each word says whether it stands in a comment. */
+import { commentsOf } from './comment-spans.ts'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { commentsOf, withoutComments } from '../../../src-shared/markdown/comments.ts'
+import { withoutComments } from '../../../src-shared/markdown/comments.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { cases } from '../../support/volume.ts'
 

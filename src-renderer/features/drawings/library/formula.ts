@@ -1,11 +1,7 @@
 /** A drawing stores only the source of a formula. Its picture is MathML, which needs no fonts or styles from outside. */
+import type { Size } from '../../../editor/media/picture-sizes.ts'
 import { renderMath } from '../../../editor/preview/render-math.ts'
 import { element } from '../../../markdown/element.ts'
-
-export interface Size {
-  readonly width: number
-  readonly height: number
-}
 
 /** An SVG of this size, with the formula fitted into it. Invalid TeX shows its source. */
 export async function formulaSvg(latex: string, size: Size): Promise<string> {

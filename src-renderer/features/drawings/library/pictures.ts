@@ -1,5 +1,6 @@
 /** A drawing as an SVG, and the pictures inside it. Each is a `data:` address: an SVG that is shown as a picture loads nothing. */
 
+import type { Size } from '../../../editor/media/picture-sizes.ts'
 import { exportToSvg } from '@excalidraw/excalidraw'
 import type { BinaryFileData } from '@excalidraw/excalidraw/types'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
@@ -13,7 +14,7 @@ import { isAvailable } from '../../../../src-shared/ipc/files.ts'
 import type { WindowBridge } from '../../../bridge/bridge.ts'
 import { invertSvgPhotos } from './dark-photos.ts'
 import { backgroundOf, restoreCopies } from './elements.ts'
-import { formulaSvg, placeholderSvg, type Size, svgUrl } from './formula.ts'
+import { formulaSvg, placeholderSvg, svgUrl } from './formula.ts'
 import { embeddedBytesMax, embeddedPixelsMin } from './picture-limits.ts'
 import { scaleDown } from './stand-ins.ts'
 import { loadFonts } from './text-sizes.ts'

@@ -1,3 +1,5 @@
+import { escapeBidi } from '../../../ui/bidi.ts'
+import { highlightSpans } from '../../../notes/highlighted.tsx'
 import { rowForKey } from '../../../ui/keys.ts'
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { Pin } from 'lucide-react'
@@ -11,7 +13,6 @@ import { KindIcon } from '../../../notes/kind-icon.tsx'
 import { classes } from '../../../ui/button.tsx'
 import { exactTime, relativeTime, useNow } from '../../../ui/time.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
-import { highlightSpans } from '../marked-text.tsx'
 
 export interface PastRow {
   readonly id: NoteId
@@ -73,7 +74,7 @@ export function PastRows(props: PastRowsProps) {
     if (row !== undefined) onChoose(row.id)
     virtual.scrollToIndex(next)
   }
-  const withMarks = (text: string) => highlightSpans(text, matchesOf(highlights, text))
+  const withMarks = (text: string) => highlightSpans(escapeBidi(text), matchesOf(highlights, text))
   return (
     <div
       ref={scroller}

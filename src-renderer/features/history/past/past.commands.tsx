@@ -1,9 +1,8 @@
 import type { CommandTable } from '../../../commands/commands.ts'
 import { defer } from '../../../ui/deferred.tsx'
 import type { Services } from '../../../workspace/services.ts'
-import type { TimeTravelProps } from './time-travel.tsx'
 
-const TimeTravel = defer<TimeTravelProps>(
+const TimeTravel = defer(
   async () => (await import('./time-travel.tsx')).TimeTravel,
 )
 

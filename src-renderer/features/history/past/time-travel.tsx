@@ -6,7 +6,7 @@ import type { ChosenMoment } from './wording.ts'
 import '../history.css'
 import './past.css'
 
-export interface TimeTravelProps extends DialogProps {
+interface TimeTravelProps extends DialogProps {
   /** What the picker offers first; null: an hour ago. */
   readonly time: string | null
   readonly onTime: (time: string) => void

@@ -1,7 +1,8 @@
 /** Makes a Word document of a shared page, step by step, so that it can show its progress and be canceled. */
+import type { Size } from '../../../editor/media/picture-sizes.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { flattenPage } from '../flat-page.ts'
-import { rasterPicture, type Size } from '../picture-files.ts'
+import { rasterPicture } from '../picture-files.ts'
 import { addressOf, leaveOut } from '../pictures.ts'
 import type { Job, Writing } from '../shared-notes.ts'
 import { xmlText } from '../xml-text.ts'
