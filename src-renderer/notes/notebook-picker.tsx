@@ -5,9 +5,8 @@ import { escapeBidi } from '../ui/bidi.ts'
 import type { DialogProps } from '../ui/dialog.tsx'
 import { Picker, type PickerItem } from '../ui/picker.tsx'
 import { useStore } from '../ui/store.ts'
-import { notebookRows, sidebarCountsOf } from './browse.ts'
 import { useNoteStore } from './notes-store.ts'
-import { useOrganize } from './organize.ts'
+import { useOrganize, useNotebookRows } from './organize.ts'
 
 /** Moves the notes to an existing notebook, a new one, or none. */
 export function NotebookPicker({
@@ -17,12 +16,11 @@ export function NotebookPicker({
   const organize = useOrganize()
   const { byId } = useStore(useNoteStore())
   const current = new Set(ids.map((id) => byId.get(id)?.notebook ?? null))
-  const empty = useStore(organize.empty)
+  const notebooks = useNotebookRows()
   const moveTo = (notebook: string | null) => () => organize.file(ids, notebook)
   const choices = (typed: string): readonly PickerItem[] => {
     const entered = typed.trim()
-    const all = notebookRows(sidebarCountsOf(byId), empty)
-    const found = all.filter(({ path: name }) => name.toLowerCase().includes(entered.toLowerCase()))
+    const found = notebooks.filter(({ path: name }) => name.toLowerCase().includes(entered.toLowerCase()))
     const known: PickerItem[] = found.map(({ path: name, notes: number }) => ({
       key: `named:${name}`,
       run: moveTo(name),
@@ -36,7 +34,7 @@ export function NotebookPicker({
       (current.size === 1 && current.has(null)) || entered !== ''
         ? []
         : [{ key: 'none', label: t('No notebook'), run: moveTo(null) }]
-    const isNew = entered !== '' && !all.some(({ path: name }) => isSameName(name, entered))
+    const isNew = entered !== '' && !notebooks.some(({ path: name }) => isSameName(name, entered))
     const label = t('New notebook “{name}”', { name: entered })
     const made = { key: 'new', label, hint: t('Create'), run: moveTo(entered) }
     return [...known, ...out, ...(isNew ? [made] : [])]

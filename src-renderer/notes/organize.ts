@@ -1,3 +1,4 @@
+import type { TreeRow } from './sidebar-tree.ts'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteEdit, NoteSummary, TagsEdit } from '../../src-shared/ipc/contract.ts'
@@ -12,12 +13,12 @@ import {
 import { type Notices, undoAction } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
 import { storedArray } from '../ui/storage.ts'
-import type { Readable } from '../ui/store.ts'
+import { type Readable, useStore } from '../ui/store.ts'
 import { createStored } from '../ui/stored.ts'
-import { sameFilter, titleOf } from './browse.ts'
+import { sameFilter, titleOf, notebookRows, sidebarCountsOf } from './browse.ts'
 import type { BrowseStore } from './browse-store.ts'
 import { createRename, isVisibleMerge, type NameFollower } from './name-changes.ts'
-import type { NotesStore } from './notes-store.ts'
+import { type NotesStore, useNoteStore } from './notes-store.ts'
 import {
   broughtText,
   movedText,
@@ -65,6 +66,12 @@ export interface Organize {
 }
 
 export const [useOrganize, provideOrganize] = createService<Organize>()
+
+/** Every notebook, in the order of the sidebar. */
+export function useNotebookRows(): readonly TreeRow[] {
+  const { byId } = useStore(useNoteStore())
+  return notebookRows(sidebarCountsOf(byId), useStore(useOrganize().empty))
+}
 
 const key = 'quire.notebooks'
 

@@ -1,5 +1,6 @@
 /** What is open in the window: opening pages, Back and Forward, tabs and the second pane. */
 
+import { useEffect, useEffectEvent } from 'react'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../src-shared/ipc/commands.ts'
@@ -10,7 +11,7 @@ import { noteOf } from '../session/note-of.ts'
 import type { Sessions } from '../session/sessions.ts'
 import type { Notices } from '../ui/announce.ts'
 import { createService } from '../ui/service.ts'
-import { createStore, type Readable, type Store } from '../ui/store.ts'
+import { createStore, type Readable, type Store, useStore } from '../ui/store.ts'
 import { isTouch } from '../ui/touch.ts'
 import { afterCursorMoves } from './cursor-moves.ts'
 import type { OpenOptions, Target, Where } from './open-options.ts'
@@ -95,6 +96,18 @@ export const [useWorkspace, provideWorkspace] = createService<Workspace>()
 
 /** The pane that a component is in; outside the panes, the active one. */
 export const [usePane, providePane] = createService<PaneEditor & Pick<Workspace, 'request'>>()
+
+/** Carries out a command that was left for this pane. */
+export function useRequest(command: CommandId, run: () => unknown): void {
+  const { request } = usePane()
+  const isRequested = useStore(request) === command
+  const onRequest = useEffectEvent(run)
+  useEffect(() => {
+    if (!isRequested) return
+    request.set(null)
+    onRequest()
+  }, [isRequested, request])
+}
 
 interface WorkspacePorts {
   readonly sessions: Sessions

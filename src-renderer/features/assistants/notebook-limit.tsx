@@ -1,14 +1,11 @@
 import { X } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
-import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganize } from '../../notes/organize.ts'
+import { useNotebookRows } from '../../notes/organize.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { Picker, type PickerItem } from '../../ui/picker.tsx'
-import { useStore } from '../../ui/store.ts'
 
 interface NotebookLimitProps {
   readonly chosen: readonly string[]
@@ -58,10 +55,9 @@ export function NotebookLimit({ chosen, onChange }: NotebookLimitProps) {
 }
 
 function AddNotebook({ chosen, onChange, onClose }: NotebookLimitProps & DialogProps) {
-  const { byId } = useStore(useNoteStore())
-  const empty = useStore(useOrganize().empty)
+  const notebooks = useNotebookRows()
   const choices = (typed: string): readonly PickerItem[] =>
-    notebookRows(sidebarCountsOf(byId), empty)
+    notebooks
       .filter(({ path }) => !chosen.includes(path))
       .filter(({ path }) => path.toLowerCase().includes(typed.trim().toLowerCase()))
       .map(({ path, notes }) => ({

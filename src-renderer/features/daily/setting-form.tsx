@@ -18,10 +18,9 @@ import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { isoWeeks, type WeekRule } from '../../../src-shared/time/weeks.ts'
 import { type ErrorMessage, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useQueries } from '../../bridge/use-call.ts'
-import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
 import { byName } from '../../notes/list-sort.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganize } from '../../notes/organize.ts'
+import { useNotebookRows } from '../../notes/organize.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { useStore } from '../../ui/store.ts'
@@ -52,7 +51,7 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
   const bridge = useBridge()
   const { refresh } = useQueries()
   const { byId } = useStore(useNoteStore())
-  const empty = useStore(useOrganize().empty)
+  const notebooks = useNotebookRows()
   const listId = useId()
   const [typed, setTyped] = useState(saved)
   const [refusal, setRefusal] = useState<ErrorMessage>(null)
@@ -101,7 +100,7 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
         />
       </label>
       <datalist id={listId}>
-        {notebookRows(sidebarCountsOf(byId), empty).map(({ path }) => (
+        {notebooks.map(({ path }) => (
           <option key={path} value={path} />
         ))}
       </datalist>

@@ -1,9 +1,6 @@
 import { useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { notebookRows, sidebarCountsOf } from '../../notes/browse.ts'
-import { useNoteStore } from '../../notes/notes-store.ts'
-import { useOrganize } from '../../notes/organize.ts'
-import { useStore } from '../../ui/store.ts'
+import { useNotebookRows } from '../../notes/organize.ts'
 
 interface DestinationProps {
   readonly value: string
@@ -14,8 +11,7 @@ interface DestinationProps {
 
 /** The notebook that an import goes into: an existing one, a new one, or none. */
 export function Destination({ value, problem, onChange, onEnter }: DestinationProps) {
-  const { byId } = useStore(useNoteStore())
-  const empty = useStore(useOrganize().empty)
+  const notebooks = useNotebookRows()
   const listId = useId()
   return (
     <label className="import-option">
@@ -31,7 +27,7 @@ export function Destination({ value, problem, onChange, onEnter }: DestinationPr
         }}
       />
       <datalist id={listId}>
-        {notebookRows(sidebarCountsOf(byId), empty).map(({ path }) => (
+        {notebooks.map(({ path }) => (
           <option key={path} value={path} />
         ))}
       </datalist>

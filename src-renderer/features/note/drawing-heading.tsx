@@ -1,10 +1,10 @@
-import { useEffect, useRef } from 'react'
+import { useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isWindowBlur, useFieldDraft } from '../../session/drafts/field-draft.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { useStore } from '../../ui/store.ts'
-import { usePane, useWorkspace } from '../../workspace/workspace.ts'
+import { useWorkspace, useRequest } from '../../workspace/workspace.ts'
 import { NoteDetails, type NoteHeadingProps } from './note-heading.tsx'
 import { type SeenTitle, useRename } from './use-rename.ts'
 
@@ -12,18 +12,14 @@ import { type SeenTitle, useRename } from './use-rename.ts'
 export function DrawingHeading({ session, note, isWritable }: NoteHeadingProps) {
   const rename = useRename()
   const workspace = useWorkspace()
-  const { request } = usePane()
-  const isRequested = useStore(request) === 'note.title'
   const field = useRef<HTMLInputElement>(null)
   const seen = useRef<SeenTitle>({ shown: '', explicit: null })
   const waiting = useStore(session.title)
   const title = waiting ?? note?.title ?? ''
-  useEffect(() => {
-    if (!isRequested) return
-    request.set(null)
+  useRequest('note.title', () => {
     field.current?.focus()
     field.current?.select()
-  }, [isRequested, request])
+  })
   const draft = useFieldDraft({
     target: () => ({ note: session.id, field: { kind: 'title', line: null } }),
     original: escapeBidi(title),

@@ -1,14 +1,5 @@
 import { Plus, X } from 'lucide-react'
-import {
-  type CSSProperties,
-  type KeyboardEvent,
-  useEffect,
-  useId,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { type CSSProperties, type KeyboardEvent, useId, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { tagIn } from '../../../src-shared/ipc/drafts.ts'
 import { tagLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -27,7 +18,7 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { useRouter } from '../../workspace/router.ts'
-import { usePane } from '../../workspace/workspace.ts'
+import { useRequest } from '../../workspace/workspace.ts'
 
 /** Where the note is not shown as text. */
 const noProperties = createStore('')
@@ -47,8 +38,6 @@ export function TagsField({
   const store = useNoteStore()
   const browse = useBrowse()
   const router = useRouter()
-  const { request } = usePane()
-  const isRequested = useStore(request) === 'note.tags'
   const [isAdding, setAdding] = useState(false)
   const [isAll, setAll] = useState(false)
   const list = useRef<HTMLUListElement>(null)
@@ -58,11 +47,7 @@ export function TagsField({
     notices.report(error, [note.id])
     return error
   }
-  useEffect(() => {
-    if (!isRequested) return
-    setAdding(!note.trashed)
-    request.set(null)
-  }, [isRequested, request, note.trashed])
+  useRequest('note.tags', () => setAdding(!note.trashed))
   return (
     <div
       className={classes('tags', isAll && 'is-all')}

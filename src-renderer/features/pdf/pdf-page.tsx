@@ -1,15 +1,14 @@
 import { Copy, Printer } from 'lucide-react'
-import { useEffect, useEffectEvent, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { stemOf } from '../../../src-shared/notes/file-path.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { copyText } from '../../bridge/clipboard.ts'
 import { useCommands } from '../../commands/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { useStore } from '../../ui/store.ts'
 import type { FileViewProps } from '../../workspace/file-viewer.ts'
 import type { FilePage } from '../../workspace/tabs.ts'
-import { usePane, useWorkspace } from '../../workspace/workspace.ts'
+import { useWorkspace, useRequest } from '../../workspace/workspace.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 import { PdfView, type PdfViewHandle } from './pdf-view.tsx'
 import { printPdf } from './print-pdf.ts'
@@ -33,7 +32,6 @@ export function PdfPage({
   ports,
 }: FileViewProps & { readonly ports: PdfPorts }) {
   const workspace = useWorkspace()
-  const { request } = usePane()
   const view = useRef<PdfViewHandle>(null)
   /** The tab's page as the view knows it. Any other was opened from outside, and the view goes there. */
   const shown = useRef<FilePage | null>(null)
@@ -66,14 +64,8 @@ export function PdfPage({
     await copyText(link)
     return t('Copied a link to page {page, number}.', { page })
   }
-  const requested = useStore(request)
-  const onPrint = useEffectEvent(print)
-  useEffect(() => {
-    if (requested !== 'find.here' && requested !== 'note.print') return
-    request.set(null)
-    if (requested === 'find.here') view.current?.openFind()
-    else onPrint()
-  }, [requested, request])
+  useRequest('find.here', () => view.current?.openFind())
+  useRequest('note.print', print)
 
   const onMove = (position: Position, number: number): void => {
     const old = shown.current ?? page

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type DoneTask, doneDaysMax, type TaskFilter } from '../../../src-shared/ipc/daily.ts'
-import { attempt, useBridge } from '../../bridge/bridge.ts'
+import { attempt, useBridge, errorMessageOf } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
@@ -58,10 +58,7 @@ function DoneRow({ task }: { readonly task: DoneTask }) {
     if (!written.ok) return notices.notify(written.error, null, [id])
     if (written.value === null) return
     const { undo } = written.value
-    const takeBack = async (): Promise<string | null> => {
-      const undone = await attempt(bridge.call('tasks/undo', { id, undo }))
-      return undone.ok ? null : undone.error
-    }
+    const takeBack = () => errorMessageOf(bridge.call('tasks/undo', { id, undo }))
     notices.notify(checkNotice(false, written.value), undoAction(takeBack), [id])
   }
   return (

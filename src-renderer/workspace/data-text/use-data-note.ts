@@ -1,9 +1,7 @@
-import { useEffect } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { useCall } from '../../bridge/use-call.ts'
-import { useStore } from '../../ui/store.ts'
 import type { DataNoteProps } from '../feature.tsx'
-import { usePane } from '../workspace.ts'
+import { useRequest } from '../workspace.ts'
 import type { DataText } from './data-text.ts'
 import { noteTextOf } from './note-text.ts'
 
@@ -24,12 +22,7 @@ export function useNotePath(id: NoteId): string | null {
 /** The text for a note's pane. It also carries out the commands Undo and Redo. */
 export function usePaneText({ session, kind, isWritable }: DataNoteProps): DataText {
   const text = noteTextOf(session, kind)
-  const { request } = usePane()
-  const requested = useStore(request)
-  useEffect(() => {
-    if (requested !== 'edit.undo' && requested !== 'edit.redo') return
-    request.set(null)
-    if (isWritable) text[requested === 'edit.undo' ? 'undo' : 'redo']()
-  }, [requested, request, text, isWritable])
+  useRequest('edit.undo', () => isWritable && text.undo())
+  useRequest('edit.redo', () => isWritable && text.redo())
   return text
 }
