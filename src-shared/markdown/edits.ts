@@ -25,6 +25,20 @@ export function applyEdits(text: string, edits: readonly Edit[]): string {
   return result + text.slice(at)
 }
 
+/** The edit of the pieces that differ between two texts, of which the `old` one starts at `offset`. */
+export function editOfPieces(old: readonly string[], fresh: readonly string[], offset: number): Edit {
+  const shorter = Math.min(old.length, fresh.length)
+  let head = 0
+  while (head < shorter && old[head] === fresh[head]) head++
+  let tail = 0
+  while (head + tail < shorter && old.at(-1 - tail) === fresh.at(-1 - tail)) tail++
+  return {
+    from: offset + old.slice(0, head).join('').length,
+    to: offset + old.slice(0, old.length - tail).join('').length,
+    insert: fresh.slice(head, fresh.length - tail).join(''),
+  }
+}
+
 /** Maps ranges of `applyEdits(text, edits)` back to `text`. The ranges must be in order and not empty. */
 export function spansBefore(edits: readonly Edit[], spans: readonly Span[]): Span[] {
   const ordered = disjointEdits(edits)

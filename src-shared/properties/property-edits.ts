@@ -1,6 +1,6 @@
 /** Edits of properties as small changes to the note. Comments, order, quotes and indentation around them stay as they are. */
 
-import { applyEdits, type Edit } from '../markdown/edits.ts'
+import { applyEdits, type Edit, editOfPieces } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
 import { hasSyntax, isNumeral, type Style, scalarSource } from '../markdown/yaml/scalar-source.ts'
 import { isReadAsValue, typedKindOf } from '../markdown/yaml/typed-forms.ts'
@@ -23,18 +23,7 @@ export function styleOf({ value }: Property): Style {
 
 /** Replaces only the part that differs. */
 function replace({ source }: Properties, { from, to }: Span, insert: string): Edit {
-  const before = [...source.slice(from, to)]
-  const after = [...insert]
-  const shorter = Math.min(before.length, after.length)
-  let head = 0
-  let tail = 0
-  while (head < shorter && before[head] === after[head]) head++
-  while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++
-  return {
-    from: from + before.slice(0, head).join('').length,
-    to: to - before.slice(before.length - tail).join('').length,
-    insert: after.slice(head, after.length - tail).join(''),
-  }
+  return editOfPieces([...source.slice(from, to)], [...insert], from)
 }
 
 function nextLine(all: Properties, at: number): number {

@@ -1,5 +1,5 @@
 /** Writes fields where the Tasks plug-in still finds its own: it reads from the line's end, and stops at anything but a field or a tag. */
-import type { Edit } from '../markdown/edits.ts'
+import { type Edit, editOfPieces } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
 import { addDays } from '../time/local-time.ts'
 import { fieldsIn, type TimeField } from './fields.ts'
@@ -50,16 +50,5 @@ export function shiftDates(
 
 /** The smallest edit of whole words that makes `before`, which starts at `offset`, into `after`. */
 export function editBetween(before: string, after: string, offset = 0): Edit {
-  const old = before.split(/(?=\s)/)
-  const fresh = after.split(/(?=\s)/)
-  const shorter = Math.min(old.length, fresh.length)
-  let head = 0
-  while (head < shorter && old[head] === fresh[head]) head++
-  let tail = 0
-  while (head + tail < shorter && old.at(-1 - tail) === fresh.at(-1 - tail)) tail++
-  return {
-    from: offset + old.slice(0, head).join('').length,
-    to: offset + old.slice(0, old.length - tail).join('').length,
-    insert: fresh.slice(head, fresh.length - tail).join(''),
-  }
+  return editOfPieces(before.split(/(?=\s)/), after.split(/(?=\s)/), offset)
 }

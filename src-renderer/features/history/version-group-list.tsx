@@ -1,13 +1,10 @@
-import { type KeyboardEvent, useId, useMemo } from 'react'
+import { useListbox } from './use-listbox.ts'
+import { useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NameOf } from '../../bridge/status.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
-import { classes } from '../../ui/button.tsx'
-import { first } from '../../ui/dialog.tsx'
-import { rowForKey } from '../../ui/keys.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase } from '../../ui/time.ts'
-import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 import { clockRange, earliestMergeTimes, shortTime, timePhrase } from './merge-times.ts'
 import type { VersionGroup } from './version-groups.ts'
 
@@ -24,25 +21,10 @@ interface VersionGroupListProps {
 /** Lists the version groups with their time, devices and number of edits. */
 export function VersionGroupList(props: VersionGroupListProps) {
   const { versionGroups, chosen, newest, now, nameOf, onChoose } = props
-  const id = useId()
-  const chosenRow = useScrollIntoView<HTMLDivElement>(chosen)
+  const { list, option } = useListbox(t('Versions'), versionGroups.length, chosen, onChoose)
   const lateTimes = useMemo(() => earliestMergeTimes(versionGroups), [versionGroups])
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const next = rowForKey(event.key, chosen, versionGroups.length)
-    if (next === undefined) return
-    event.preventDefault()
-    onChoose(next)
-  }
   return (
-    <div
-      role="listbox"
-      aria-label={t('Versions')}
-      aria-activedescendant={versionGroups.length === 0 ? undefined : `${id}-${chosen}`}
-      tabIndex={0}
-      className="versions"
-      onKeyDown={onKeyDown}
-      {...first}
-    >
+    <div {...list}>
       {versionGroups.map((versionGroup, at) => {
         const { isUndated } = versionGroup.newest
         const when = isUndated
@@ -50,17 +32,10 @@ export function VersionGroupList(props: VersionGroupListProps) {
           : relativeTimePhrase(versionGroup.newest.at, now)
         const after = isUndated ? null : (lateTimes[at] ?? null)
         return (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the list has the keys, as a listbox does.
-          // biome-ignore lint/a11y/useFocusableInteractive: the focus stays on the list; aria-activedescendant points here.
           <div
             key={versionGroup.newest.rev}
-            ref={at === chosen ? chosenRow : null}
-            id={`${id}-${at}`}
-            role="option"
-            aria-selected={at === chosen}
-            className={classes('version', at === chosen && 'is-chosen')}
+{...option(at)}
             title={isUndated ? undefined : exactTime(versionGroup.newest.at)}
-            onClick={() => onChoose(at)}
           >
             <span className="version-when">
               {versionGroup.newest.rev === newest ? t('Current version') : when}

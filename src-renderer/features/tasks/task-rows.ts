@@ -39,11 +39,10 @@ function withIds(
 ): readonly Row[] {
   const known = new Map(before.map((row) => [keyOf(row), row]))
   const keys = new Set(open.map(keyOf))
-  const gone = new Map<string, Row[]>()
-  const added = new Map<string, ListedTask[]>()
-  for (const row of before)
-    if (!keys.has(keyOf(row)) && !stays(row.id)) pushTo(gone, wordsOf(row), row)
-  for (const task of open) if (!known.has(keyOf(task))) pushTo(added, wordsOf(task), task)
+  const isGone = (row: Row): boolean => !keys.has(keyOf(row)) && !stays(row.id)
+  const isAdded = (task: ListedTask): boolean => !known.has(keyOf(task))
+  const gone = Map.groupBy(before.filter(isGone), wordsOf)
+  const added = Map.groupBy(open.filter(isAdded), wordsOf)
   return open.map((task) => {
     const former = gone.get(wordsOf(task))
     const isSame = former?.length === 1 && added.get(wordsOf(task))?.length === 1
