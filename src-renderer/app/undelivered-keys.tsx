@@ -4,7 +4,7 @@ import { copyText } from '../bridge/clipboard.ts'
 import type { UnconfirmedEdits } from '../session/unconfirmed.ts'
 import { heldText, holdsText, undelivered } from '../ui/held-keys/held-keys.ts'
 import { OfferDialog, type OfferedText, OfferNotice } from '../ui/offer.tsx'
-import { useStore, until } from '../ui/store.ts'
+import { until, useStore } from '../ui/store.ts'
 import { useLayout } from '../workspace/layout-store.ts'
 import { useRouter } from '../workspace/router.ts'
 

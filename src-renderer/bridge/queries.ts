@@ -1,5 +1,5 @@
 /** The window's cache of responses. A query is one call with its parameters; the device's events say when it is outdated. */
-import { memoizeWeakly } from '../../src-shared/basics/collections.ts'
+
 import {
   type Query,
   QueryCache,
@@ -7,6 +7,7 @@ import {
   type QueryFilters,
   queryOptions,
 } from '@tanstack/react-query'
+import { memoizeWeakly } from '../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import type { CallName, Calls } from '../../src-shared/ipc/calls.ts'
 import { LostConnection, type WindowBridge, whenConnected } from './bridge.ts'

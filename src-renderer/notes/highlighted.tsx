@@ -1,5 +1,5 @@
-import type { Span } from '../../src-shared/markdown/span.ts'
 import type { ReactNode } from 'react'
+import type { Span } from '../../src-shared/markdown/span.ts'
 import { type Highlight, matchesOf } from '../../src-shared/notes/search-matches.ts'
 
 /** Highlights the search terms in the text. */

@@ -1,8 +1,8 @@
-import { Form } from '../ui/form.tsx'
 import type { ComponentType } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type DraftTarget, type SaveResult, useFieldDraft } from '../session/drafts/field-draft.ts'
-import { Dialog, type DialogProps, first, ConfirmActions } from '../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, first } from '../ui/dialog.tsx'
+import { Form } from '../ui/form.tsx'
 
 import './name-dialog.css'
 
@@ -92,7 +92,11 @@ function NameDialog({ naming, onClose }: DialogProps & { readonly naming: Naming
           {typed === '' || problem === null ? null : <p role="alert">{problem}</p>}
           {warning === null ? null : <p role="alert">{warning}</p>}
         </div>
-        <ConfirmActions label={warning === null ? labels[confirmLabel] : t('Merge')} blocked={problem}  onCancel={cancel} />
+        <ConfirmActions
+          label={warning === null ? labels[confirmLabel] : t('Merge')}
+          blocked={problem}
+          onCancel={cancel}
+        />
       </Form>
     </Dialog>
   )

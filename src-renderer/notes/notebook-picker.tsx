@@ -6,7 +6,7 @@ import type { DialogProps } from '../ui/dialog.tsx'
 import { Picker, type PickerItem } from '../ui/picker.tsx'
 import { useStore } from '../ui/store.ts'
 import { useNoteStore } from './notes-store.ts'
-import { useOrganize, useNotebookRows } from './organize.ts'
+import { useNotebookRows, useOrganize } from './organize.ts'
 
 /** Moves the notes to an existing notebook, a new one, or none. */
 export function NotebookPicker({
@@ -20,7 +20,9 @@ export function NotebookPicker({
   const moveTo = (notebook: string | null) => () => organize.file(ids, notebook)
   const choices = (typed: string): readonly PickerItem[] => {
     const entered = typed.trim()
-    const found = notebooks.filter(({ path: name }) => name.toLowerCase().includes(entered.toLowerCase()))
+    const found = notebooks.filter(({ path: name }) =>
+      name.toLowerCase().includes(entered.toLowerCase()),
+    )
     const known: PickerItem[] = found.map(({ path: name, notes: number }) => ({
       key: `named:${name}`,
       run: moveTo(name),

@@ -1,4 +1,3 @@
-import type { TreeRow } from './sidebar-tree.ts'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { NoteEdit, NoteSummary, TagsEdit } from '../../src-shared/ipc/contract.ts'
@@ -15,7 +14,7 @@ import { createService } from '../ui/service.ts'
 import { storedArray } from '../ui/storage.ts'
 import { type Readable, useStore } from '../ui/store.ts'
 import { createStored } from '../ui/stored.ts'
-import { sameFilter, titleOf, notebookRows, sidebarCountsOf } from './browse.ts'
+import { notebookRows, sameFilter, sidebarCountsOf, titleOf } from './browse.ts'
 import type { BrowseStore } from './browse-store.ts'
 import { createRename, isVisibleMerge, type NameFollower } from './name-changes.ts'
 import { type NotesStore, useNoteStore } from './notes-store.ts'
@@ -27,6 +26,7 @@ import {
   unarchivedText,
   untaggedText,
 } from './organize-texts.ts'
+import type { TreeRow } from './sidebar-tree.ts'
 import { undoEdits, undoOfAdding } from './undo-edits.ts'
 
 /** A row of the sidebar that notes can be moved to. */

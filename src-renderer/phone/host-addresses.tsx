@@ -1,9 +1,9 @@
-import { Form } from '../ui/form.tsx'
 import { useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { HostAddress, PairedGuest } from '../../src-shared/ipc/guest.ts'
 import { errorMessageOf, useBridge } from '../bridge/bridge.ts'
 import { Button } from '../ui/button.tsx'
+import { Form } from '../ui/form.tsx'
 
 const stateTexts: Readonly<Record<HostAddress['state'], string>> = {
   idle: '',

@@ -1,6 +1,5 @@
 /** What a phone shows in place of the window, until that can start. */
 
-import { Form } from '../ui/form.tsx'
 import { type ReactNode, useEffect, useState } from 'react'
 import { errorText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
@@ -8,6 +7,7 @@ import type { PairedGuest } from '../../src-shared/ipc/guest.ts'
 import { errorMessageOf, type WindowBridge } from '../bridge/bridge.ts'
 import { salvageNotes } from '../bridge/engine-worker.ts'
 import { Button, classes } from '../ui/button.tsx'
+import { Form } from '../ui/form.tsx'
 import { type Readable, useStore } from '../ui/store.ts'
 import type { GuestStore } from './guest-status.ts'
 import { SaveAll } from './save-all.tsx'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { errorMessageOf, useBridge } from '../bridge/bridge.ts'
-import { Dialog, type DialogProps, ConfirmActions } from '../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps } from '../ui/dialog.tsx'
 import { useLayout } from '../workspace/layout-store.ts'
 import { useRouter } from '../workspace/router.ts'
 import { forgetShared, type Shared } from './shared-text.ts'
@@ -29,7 +29,12 @@ export function ShareDialog({ shared, onClose }: DialogProps & { readonly shared
         <p className="phone-shared">{shared.body}</p>
         {problem === null ? null : <p role="alert">{problem}</p>}
       </div>
-      <ConfirmActions label={t('Save')} onClick={save} cancelLabel={t('Discard')} onCancel={close} />
+      <ConfirmActions
+        label={t('Save')}
+        onClick={save}
+        cancelLabel={t('Discard')}
+        onCancel={close}
+      />
     </Dialog>
   )
 }

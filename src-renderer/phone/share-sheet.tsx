@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client'
 import { unknownType } from '../../src-shared/files/media.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { type Exported, saveBlob } from '../bridge/bridge.ts'
-import { Dialog, first, ConfirmActions } from '../ui/dialog.tsx'
+import { ConfirmActions, Dialog, first } from '../ui/dialog.tsx'
 
 /** `refused`: this browser does not share such data. */
 type Sharing = Exported | { readonly kind: 'refused' }
@@ -70,7 +70,12 @@ function askForTap(name: string): Promise<boolean> {
         <div className="dialog-body phone-dialog">
           <p className="phone-summary">{name}</p>
         </div>
-        <ConfirmActions label={t('Continue')} {...first} onClick={() => close(true)}  onCancel={() => close(false)} />
+        <ConfirmActions
+          label={t('Continue')}
+          {...first}
+          onClick={() => close(true)}
+          onCancel={() => close(false)}
+        />
       </Dialog>,
     )
   })

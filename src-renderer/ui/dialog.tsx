@@ -1,7 +1,14 @@
 import { X } from 'lucide-react'
-import { type ReactNode, useEffect, useId, useRef, type ComponentProps, type PropsWithChildren } from 'react'
+import {
+  type ComponentProps,
+  type PropsWithChildren,
+  type ReactNode,
+  useEffect,
+  useId,
+  useRef,
+} from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
-import { classes, IconButton, Button } from './button.tsx'
+import { Button, classes, IconButton } from './button.tsx'
 import { isComposingKey } from './composing-keys.ts'
 import { focusedElement } from './held-keys/holding-field.ts'
 import { formatShortcut } from './keys.ts'

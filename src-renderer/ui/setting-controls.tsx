@@ -1,5 +1,5 @@
-import { Radio } from './form.tsx'
 import { useId } from 'react'
+import { Radio } from './form.tsx'
 import type { ChoiceProps } from './segments.tsx'
 
 /** Radio buttons drawn as a row of tiles. */
@@ -10,10 +10,13 @@ export function Choices<T extends string>({ label, options, value, onChange }: C
       <legend>{label}</legend>
       <div className="choices-line">
         {(Object.keys(options) as T[]).map((key) => (
-          <Radio key={key} className={`choice choice-${key}`}
-              name={name}
-              checked={key === value}
-              onChange={() => onChange(key)}>
+          <Radio
+            key={key}
+            className={`choice choice-${key}`}
+            name={name}
+            checked={key === value}
+            onChange={() => onChange(key)}
+          >
             <span>{options[key]}</span>
           </Radio>
         ))}

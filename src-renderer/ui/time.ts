@@ -1,5 +1,5 @@
-import { memoizeWeakly } from '../../src-shared/basics/collections.ts'
 import { useSyncExternalStore } from 'react'
+import { memoizeWeakly } from '../../src-shared/basics/collections.ts'
 import { regionalVariantOf } from '../../src-shared/i18n/region.ts'
 import { currentLocale, t } from '../../src-shared/i18n/translate.ts'
 import { localTimeOf } from '../../src-shared/time/local-time.ts'

@@ -1,11 +1,12 @@
 /** The forms that ask for a passphrase. */
-import { Form } from '../ui/form.tsx'
+
 import { type ReactNode, useState } from 'react'
 import { translateText } from '../../src-shared/i18n/fields.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { passphraseLengthMax, validatePassphrase } from '../../src-shared/ipc/backup-passphrase.ts'
 import { Button } from '../ui/button.tsx'
 import { Field, type FieldProps } from '../ui/field.tsx'
+import { Form } from '../ui/form.tsx'
 import './passphrase-form.css'
 
 export function PassphraseField(props: FieldProps) {

@@ -26,7 +26,11 @@ export function applyEdits(text: string, edits: readonly Edit[]): string {
 }
 
 /** The edit of the pieces that differ between two texts, of which the `old` one starts at `offset`. */
-export function editOfPieces(old: readonly string[], fresh: readonly string[], offset: number): Edit {
+export function editOfPieces(
+  old: readonly string[],
+  fresh: readonly string[],
+  offset: number,
+): Edit {
   const shorter = Math.min(old.length, fresh.length)
   let head = 0
   while (head < shorter && old[head] === fresh[head]) head++

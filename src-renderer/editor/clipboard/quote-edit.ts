@@ -4,12 +4,13 @@
  * Invariant: quoting only inserts. The quote reads back as the same words with the same links, and the rest of the note parses as it
  * did before. Each way to write it is checked against that, and the first that holds is taken.
  */
-import { isWithin } from '../../../src-shared/markdown/labels.ts'
+
 import { isolateHistory } from '@codemirror/commands'
 import type { SelectionRange } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode, Tree } from '@lezer/common'
 import { escapeMarkdown } from '../../../src-shared/html/escape.ts'
+import { isWithin } from '../../../src-shared/markdown/labels.ts'
 import { parseMarkdown, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import { quotesIn } from '../../../src-shared/markdown/pdf-quotes.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'

@@ -1,5 +1,5 @@
 /** Draws the visible part of a note: one walk over the syntax tree that hands each node to its constructs. */
-import { memoize } from '../../../src-shared/basics/collections.ts'
+
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import type { EditorState, Extension, Line, Range, Transaction } from '@codemirror/state'
 import {
@@ -10,6 +10,7 @@ import {
   type ViewUpdate,
   type WidgetType,
 } from '@codemirror/view'
+import { memoize } from '../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Read, Span } from '../../../src-shared/markdown/span.ts'
 import { noteOf } from '../../session/note-of.ts'

@@ -3,7 +3,7 @@ import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, first, DoneActions } from '../../ui/dialog.tsx'
+import { Dialog, DoneActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { useFiles } from './note-files.ts'
 
@@ -60,7 +60,7 @@ export function PictureDialog() {
           </Button>
         ) : null}
         <Button onClick={() => files.save(file)}>{t('Save…')}</Button>
-</DoneActions>
+      </DoneActions>
     </Dialog>
   )
 }

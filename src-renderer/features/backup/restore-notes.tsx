@@ -1,4 +1,3 @@
-import { Form, Checkbox } from '../../ui/form.tsx'
 import { useEffect, useState } from 'react'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
@@ -12,6 +11,7 @@ import type {
 import { unlessLost, useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
 import { useDialogs } from '../../ui/dialogs.tsx'
+import { Checkbox, Form } from '../../ui/form.tsx'
 import { useNow } from '../../ui/time.ts'
 import { PassphraseField } from '../../workspace/passphrase-form.tsx'
 import { backupTime } from './backup-time.ts'
@@ -92,9 +92,7 @@ export function RestoreNotes({ backup, onOpen }: RestoreNotesProps) {
           {t('Restoring replaces a note’s text. Your later edits stay in its version history.')}
         </p>
         {isLocked ? (
-          <Form
-            onSubmit={() => typed !== '' && setAccess({ passphrase: typed })}
-          >
+          <Form onSubmit={() => typed !== '' && setAccess({ passphrase: typed })}>
             <PassphraseField
               label={t('Passphrase or recovery code')}
               value={typed}

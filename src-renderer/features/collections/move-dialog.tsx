@@ -1,4 +1,3 @@
-import { Checkbox, Radio } from '../../ui/form.tsx'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CollectionInfo } from '../../../src-shared/ipc/collections.ts'
@@ -6,6 +5,7 @@ import type { MovePreview, MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { notebookProblem } from '../../notes/name-problems.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
+import { Checkbox, Radio } from '../../ui/form.tsx'
 import { GoingAlong, StayingBehind } from './move-contents.tsx'
 import '../../notes/name-dialog.css'
 import './move-dialog.css'
@@ -41,17 +41,17 @@ export function MoveDialog(props: MoveProps) {
       <div className="move-dialog">
         <fieldset className="move-targets" aria-label={t('Collections')}>
           {targets.map((each) => (
-            <Radio key={each.dataDir}
-                name="target"
-                checked={each === target}
-                onChange={() => setTarget(each)}>
+            <Radio
+              key={each.dataDir}
+              name="target"
+              checked={each === target}
+              onChange={() => setTarget(each)}
+            >
               <bdi>{each.name}</bdi>
             </Radio>
           ))}
         </fieldset>
-        <Checkbox className="move-refile"
-            checked={isRefiled}
-            onChange={setRefiled}>
+        <Checkbox className="move-refile" checked={isRefiled} onChange={setRefiled}>
           {t('Choose another notebook there')}
         </Checkbox>
         {isRefiled && (

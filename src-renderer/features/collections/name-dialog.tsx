@@ -1,8 +1,8 @@
-import { Form } from '../../ui/form.tsx'
 import { useState } from 'react'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Form } from '../../ui/form.tsx'
 import '../../notes/name-dialog.css'
 
 export interface NameRequest {
@@ -27,9 +27,7 @@ export function CollectionNameDialog(props: DialogProps & NameRequest) {
   }
   return (
     <Dialog title={title} onClose={onClose}>
-      <Form
-        onSubmit={() => !isBusy && confirm()}
-      >
+      <Form onSubmit={() => !isBusy && confirm()}>
         <div className="dialog-body">
           <label className="name-field">
             {t('Name')}
@@ -46,7 +44,7 @@ export function CollectionNameDialog(props: DialogProps & NameRequest) {
           </label>
           {error === null ? <p>{hint}</p> : <p role="alert">{error}</p>}
         </div>
-        <ConfirmActions label={confirmLabel}  onCancel={onClose} />
+        <ConfirmActions label={confirmLabel} onCancel={onClose} />
       </Form>
     </Dialog>
   )

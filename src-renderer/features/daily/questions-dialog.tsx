@@ -1,4 +1,3 @@
-import { Form } from '../../ui/form.tsx'
 import { useState } from 'react'
 import {
   type Answers,
@@ -7,7 +6,8 @@ import {
 } from '../../../src-shared/daily/questions.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type SaveResult, useFieldDraft } from '../../session/drafts/field-draft.ts'
-import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Form } from '../../ui/form.tsx'
 import '../../notes/name-dialog.css'
 import './daily.css'
 
@@ -78,7 +78,7 @@ export function QuestionsDialog({ questions, done, onClose }: QuestionsDialogPro
             )
           })}
         </div>
-        <ConfirmActions label={t('Done')}  onCancel={cancel} />
+        <ConfirmActions label={t('Done')} onCancel={cancel} />
       </Form>
     </Dialog>
   )

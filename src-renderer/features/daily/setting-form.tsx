@@ -1,4 +1,3 @@
-import { Form } from '../../ui/form.tsx'
 import { useDeferredValue, useId, useMemo, useState } from 'react'
 import {
   cleanPath,
@@ -23,6 +22,7 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { useNotebookRows } from '../../notes/organize.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
+import { Form } from '../../ui/form.tsx'
 import { useStore } from '../../ui/store.ts'
 import './daily.css'
 
@@ -73,12 +73,7 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
     .map(({ id, notebook, title }) => ({ id, path: cleanPath(`${notebook ?? ''}/${title}`) }))
     .sort((a, b) => byName(a.path, b.path))
   return (
-    <Form
-      ref={reveal}
-      className="periodic-form"
-      aria-label={label}
-      onSubmit={save}
-    >
+    <Form ref={reveal} className="periodic-form" aria-label={label} onSubmit={save}>
       <label>
         {t('Name format')}
         <input

@@ -1,4 +1,3 @@
-import { Form } from '../../ui/form.tsx'
 import { CircleCheck } from 'lucide-react'
 import { useRef, useState } from 'react'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
@@ -18,7 +17,15 @@ import { errorMessage, errorMessageOf, unlessLost, useBridge } from '../../bridg
 import { useStatus } from '../../bridge/status.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { Dialog, DialogActions, type DialogProps, first, ConfirmActions, DoneActions } from '../../ui/dialog.tsx'
+import {
+  ConfirmActions,
+  Dialog,
+  DialogActions,
+  type DialogProps,
+  DoneActions,
+  first,
+} from '../../ui/dialog.tsx'
+import { Form } from '../../ui/form.tsx'
 import { Explained, ManualLink } from '../../workspace/manual-link.tsx'
 import { CodeField, isWhole } from './code-field.tsx'
 import { isDeadlocked, usePairing } from './devices-store.ts'
@@ -209,10 +216,13 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
             </p>
           ) : null}
         </div>
-        <ConfirmActions label={purpose === 'add' ? t('Add') : t('Join')}
-            blocked={
-              isWhole(code) ? (isConnecting ? t('Please wait.') : null) : t('Enter the whole code.')
-            }  onCancel={cancel} />
+        <ConfirmActions
+          label={purpose === 'add' ? t('Add') : t('Join')}
+          blocked={
+            isWhole(code) ? (isConnecting ? t('Please wait.') : null) : t('Enter the whole code.')
+          }
+          onCancel={cancel}
+        />
       </Form>
     </Dialog>
   )

@@ -1,4 +1,3 @@
-import { Form } from '../../ui/form.tsx'
 import { type ReactNode, useId, useState } from 'react'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
@@ -6,6 +5,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Form } from '../../ui/form.tsx'
 import { richText } from '../../ui/rich-text.tsx'
 import { ConsequenceList, consequencesOf, LineList, notAllowedReason } from './consequences.tsx'
 

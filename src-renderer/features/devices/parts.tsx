@@ -1,6 +1,5 @@
 /** Small pieces that the sections of the devices screen share. */
 
-import { Form } from '../../ui/form.tsx'
 import { ChevronDown } from 'lucide-react'
 import { type InputHTMLAttributes, useState } from 'react'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
@@ -10,6 +9,7 @@ import { useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
+import { Form } from '../../ui/form.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
 import { Explained } from '../../workspace/manual-link.tsx'

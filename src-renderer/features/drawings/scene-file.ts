@@ -1,7 +1,8 @@
 /** Plain `.excalidraw` files, which are attachments and are only read. */
-import { PropsWidget } from '../../editor/preview/widgets.ts'
+
 import type { EditorView } from '@codemirror/view'
 import type { WindowBridge } from '../../bridge/bridge.ts'
+import { PropsWidget } from '../../editor/preview/widgets.ts'
 import { element } from '../../markdown/element.ts'
 
 /** Empty, and so unreadable, if the bytes cannot be had. */

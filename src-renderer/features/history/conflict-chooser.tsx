@@ -1,10 +1,10 @@
-import { Radio } from '../../ui/form.tsx'
 import { useId, useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { ConflictChoice, ReviewConflict } from '../../../src-shared/ipc/history.ts'
 import { nameAmong, useNameOf } from '../../bridge/status.ts'
 import { classes } from '../../ui/button.tsx'
 import { first } from '../../ui/dialog.tsx'
+import { Radio } from '../../ui/form.tsx'
 import {
   choiceInUse,
   currentTextOf,
@@ -61,11 +61,14 @@ export function ConflictChooser(props: ConflictChooserProps) {
     const isInUse = isSameChoice(inUse, own)
     const as = isInUse ? 'both' : own
     return (
-      <Radio className="review-option" key={JSON.stringify(own)}
-          name={group}
-          checked={isSameChoice(choice, as)}
-          onChange={() => onChoose(as)}
-          {...(isRequested && as === 'both' && first)}>
+      <Radio
+        className="review-option"
+        key={JSON.stringify(own)}
+        name={group}
+        checked={isSameChoice(choice, as)}
+        onChange={() => onChoose(as)}
+        {...(isRequested && as === 'both' && first)}
+      >
         <Side
           name={isInUse ? t('{name} (in use)', { name }) : name}
           parts={parts}
@@ -112,10 +115,12 @@ export function ConflictChooser(props: ConflictChooserProps) {
         </div>
       )}
       {options}
-      <Radio className="review-option is-edit"
-          name={group}
-          checked={typed !== null}
-          onChange={() => onChoose({ text: now })}>
+      <Radio
+        className="review-option is-edit"
+        name={group}
+        checked={typed !== null}
+        onChange={() => onChoose({ text: now })}
+      >
         <span className="review-name">{t('Edit here')}</span>
       </Radio>
       {typed === null ? null : (

@@ -1,5 +1,5 @@
-import { highlightSpans } from '../../notes/highlighted.tsx'
 import type { Span } from '../../../src-shared/markdown/span.ts'
+import { highlightSpans } from '../../notes/highlighted.tsx'
 import { escapeBidi } from '../../ui/bidi.ts'
 import './answers.css'
 

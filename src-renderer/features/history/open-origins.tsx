@@ -10,9 +10,7 @@ import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
 import { openHistory } from './open-history.tsx'
 
-const Origins = defer(
-  async () => (await import('./origins-dialog.tsx')).OriginsDialog,
-)
+const Origins = defer(async () => (await import('./origins-dialog.tsx')).OriginsDialog)
 
 /** How far outside the selection the other half of a pair of marks is looked for, in UTF-16 units. */
 const markReach = 2_000

@@ -7,9 +7,7 @@ import type { Services } from '../../workspace/services.ts'
 import { openHistory } from './open-history.tsx'
 import { openOrigins } from './open-origins.tsx'
 
-const DeletedText = defer(
-  async () => (await import('./deleted-text-dialog.tsx')).DeletedTextDialog,
-)
+const DeletedText = defer(async () => (await import('./deleted-text-dialog.tsx')).DeletedTextDialog)
 
 export function commands(services: Services): CommandTable {
   const { dialogs, browse, workspace } = services

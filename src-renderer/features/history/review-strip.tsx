@@ -40,9 +40,7 @@ import { nameInReview, timingSentence } from './review-labels.ts'
 import { carriedSentence, reviewSentence, useCarriedConflicts, useReviews } from './reviews.ts'
 import { undoTextAction } from './undo-text-action.ts'
 
-const ReviewDialog = defer(
-  async () => (await import('./review-dialog.tsx')).ReviewDialog,
-)
+const ReviewDialog = defer(async () => (await import('./review-dialog.tsx')).ReviewDialog)
 
 const notReviewableYet = (): string =>
   t('You can review this conflict once your other devices are back.')

@@ -7,7 +7,12 @@ import { useScrollIntoView } from '../../ui/use-scroll-into-view.ts'
 type Props = ComponentProps<'div'>
 
 /** The props of the list beside a version's text, and of its rows. The list keeps the focus and has the keys. */
-export function useListbox(label: string, count: number, chosen: number, choose: (at: number) => void) {
+export function useListbox(
+  label: string,
+  count: number,
+  chosen: number,
+  choose: (at: number) => void,
+) {
   const id = useId()
   const chosenRow = useScrollIntoView<HTMLDivElement>(chosen)
   const list: Props = {

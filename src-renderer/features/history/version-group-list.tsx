@@ -1,4 +1,3 @@
-import { useListbox } from './use-listbox.ts'
 import { useMemo } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NameOf } from '../../bridge/status.ts'
@@ -6,6 +5,7 @@ import { escapeBidi } from '../../ui/bidi.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { exactTime, relativeTimePhrase } from '../../ui/time.ts'
 import { clockRange, earliestMergeTimes, shortTime, timePhrase } from './merge-times.ts'
+import { useListbox } from './use-listbox.ts'
 import type { VersionGroup } from './version-groups.ts'
 
 interface VersionGroupListProps {
@@ -34,7 +34,7 @@ export function VersionGroupList(props: VersionGroupListProps) {
         return (
           <div
             key={versionGroup.newest.rev}
-{...option(at)}
+            {...option(at)}
             title={isUndated ? undefined : exactTime(versionGroup.newest.at)}
           >
             <span className="version-when">

@@ -1,11 +1,11 @@
-import { Form } from '../../ui/form.tsx'
 import { useEffect, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { typedPageAddress } from '../../../src-shared/ipc/clips.ts'
 import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import type { CommandTable } from '../../commands/commands.ts'
-import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Form } from '../../ui/form.tsx'
 import type { Services } from '../../workspace/services.ts'
 import '../../notes/name-dialog.css'
 import './clip.css'
@@ -71,9 +71,7 @@ function ClipDialog({ clip, onClose }: ClipProps) {
   }
   return (
     <Dialog title={t('Clip a web page')} onClose={onClose}>
-      <Form
-        onSubmit={() => !isClipping && submit()}
-      >
+      <Form onSubmit={() => !isClipping && submit()}>
         <div className="dialog-body">
           <label className="name-field">
             {t('Web address')}
@@ -99,7 +97,11 @@ function ClipDialog({ clip, onClose }: ClipProps) {
             </p>
           )}
         </div>
-        <ConfirmActions label={isClipping ? t('Clipping…') : t('Clip')} blocked={isClipping ? t('Clipping…') : null}  onCancel={onClose} />
+        <ConfirmActions
+          label={isClipping ? t('Clipping…') : t('Clip')}
+          blocked={isClipping ? t('Clipping…') : null}
+          onCancel={onClose}
+        />
       </Form>
     </Dialog>
   )

@@ -5,7 +5,7 @@ import type { ImportFormat, ImportReport } from '../../../src-shared/ipc/imports
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
-import { Dialog, DialogActions, first, DoneActions } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, DoneActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import { Slot } from '../../workspace/feature.tsx'
 import { ManualLink } from '../../workspace/manual-link.tsx'
@@ -215,7 +215,7 @@ function Result({ title, action = null, children }: ResultProps) {
       </div>
       <DoneActions {...first} onClick={onClose}>
         {action}
-</DoneActions>
+      </DoneActions>
     </Dialog>
   )
 }

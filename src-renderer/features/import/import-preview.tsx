@@ -1,10 +1,10 @@
-import { Checkbox } from '../../ui/form.tsx'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportPreview } from '../../../src-shared/ipc/imports.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { notebookProblem } from '../../notes/name-problems.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, first } from '../../ui/dialog.tsx'
+import { Checkbox } from '../../ui/form.tsx'
 import { formatList, formatNumber } from '../../ui/number-format.ts'
 import { richText } from '../../ui/rich-text.tsx'
 import { useStore } from '../../ui/store.ts'
@@ -126,9 +126,7 @@ function KeepFolder() {
       <p>{t('This isn’t a folder of plain Markdown, so Quire only copies its notes.')}</p>
     ) : null
   return (
-    <Checkbox className="import-keep"
-        checked={isOn}
-        onChange={keepsFolder.set}>
+    <Checkbox className="import-keep" checked={isOn} onChange={keepsFolder.set}>
       {t('Keep using this folder with other apps')}
     </Checkbox>
   )

@@ -1,9 +1,10 @@
 /** Which of the sidebar's fixed entries this device shows. "All notes" and "Conflicts" cannot be hidden. */
-import { Checkbox } from '../../ui/form.tsx'
+
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { titleOf } from '../../notes/browse.ts'
 import { undoAction, useNotices } from '../../ui/announce.ts'
 import { Dialog, type DialogProps } from '../../ui/dialog.tsx'
+import { Checkbox } from '../../ui/form.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
 import { useStore } from '../../ui/store.ts'
 import { createStoredList } from '../../ui/stored.ts'
@@ -59,9 +60,11 @@ export function SidebarEntriesDialog({ onClose }: DialogProps) {
     <Dialog title={t('Show in the sidebar')} onClose={onClose}>
       <div className="dialog-body sidebar-entries">
         {entries.map(({ id, label }) => (
-          <Checkbox key={id}
-              checked={!hidden.includes(id)}
-              onChange={(isChecked) => setHidden(id, !isChecked)}>
+          <Checkbox
+            key={id}
+            checked={!hidden.includes(id)}
+            onChange={(isChecked) => setHidden(id, !isChecked)}
+          >
             {label}
           </Checkbox>
         ))}

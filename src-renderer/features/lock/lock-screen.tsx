@@ -1,4 +1,3 @@
-import { Form } from '../../ui/form.tsx'
 import { LockKeyhole } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -6,6 +5,7 @@ import { passphraseLengthMax } from '../../../src-shared/ipc/backup-passphrase.t
 import type { LockView } from '../../../src-shared/ipc/desktop.ts'
 import type { ConversionProgress } from '../../../src-shared/ipc/encryption.ts'
 import { Button } from '../../ui/button.tsx'
+import { Form } from '../../ui/form.tsx'
 import '../../ui/progress.css'
 import './lock-screen.css'
 

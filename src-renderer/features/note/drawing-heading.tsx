@@ -4,7 +4,7 @@ import { titleLengthMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isWindowBlur, useFieldDraft } from '../../session/drafts/field-draft.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { useStore } from '../../ui/store.ts'
-import { useWorkspace, useRequest } from '../../workspace/workspace.ts'
+import { useRequest, useWorkspace } from '../../workspace/workspace.ts'
 import { NoteDetails, type NoteHeadingProps } from './note-heading.tsx'
 import { type SeenTitle, useRename } from './use-rename.ts'
 

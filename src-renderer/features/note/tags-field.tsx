@@ -1,5 +1,13 @@
 import { Plus, X } from 'lucide-react'
-import { type CSSProperties, type KeyboardEvent, useId, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  useId,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { tagIn } from '../../../src-shared/ipc/drafts.ts'
 import { tagLengthMax } from '../../../src-shared/notes/replicated/limits.ts'

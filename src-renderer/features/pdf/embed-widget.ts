@@ -1,6 +1,6 @@
-import { PropsWidget } from '../../editor/preview/widgets.ts'
 import type { EditorView } from '@codemirror/view'
 import type { FileEmbed } from '../../editor/media/file-embedder.ts'
+import { PropsWidget } from '../../editor/preview/widgets.ts'
 import { parseFragment } from './pdf-link.ts'
 import type { PdfPorts } from './pdf-ports.ts'
 import './embed-widget.css'

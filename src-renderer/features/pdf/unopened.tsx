@@ -1,9 +1,9 @@
-import { Form } from '../../ui/form.tsx'
 import { Lock } from 'lucide-react'
 import { type SubmitEvent, useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
 import { Button } from '../../ui/button.tsx'
+import { Form } from '../../ui/form.tsx'
 import { type Failure, pdfBytesMax } from './documents.ts'
 import type { PdfState } from './use-document.ts'
 

@@ -1,4 +1,3 @@
-import { Checkbox } from '../../ui/form.tsx'
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { useMemo, useRef } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -9,6 +8,7 @@ import type {
   TitleProblem,
 } from '../../../src-shared/ipc/replace.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
+import { Checkbox } from '../../ui/form.tsx'
 
 const rowHeightEstimate = 30
 
@@ -62,12 +62,14 @@ export function HitList({ notes, isChecked, onCheck }: HitListProps) {
               aria-setsize={rows.length}
               style={{ top: start }}
             >
-              <Checkbox className={hit === null ? 'replace-note' : 'replace-hit'}
-                  checked={count > 0}
-                  ref={(box) => {
-                    if (box !== null) box.indeterminate = count > 0 && count < hits.length
-                  }}
-                  onChange={() => onCheck(note, hits, count === 0)}>
+              <Checkbox
+                className={hit === null ? 'replace-note' : 'replace-hit'}
+                checked={count > 0}
+                ref={(box) => {
+                  if (box !== null) box.indeterminate = count > 0 && count < hits.length
+                }}
+                onChange={() => onCheck(note, hits, count === 0)}
+              >
                 {hit === null ? <NoteName note={note} /> : <HitLine note={note} hit={hit} />}
               </Checkbox>
             </li>

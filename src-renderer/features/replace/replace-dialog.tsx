@@ -15,7 +15,7 @@ import { titleOf } from '../../notes/browse.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, first } from '../../ui/dialog.tsx'
 import { Field } from '../../ui/field.tsx'
 import { HitList } from './hit-list.tsx'
 import { replaceHits } from './replace-hits.ts'
@@ -127,9 +127,13 @@ export function ReplaceDialog({ start, scope, onClose }: ReplaceDialogProps) {
         </div>
         <HitList notes={notes} isChecked={isChecked} onCheck={check} />
       </fieldset>
-      <ConfirmActions label={t('Replace')}
-          blocked={readOnlyReason ?? (isReady ? null : status() || t('Type a search first.'))}
-          onClick={() => preview && void replace(preview.id)} cancelLabel={running === null ? t('Cancel') : t('Close')} onCancel={onClose} />
+      <ConfirmActions
+        label={t('Replace')}
+        blocked={readOnlyReason ?? (isReady ? null : status() || t('Type a search first.'))}
+        onClick={() => preview && void replace(preview.id)}
+        cancelLabel={running === null ? t('Cancel') : t('Close')}
+        onCancel={onClose}
+      />
     </Dialog>
   )
 }

@@ -4,10 +4,9 @@ import { soughtIn } from '../../notes/search-state.ts'
 import { defer } from '../../ui/deferred.tsx'
 import type { Services } from '../../workspace/services.ts'
 
-const ReplaceDialog = defer(
-  async () => (await import('./replace-dialog.tsx')).ReplaceDialog,
-  { isPreloaded: false },
-)
+const ReplaceDialog = defer(async () => (await import('./replace-dialog.tsx')).ReplaceDialog, {
+  isPreloaded: false,
+})
 
 export function commands({ dialogs, browse }: Services): CommandTable {
   return {

@@ -1,4 +1,3 @@
-import { Radio } from '../../ui/form.tsx'
 import { useState } from 'react'
 import {
   chooseLanguage,
@@ -8,6 +7,7 @@ import {
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { WindowBridge } from '../../bridge/bridge.ts'
 import { useUnconfirmed } from '../../session/unconfirmed.ts'
+import { Radio } from '../../ui/form.tsx'
 import { languageSetting } from '../../ui/language.ts'
 import { changeLanguage } from './language-change.ts'
 

@@ -1,6 +1,7 @@
 /** A picture's bytes as an address, and drawn anew. */
-import type { Size } from '../../editor/media/picture-sizes.ts'
+
 import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
+import type { Size } from '../../editor/media/picture-sizes.ts'
 
 export interface PictureFile {
   readonly bytes: Uint8Array

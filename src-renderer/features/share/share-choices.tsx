@@ -1,8 +1,9 @@
 /** The choices of the Share dialog, which this device remembers. */
-import { Checkbox } from '../../ui/form.tsx'
+
 import { usualPaper } from '../../../src-shared/files/paper-size.ts'
 import { userRegion } from '../../../src-shared/i18n/region.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { Checkbox } from '../../ui/form.tsx'
 import { Segments } from '../../ui/segments.tsx'
 import { type Store, useStore } from '../../ui/store.ts'
 import { createStoredChoice, createStoredFlag } from '../../ui/stored.ts'

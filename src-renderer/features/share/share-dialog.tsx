@@ -6,7 +6,7 @@ import type { SavedPlace } from '../../../src-shared/ipc/desktop.ts'
 import { errorMessage } from '../../bridge/bridge.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first, DoneActions } from '../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, DoneActions, first } from '../../ui/dialog.tsx'
 import { useStore } from '../../ui/store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { type FormatName, formats, type Save } from './formats.ts'
@@ -187,7 +187,7 @@ function Saved({
       <DoneActions {...first} onClick={onClose}>
         <Button onClick={() => void show('folder')}>{t('Show in folder')}</Button>
         <Button onClick={() => void show('program')}>{t('Open')}</Button>
-</DoneActions>
+      </DoneActions>
     </Dialog>
   )
 }

@@ -1,5 +1,5 @@
 /** The lists of the Share dialog: the notes in their order, the linked attachments, and what comes along or is left out. */
-import { Checkbox } from '../../ui/form.tsx'
+
 import { ArrowDown, ArrowUp, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -7,6 +7,7 @@ import { formatSize } from '../../editor/media/file-widget.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { IconButton, ShowMore } from '../../ui/button.tsx'
 import { Field } from '../../ui/field.tsx'
+import { Checkbox } from '../../ui/form.tsx'
 import type { ChosenNote } from './note-page.ts'
 import { type Remark, remarkTitles } from './remarks.ts'
 import type { Attachment } from './shared-notes.ts'
@@ -94,10 +95,12 @@ export function Attachments({ attachments, checked, onChange }: AttachmentsProps
     <Section title={title} rows={attachments}>
       {({ path, name, size, keepsMetadata, read }) => (
         <li key={path} className="share-attachment">
-          <Checkbox className="share-check"
-              disabled={checked === null || read === null}
-              checked={read !== null && checked?.has(path) === true}
-              onChange={() => toggle(path)}>
+          <Checkbox
+            className="share-check"
+            disabled={checked === null || read === null}
+            checked={read !== null && checked?.has(path) === true}
+            onChange={() => toggle(path)}
+          >
             <bdi>{escapeBidi(name)}</bdi>
             <small>{read === null ? whyLeftOut(keepsMetadata) : formatSize(size)}</small>
           </Checkbox>

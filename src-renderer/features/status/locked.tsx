@@ -1,8 +1,8 @@
-import { Form } from '../../ui/form.tsx'
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useBridge } from '../../bridge/bridge.ts'
 import { Button } from '../../ui/button.tsx'
+import { Form } from '../../ui/form.tsx'
 import { ManualLink } from '../../workspace/manual-link.tsx'
 import './locked.css'
 

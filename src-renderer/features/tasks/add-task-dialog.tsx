@@ -1,4 +1,3 @@
-import { Form, Checkbox } from '../../ui/form.tsx'
 import { useState } from 'react'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
@@ -15,7 +14,8 @@ import { useFieldDraft } from '../../session/drafts/field-draft.ts'
 import { useNotices } from '../../ui/announce.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
-import { Dialog, type DialogProps, first, ConfirmActions } from '../../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Checkbox, Form } from '../../ui/form.tsx'
 import { Picker } from '../../ui/picker.tsx'
 import { useStore } from '../../ui/store.ts'
 import { createStored } from '../../ui/stored.ts'
@@ -66,9 +66,7 @@ export function AddTaskDialog({ onClose }: DialogProps) {
   return (
     <>
       <Dialog title={title} onClose={cancel}>
-        <Form
-          onSubmit={() => problem === null && draft.commit(save)}
-        >
+        <Form onSubmit={() => problem === null && draft.commit(save)}>
           <div className="dialog-body add-task">
             <label className="name-field">
               {t('Task')}
@@ -83,9 +81,7 @@ export function AddTaskDialog({ onClose }: DialogProps) {
               {dated === null ? (
                 t('End with a date in words, or leave it out.')
               ) : (
-                <Checkbox
-                    checked={usesDate}
-                    onChange={() => setUsesDate(!usesDate)}>
+                <Checkbox checked={usesDate} onChange={() => setUsesDate(!usesDate)}>
                   {t('Due: {date}', { date: formatDue(dated.date.day, dated.date.time, today) })}
                   {dated.date.rule && ` · ${formatRule(dated.date.rule)}`}
                 </Checkbox>
@@ -95,7 +91,7 @@ export function AddTaskDialog({ onClose }: DialogProps) {
               {t('Add to: {note}', { note: note ? displayTitle(note.title) : t('Today’s note') })}
             </Button>
           </div>
-          <ConfirmActions label={t('Add')} blocked={problem}  onCancel={cancel} />
+          <ConfirmActions label={t('Add')} blocked={problem} onCancel={cancel} />
         </Form>
       </Dialog>
       {isChoosing && <NotePicker onChoose={setNoteId} onClose={() => setChoosing(false)} />}

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type DoneTask, doneDaysMax, type TaskFilter } from '../../../src-shared/ipc/daily.ts'
-import { attempt, useBridge, errorMessageOf } from '../../bridge/bridge.ts'
+import { attempt, errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { linksGapMs } from '../../bridge/queries.ts'
 import { useReadOnlyReason } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'

@@ -1,10 +1,11 @@
 /** Random notes in which each word says whether it stands in a comment. */
-import { commentsOf } from './comment-spans.ts'
+
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withoutComments } from '../../../src-shared/markdown/comments.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import { cases } from '../../support/volume.ts'
+import { commentsOf } from './comment-spans.ts'
 
 /** Each `W` is a run of words, in which a comment can begin or end. `V` is a word where none can. */
 const blocks = [

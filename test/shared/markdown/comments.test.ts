@@ -1,7 +1,7 @@
-import { commentsOf } from './comment-spans.ts'
 import { describe, expect, test } from 'vitest'
 import { anchoredText } from '../../../src-shared/links/anchors.ts'
 import { withoutComments } from '../../../src-shared/markdown/comments.ts'
+import { commentsOf } from './comment-spans.ts'
 
 const found = (text: string) => commentsOf(text).map(({ from, to }) => text.slice(from, to))
 

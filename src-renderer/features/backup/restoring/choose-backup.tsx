@@ -1,4 +1,3 @@
-import { Form, Radio } from '../../../ui/form.tsx'
 import { useEffect, useState } from 'react'
 import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -7,7 +6,8 @@ import { useBridge } from '../../../bridge/bridge.ts'
 import { useStatus } from '../../../bridge/status.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { classes } from '../../../ui/button.tsx'
-import { type DialogProps, first, ConfirmActions } from '../../../ui/dialog.tsx'
+import { ConfirmActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { Form, Radio } from '../../../ui/form.tsx'
 import { useNow } from '../../../ui/time.ts'
 import { backupTime, detailOf } from '../backup-time.ts'
 import { FolderField } from '../folder-field.tsx'
@@ -35,9 +35,7 @@ export function ChooseBackup({ start, onChoose, onClose }: ChooseBackupProps) {
   })
   const hasSeveralSets = new Set(backups.map(setOf)).size > 1
   return (
-    <Form
-      onSubmit={() => chosen !== undefined && onChoose(chosen, folder)}
-    >
+    <Form onSubmit={() => chosen !== undefined && onChoose(chosen, folder)}>
       <div className="dialog-body backups">
         <p>
           {t(
@@ -52,10 +50,12 @@ export function ChooseBackup({ start, onChoose, onClose }: ChooseBackupProps) {
         {backups.length === 0 ? null : (
           <div role="radiogroup" aria-label={t('Backups')} className="restore-options">
             {backups.map((backup) => (
-              <Radio key={backup.path}
-                  name="backup"
-                  checked={backup === chosen}
-                  onChange={() => setPicked(backup.path)}>
+              <Radio
+                key={backup.path}
+                name="backup"
+                checked={backup === chosen}
+                onChange={() => setPicked(backup.path)}
+              >
                 <span className="backup-when">{backupTime(backup.createdAt, now)}</span>
                 <small className={classes(!backup.verified && 'attention')}>
                   {detailOf(backup, false)}
@@ -66,8 +66,11 @@ export function ChooseBackup({ start, onChoose, onClose }: ChooseBackupProps) {
           </div>
         )}
       </div>
-      <ConfirmActions label={t('Continue')}
-          blocked={chosen === undefined ? t('Choose a folder first.') : null}  onCancel={onClose} />
+      <ConfirmActions
+        label={t('Continue')}
+        blocked={chosen === undefined ? t('Choose a folder first.') : null}
+        onCancel={onClose}
+      />
     </Form>
   )
 }

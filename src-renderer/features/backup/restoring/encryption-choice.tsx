@@ -1,11 +1,12 @@
 /** Offers to encrypt the collection before the backup's first note is written into it. */
-import { Form, Radio } from '../../../ui/form.tsx'
+
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { BackupInfo } from '../../../../src-shared/ipc/backups.ts'
 import type { RestorePlan } from '../../../../src-shared/ipc/restoring.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { first, ConfirmActions } from '../../../ui/dialog.tsx'
+import { ConfirmActions, first } from '../../../ui/dialog.tsx'
+import { Form, Radio } from '../../../ui/form.tsx'
 import { tryToStore } from '../../../ui/storage.ts'
 import { Slot } from '../../../workspace/feature.tsx'
 import { resumeKey } from './restore-start.ts'
@@ -69,18 +70,17 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
   }
   const option = (isOn: boolean, label: string, detail: string) => (
     <Radio
-        name="encryption"
-        {...(isOn && first)}
-        checked={isWanted === isOn}
-        onChange={() => setWanted(isOn)}>
+      name="encryption"
+      {...(isOn && first)}
+      checked={isWanted === isOn}
+      onChange={() => setWanted(isOn)}
+    >
       <span>{label}</span>
       <small>{detail}</small>
     </Radio>
   )
   return (
-    <Form
-      onSubmit={() => whyBlocked() === null && submit()}
-    >
+    <Form onSubmit={() => whyBlocked() === null && submit()}>
       <div className="dialog-body backups">
         <p>
           {backup.isEncrypted
@@ -120,7 +120,12 @@ export function EncryptionChoice({ plan, backup, onAnswer, onBack }: EncryptionC
           </>
         ) : null}
       </div>
-      <ConfirmActions label={t('Continue')} blocked={whyBlocked()} cancelLabel={t('Back')} onCancel={onBack} />
+      <ConfirmActions
+        label={t('Continue')}
+        blocked={whyBlocked()}
+        cancelLabel={t('Back')}
+        onCancel={onBack}
+      />
     </Form>
   )
 }

@@ -1,4 +1,3 @@
-import { Form } from '../../../ui/form.tsx'
 import { useEffect, useRef, useState } from 'react'
 import { errorText } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -7,6 +6,7 @@ import { collectionNameLengthMax } from '../../../../src-shared/ipc/collections.
 import { collectionsState } from '../../../bridge/collections-state.ts'
 import { ConfirmActions } from '../../../ui/dialog.tsx'
 import { Field } from '../../../ui/field.tsx'
+import { Form } from '../../../ui/form.tsx'
 import { useNow } from '../../../ui/time.ts'
 import { backupTime, detailOf } from '../backup-time.ts'
 import { DamageReport } from '../damage-report.tsx'
@@ -52,10 +52,7 @@ export function RestoreForm(props: RestoreFormProps) {
       collection: newCollection && { ...newCollection, name },
     })
   return (
-    <Form
-      ref={form}
-      onSubmit={() => blocked === null && submit()}
-    >
+    <Form ref={form} onSubmit={() => blocked === null && submit()}>
       <div className="dialog-body backups">
         <p className="backup-summary">
           {t('Backup from {time}', { time: backupTime(backup.createdAt, now) })}
@@ -87,7 +84,12 @@ export function RestoreForm(props: RestoreFormProps) {
         </p>
         {error === null ? null : <DamageReport damage={{ missing, older }} onOpen={onOpen} />}
       </div>
-      <ConfirmActions label={missing === null ? t('Restore') : t('Restore what is intact')} blocked={blocked} cancelLabel={t('Back')} onCancel={onBack} />
+      <ConfirmActions
+        label={missing === null ? t('Restore') : t('Restore what is intact')}
+        blocked={blocked}
+        cancelLabel={t('Back')}
+        onCancel={onBack}
+      />
     </Form>
   )
 }

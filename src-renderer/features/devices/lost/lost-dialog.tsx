@@ -6,7 +6,7 @@ import type { LossAnswers, LossPlan } from '../../../../src-shared/ipc/devices.t
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { Button } from '../../../ui/button.tsx'
-import { Dialog, DialogActions, type DialogProps, first, DoneActions } from '../../../ui/dialog.tsx'
+import { Dialog, DialogActions, type DialogProps, DoneActions, first } from '../../../ui/dialog.tsx'
 import { LineList } from '../consequences.tsx'
 import { Problem } from '../parts.tsx'
 import { RecoverDialog } from '../recover-dialog.tsx'

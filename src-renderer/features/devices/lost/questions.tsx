@@ -1,4 +1,3 @@
-import { Form, Radio } from '../../../ui/form.tsx'
 import { useState } from 'react'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -7,6 +6,7 @@ import type { MemberStatus } from '../../../../src-shared/ipc/status.ts'
 import { useStatus } from '../../../bridge/status.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { Form, Radio } from '../../../ui/form.tsx'
 import { memberState } from '../../../ui/member-state.ts'
 import { useNow } from '../../../ui/time.ts'
 
@@ -75,10 +75,12 @@ function Question({ member, answer, onChange }: QuestionProps) {
         <bdi>{member.name}</bdi> <span>{memberState(member, 0, now)}</span>
       </legend>
       {options.map(([option, label]) => (
-        <Radio key={option}
-            name={member.id}
-            checked={option === answer}
-            onChange={() => onChange(option)}>
+        <Radio
+          key={option}
+          name={member.id}
+          checked={option === answer}
+          onChange={() => onChange(option)}
+        >
           {label}
         </Radio>
       ))}

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { Dialog, type DialogProps, ConfirmActions, DoneActions } from '../../../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, DoneActions } from '../../../ui/dialog.tsx'
 import { Problem } from '../parts.tsx'
 import { Fingerprint, SetupAddress } from './install-step.tsx'
 import { StepBody, useStepAction } from './step.tsx'
@@ -40,7 +40,7 @@ export function CertificateDialog({ onClose }: DialogProps) {
         </p>
         <Problem text={failure} />
       </StepBody>
-      <ConfirmActions label={t('Replace')} variant="danger" onClick={replace}  onCancel={onClose} />
+      <ConfirmActions label={t('Replace')} variant="danger" onClick={replace} onCancel={onClose} />
     </Dialog>
   )
 }

@@ -4,7 +4,12 @@ import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PhonesState } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessage, errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
 import { Button } from '../../../ui/button.tsx'
-import { DialogActions, type DialogProps, ConfirmActions, DoneActions } from '../../../ui/dialog.tsx'
+import {
+  ConfirmActions,
+  DialogActions,
+  type DialogProps,
+  DoneActions,
+} from '../../../ui/dialog.tsx'
 import { CodeDigits, TimeLeft } from '../pairing-code.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
@@ -79,7 +84,12 @@ export function CodeStep({ state, onClose }: DialogProps & { readonly state: Pho
         <p>{detail ?? t('The code is no longer valid.')}</p>
         <Problem text={failure} />
       </StepBody>
-      <ConfirmActions key="ended-actions" label={t('Show a new code')} onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}  onCancel={onClose} />
+      <ConfirmActions
+        key="ended-actions"
+        label={t('Show a new code')}
+        onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}
+        onCancel={onClose}
+      />
     </>
   )
 }

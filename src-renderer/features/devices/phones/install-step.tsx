@@ -1,11 +1,11 @@
-import { Checkbox } from '../../../ui/form.tsx'
 import { useState } from 'react'
 import { encode } from 'uqr'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { fingerprintRows } from '../../../../src-shared/ipc/fingerprint.ts'
 import type { PhoneListenerState } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { type DialogProps, ConfirmActions } from '../../../ui/dialog.tsx'
+import { ConfirmActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { Checkbox } from '../../../ui/form.tsx'
 import { ManualLink } from '../../../workspace/manual-link.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
@@ -30,18 +30,23 @@ export function InstallStep({ listener, onDone, onClose }: InstallStepProps) {
         ) : (
           <>
             <Fingerprint fingerprint={fingerprint} />
-            <Checkbox className="add-phone-check"
-                checked={isTrusted}
-                onChange={() => setCompared(isTrusted ? null : fingerprint)}>
+            <Checkbox
+              className="add-phone-check"
+              checked={isTrusted}
+              onChange={() => setCompared(isTrusted ? null : fingerprint)}
+            >
               {t('The phone’s settings show the same fingerprint')}
             </Checkbox>
           </>
         )}
         <Problem text={failure} />
       </StepBody>
-      <ConfirmActions label={t('Show code')}
-          blocked={isTrusted ? null : t('Compare the fingerprint first.')}
-          onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}  onCancel={onClose} />
+      <ConfirmActions
+        label={t('Show code')}
+        blocked={isTrusted ? null : t('Compare the fingerprint first.')}
+        onClick={() => run(() => errorMessageOf(call('phones/invite', {})))}
+        onCancel={onClose}
+      />
     </>
   )
 }

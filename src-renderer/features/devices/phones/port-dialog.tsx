@@ -1,10 +1,11 @@
 /** Moves the listener for phones to another port. It is loaded on first use. */
-import { Form } from '../../../ui/form.tsx'
+
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PhonePort } from '../../../../src-shared/ipc/phones.ts'
 import { errorMessageOf, useBridge } from '../../../bridge/bridge.ts'
-import { Dialog, type DialogProps, ConfirmActions, DoneActions } from '../../../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, DoneActions } from '../../../ui/dialog.tsx'
+import { Form } from '../../../ui/form.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
 import { usePhonePort, usePhones } from './use-phones.ts'
@@ -42,7 +43,10 @@ function PortForm({ stored, onDone, onClose }: PortFormProps) {
   const port = /^\d+$/.test(typed.trim()) ? Number(typed) : 0
   const { failure, run } = useStepAction(() => onDone(port))
   const submit = () =>
-    run(async () => refusalOf(port, stored) ?? errorMessageOf(bridge.call('phones/set-port', { port })))
+    run(
+      async () =>
+        refusalOf(port, stored) ?? errorMessageOf(bridge.call('phones/set-port', { port })),
+    )
   return (
     <Form className="add-phone-form" onSubmit={submit}>
       <StepBody>
@@ -64,7 +68,7 @@ function PortForm({ stored, onDone, onClose }: PortFormProps) {
         </label>
         <Problem text={failure} />
       </StepBody>
-      <ConfirmActions label={t('Change port')}  onCancel={onClose} />
+      <ConfirmActions label={t('Change port')} onCancel={onClose} />
     </Form>
   )
 }

@@ -1,10 +1,10 @@
-import { Form, Checkbox } from '../../../ui/form.tsx'
 import { useState } from 'react'
 import { readField } from '../../../../src-shared/i18n/fields.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { PhonesState } from '../../../../src-shared/ipc/phones.ts'
 import { useBridge } from '../../../bridge/bridge.ts'
-import { type DialogProps, ConfirmActions } from '../../../ui/dialog.tsx'
+import { ConfirmActions, type DialogProps } from '../../../ui/dialog.tsx'
+import { Checkbox, Form } from '../../../ui/form.tsx'
 import { Problem } from '../parts.tsx'
 import { StepBody, useStepAction } from './step.tsx'
 import { turnPhonesOn } from './use-phones.ts'
@@ -46,7 +46,11 @@ export function StartStep({ state, onDone, onClose }: StartStepProps) {
                 'This device will listen for phones on a port of its own. The phone must install a root certificate, which is valid only for this device’s name and private network addresses.',
               )}
         </p>
-        <Checkbox className="add-phone-check" checked={hasProxy} onChange={() => setHasProxy(!hasProxy)}>
+        <Checkbox
+          className="add-phone-check"
+          checked={hasProxy}
+          onChange={() => setHasProxy(!hasProxy)}
+        >
           {t('Use my own HTTPS proxy')}
         </Checkbox>
         {hasProxy ? (
@@ -66,7 +70,7 @@ export function StartStep({ state, onDone, onClose }: StartStepProps) {
         ) : null}
         <Problem text={failure ?? readField(state, 'problem')} />
       </StepBody>
-      <ConfirmActions label={t('Continue')}  onCancel={onClose} />
+      <ConfirmActions label={t('Continue')} onCancel={onClose} />
     </Form>
   )
 }

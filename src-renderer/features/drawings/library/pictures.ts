@@ -1,6 +1,5 @@
 /** A drawing as an SVG, and the pictures inside it. Each is a `data:` address: an SVG that is shown as a picture loads nothing. */
 
-import type { Size } from '../../../editor/media/picture-sizes.ts'
 import { exportToSvg } from '@excalidraw/excalidraw'
 import type { BinaryFileData } from '@excalidraw/excalidraw/types'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
@@ -12,6 +11,7 @@ import { type Drawing, readDrawing } from '../../../../src-shared/drawings/read.
 import { mediaKindOf } from '../../../../src-shared/files/media.ts'
 import { isAvailable } from '../../../../src-shared/ipc/files.ts'
 import type { WindowBridge } from '../../../bridge/bridge.ts'
+import type { Size } from '../../../editor/media/picture-sizes.ts'
 import { invertSvgPhotos } from './dark-photos.ts'
 import { backgroundOf, restoreCopies } from './elements.ts'
 import { formulaSvg, placeholderSvg, svgUrl } from './formula.ts'

@@ -1,10 +1,10 @@
-import { useListbox } from '../use-listbox.ts'
 import { Check, TriangleAlert } from 'lucide-react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ChangedNote } from '../../../../src-shared/ipc/assistants.ts'
 import { useNoteStore } from '../../../notes/notes-store.ts'
 import { useStore } from '../../../ui/store.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
+import { useListbox } from '../use-listbox.ts'
 import { stateLabel } from './wording.ts'
 
 interface ChangedNoteListProps {
@@ -20,10 +20,7 @@ export function ChangedNoteList({ notes, chosen, onChoose }: ChangedNoteListProp
   return (
     <div {...list}>
       {notes.map((note, at) => (
-        <div
-          key={note.id}
-{...option(at)}
-        >
+        <div key={note.id} {...option(at)}>
           <span className="version-when" dir="auto">
             {displayTitle(note.title)}
           </span>

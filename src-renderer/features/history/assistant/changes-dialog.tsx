@@ -101,7 +101,11 @@ function Review({ changes, onClose }: DialogProps & { readonly changes: Connecti
       </div>
       <div className="history assistant-changes">
         <div className="history-list">
-          <ChangedNoteList notes={notes} chosen={notes.indexOf(chosen)} onChoose={(at) => choose(notes[at]?.id ?? null)} />
+          <ChangedNoteList
+            notes={notes}
+            chosen={notes.indexOf(chosen)}
+            onChoose={(at) => choose(notes[at]?.id ?? null)}
+          />
         </div>
         <NoteChanges key={chosen.id} connection={connection} note={chosen} />
       </div>

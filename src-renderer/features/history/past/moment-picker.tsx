@@ -1,6 +1,5 @@
 /** The first dialog of "Go back in time". The user enters a time, or picks a burst (a run of changes) to go to just before it. */
 
-import { Form } from '../../../ui/form.tsx'
 import { type ChangeEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { Burst } from '../../../../src-shared/ipc/past.ts'
@@ -9,6 +8,7 @@ import { useCall } from '../../../bridge/use-call.ts'
 import { useNoteStore } from '../../../notes/notes-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { Form } from '../../../ui/form.tsx'
 import { useStore } from '../../../ui/store.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
 import { burstSummary, burstTime } from './burst-wording.ts'
@@ -48,11 +48,7 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
   }
   return (
     <Dialog title={t('Go back in time')} placement="top" onClose={onClose}>
-      <Form
-        className="moment-form"
-        noValidate
-        onSubmit={submit}
-      >
+      <Form className="moment-form" noValidate onSubmit={submit}>
         <p>{t('See all your notes as they were. Nothing changes unless you restore them.')}</p>
         <PendingHint />
         <input {...first} {...field('date')} type="date" max="9999-12-31" aria-label={t('Date')} />

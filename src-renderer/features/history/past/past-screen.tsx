@@ -1,8 +1,8 @@
 /** The main screen of "Go back in time": a read-only sidebar, list and note, as they were at a past moment. */
 
-import { byId } from '../../../../src-shared/basics/collections.ts'
 import { History, Search } from 'lucide-react'
 import { useMemo, useState } from 'react'
+import { byId } from '../../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { SearchHit } from '../../../../src-shared/ipc/contract.ts'

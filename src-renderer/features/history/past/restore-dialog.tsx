@@ -1,4 +1,3 @@
-import { Checkbox } from '../../../ui/form.tsx'
 import { useState } from 'react'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -15,6 +14,7 @@ import { undoAction, useNotices } from '../../../ui/announce.ts'
 import { escapeBidi } from '../../../ui/bidi.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../../ui/dialog.tsx'
+import { Checkbox } from '../../../ui/form.tsx'
 import { useRouter } from '../../../workspace/router.ts'
 import { VersionText } from '../version-text.tsx'
 import { FileChanges } from './file-changes.tsx'
@@ -85,9 +85,11 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
         </p>
         <FileChanges changes={fileChanges ?? []} />
         {waiting === 0 ? null : (
-          <Checkbox className="revert-overlap past-waiting"
-              checked={replacesWaiting}
-              onChange={setReplacesWaiting}>
+          <Checkbox
+            className="revert-overlap past-waiting"
+            checked={replacesWaiting}
+            onChange={setReplacesWaiting}
+          >
             {t(
               'Include {count, plural, one {# note} other {# notes}} with edits that haven’t synced yet. Those edits stay in the version history.',
               { count: waiting },

@@ -1,7 +1,8 @@
 /** Draws the quoted passages over the pages. The PDF itself never changes. */
-import { element } from '../../../markdown/element.ts'
+
 import type { PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import type { FileQuote } from '../../../../src-shared/ipc/files.ts'
+import { element } from '../../../markdown/element.ts'
 import type { Components } from '../components.ts'
 import { parseFragment, selectionIn } from '../pdf-link.ts'
 import { type Item, type LinkedPassage, locate } from './passages.ts'

@@ -1,6 +1,7 @@
 /** What the window and the worker that writes a Word document say to each other. */
-import type { Size } from '../../../editor/media/picture-sizes.ts'
+
 import type { PaperSize } from '../../../../src-shared/files/paper-size.ts'
+import type { Size } from '../../../editor/media/picture-sizes.ts'
 
 /** In twentieths of a point, as Word measures. */
 export const paperTwips: Readonly<Record<PaperSize, Size>> = {

@@ -1,6 +1,7 @@
 /** Makes a Word document of a shared page, step by step, so that it can show its progress and be canceled. */
-import type { Size } from '../../../editor/media/picture-sizes.ts'
+
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { Size } from '../../../editor/media/picture-sizes.ts'
 import { flattenPage } from '../flat-page.ts'
 import { rasterPicture } from '../picture-files.ts'
 import { addressOf, leaveOut } from '../pictures.ts'

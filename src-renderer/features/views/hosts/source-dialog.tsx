@@ -7,7 +7,7 @@ import { nameOf } from '../../../editor/media/file-store.ts'
 import { useFieldDraft } from '../../../session/drafts/field-draft.ts'
 import { useNotices } from '../../../ui/announce.ts'
 import { Button } from '../../../ui/button.tsx'
-import { Dialog, type DialogProps, first, ConfirmActions } from '../../../ui/dialog.tsx'
+import { ConfirmActions, Dialog, type DialogProps, first } from '../../../ui/dialog.tsx'
 import type { DataText } from '../../../workspace/data-text/data-text.ts'
 import { replaceFile, saveFailure } from '../../../workspace/data-text/use-file-text.ts'
 
@@ -109,9 +109,12 @@ export function SourceDialog({ path, spec, line, onClose }: SourceDialogProps) {
           )}
         </p>
       </div>
-      <ConfirmActions label={t('Save')}
-          blocked={isTooLarge ? t('This base is too large.') : null}
-          onClick={save}  onCancel={close} />
+      <ConfirmActions
+        label={t('Save')}
+        blocked={isTooLarge ? t('This base is too large.') : null}
+        onClick={save}
+        onCancel={close}
+      />
     </Dialog>
   )
 }

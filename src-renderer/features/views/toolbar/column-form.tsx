@@ -1,4 +1,3 @@
-import { Form } from '../../../ui/form.tsx'
 import { Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -11,6 +10,7 @@ import {
 } from '../../../../src-shared/views/editing/view-changes.ts'
 import { fieldOf, fieldsIn, inlineText } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { Button } from '../../../ui/button.tsx'
+import { Form } from '../../../ui/form.tsx'
 import { bareName, usualTitle } from '../column-titles.ts'
 import { Action } from './controls.tsx'
 import { ExpressionCheck } from './expression-check.tsx'

@@ -1,4 +1,3 @@
-import { Checkbox } from '../../../ui/form.tsx'
 import { Code, ListFilter, ListTree } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
@@ -25,6 +24,7 @@ import {
 import { setFilters, viewsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { isSameData } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { IconButton } from '../../../ui/button.tsx'
+import { Checkbox } from '../../../ui/form.tsx'
 import { Segments } from '../../../ui/segments.tsx'
 import { ConditionFields } from './condition-row.tsx'
 import { Action, Field, Remove, Select } from './controls.tsx'
@@ -73,8 +73,9 @@ export function FilterPanel({ isSetUp, ...props }: PanelProps & { readonly isSet
       {scope === 'spec' ? (
         <div className="base-item">
           <Checkbox
-              checked={shared.isNotesOnly}
-              onChange={(isChecked) => changeShared({ isNotesOnly: isChecked })}>
+            checked={shared.isNotesOnly}
+            onChange={(isChecked) => changeShared({ isNotesOnly: isChecked })}
+          >
             <span>{t('Leave out attachments')}</span>
           </Checkbox>
         </div>

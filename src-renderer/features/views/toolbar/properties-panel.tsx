@@ -1,10 +1,10 @@
-import { Checkbox } from '../../../ui/form.tsx'
 import { ArrowDown, ArrowUp, GripVertical, Pencil, SquareFunction } from 'lucide-react'
 import { type DragEvent, useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { ViewRequest } from '../../../../src-shared/ipc/views.ts'
 import { columnsIn } from '../../../../src-shared/views/editing/view-changes.ts'
 import { classes, IconButton } from '../../../ui/button.tsx'
+import { Checkbox } from '../../../ui/form.tsx'
 import { bareName, type Choice } from '../column-titles.ts'
 import { ColumnForm } from './column-form.tsx'
 import { Action } from './controls.tsx'
@@ -67,9 +67,10 @@ export function PropertiesPanel(props: PanelProps & { readonly request: ViewRequ
       >
         <GripVertical size={14} aria-hidden className={classes('base-grip', at < 0 && 'is-idle')} />
         <Checkbox
-            checked={at >= 0}
-            disabled={at >= 0 && shown.length === 1 && !(view.type === 'cards' && view.image)}
-            onChange={(isChecked) => toggle(id, isChecked)}>
+          checked={at >= 0}
+          disabled={at >= 0 && shown.length === 1 && !(view.type === 'cards' && view.image)}
+          onChange={(isChecked) => toggle(id, isChecked)}
+        >
           <span dir="auto">{title}</span>
           {id.startsWith('note.') ? null : (
             <small>{id.startsWith('file.') ? t('File') : t('Formula')}</small>
