@@ -242,7 +242,7 @@ function NoticeNote({ id }: { readonly id: NoteId }) {
   const name = displayTitle(shown.current)
   return (
     <>
-      <strong className="notice-subject" title={name}>
+      <strong className="notice-subject truncated" title={name}>
         {name}
       </strong>{' '}
     </>

@@ -147,7 +147,7 @@ const RowLabel = memo(function RowLabel(props: RowLabelProps) {
         </span>
       )}
       <Icon size={15} aria-hidden />
-      <span className="nav-item-name">{label}</span>
+      <span className="nav-item-name truncated">{label}</span>
       <span className="nav-item-count">{number === 0 ? '' : formatNumber(number)}</span>
     </>
   )

@@ -76,7 +76,7 @@ export function MenuPopup({ label, at, items, onClose }: MenuProps) {
                     ) : (
                       <span className="menu-lines">
                         <span>{item.label}</span>{' '}
-                        <span className="menu-detail" dir="auto">
+                        <span className="menu-detail truncated" dir="auto">
                           {item.detail}
                         </span>
                       </span>

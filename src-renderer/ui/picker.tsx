@@ -124,9 +124,9 @@ export function Picker(props: PickerProps) {
             onMouseMove={() => setActive(choice.key)}
             onClick={(event) => choose(choice, event)}
           >
-            <span className="picker-label">{choice.label}</span>
+            <span className="picker-label truncated">{choice.label}</span>
             {choice.blocked || choice.hint !== undefined ? (
-              <span className="picker-hint">{choice.blocked || choice.hint}</span>
+              <span className="picker-hint truncated">{choice.blocked || choice.hint}</span>
             ) : null}
           </div>
         ))}

@@ -98,7 +98,7 @@ function TabButton({ tab, isSelected }: { readonly tab: Tab; readonly isSelected
       }}
       onAuxClick={({ button }) => button === middleButton && workspace.close(tab.key)}
     >
-      <span className="tab-title" dir="auto">
+      <span className="tab-title truncated" dir="auto">
         {title}
       </span>
       {/* A tab may contain no other control, so this is for the mouse only. */}

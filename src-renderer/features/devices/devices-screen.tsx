@@ -38,7 +38,7 @@ export function DevicesScreen({ before }: Pick<PageProps, 'before'>) {
     <>
       <header className="pane-bar devices-bar">
         {before}
-        <h2 className="list-title">{t('Devices')}</h2>
+        <h2 className="list-title truncated">{t('Devices')}</h2>
         <Button variant="quiet" onClick={() => commands.run('go.activity')}>
           {t('Activity')}
         </Button>

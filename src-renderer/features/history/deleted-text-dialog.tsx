@@ -135,7 +135,7 @@ function Match({
   return (
     <li className="answer">
       <h3>
-        <span className="answer-title" dir="auto">
+        <span className="answer-title truncated" dir="auto">
           {note.title === '' ? t('Untitled') : escapeBidi(note.title)}
         </span>
         {note.trashed ? <small>{t('In Trash')}</small> : null}

@@ -149,7 +149,7 @@ export function OtherFiles() {
                 <HitLocation hit={hit} />
               </span>{' '}
               {isByName(hit) ? null : (
-                <span className="note-row-preview" dir="auto">
+                <span className="note-row-preview truncated" dir="auto">
                   {highlightMatches(escapeBidi(hit.excerpt), highlights)}
                 </span>
               )}

@@ -39,7 +39,7 @@ export function ListPane({ before }: Pick<PageProps, 'before'>) {
     <>
       <header className="pane-bar list-bar">
         {before}
-        <h2 className="list-title">{titleOf(filter)}</h2>
+        <h2 className="list-title truncated">{titleOf(filter)}</h2>
         <ListMenu />
         <SortButton />
         {isFloating ? null : newNote}

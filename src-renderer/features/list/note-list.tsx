@@ -282,9 +282,9 @@ function FreshRow() {
       tabIndex={-1}
     >
       <span className="note-row-head">
-        <span className="note-row-title">{t('New note')}</span>
+        <span className="note-row-title truncated">{t('New note')}</span>
       </span>
-      <span className="note-row-preview">{t('No additional text')}</span>
+      <span className="note-row-preview truncated">{t('No additional text')}</span>
     </div>
   )
 }

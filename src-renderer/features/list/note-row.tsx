@@ -89,7 +89,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
     >
       <span className="note-row-head">
         <KindIcon kind={note.dataKind} />
-        <span className="note-row-title" dir="auto">
+        <span className="note-row-title truncated" dir="auto">
           {note.icon === null ? null : <bdi>{note.icon}</bdi>}
           {note.icon === null ? null : ' '}
           {highlightMatches(displayTitle(note.title), highlights)}
@@ -109,7 +109,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
       </span>
       {props.isCompact ? null : (
         <>
-          <span className="note-row-preview" dir="auto">
+          <span className="note-row-preview truncated" dir="auto">
             {highlightMatches(escapeBidi(hit?.excerpt || note.preview), highlights)}
           </span>
           {picture === undefined ? <Thumbnail note={note} /> : <PictureThumbnail hash={picture} />}

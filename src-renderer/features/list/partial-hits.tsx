@@ -31,10 +31,10 @@ function PartialHitButton({ hit }: { readonly hit: PartialHit }) {
   if (note === undefined) return null
   return (
     <button type="button" onClick={() => router.open(hit.id)} onKeyDown={moveFocus}>
-      <span className="note-row-title" dir="auto">
+      <span className="note-row-title truncated" dir="auto">
         {highlightMatches(displayTitle(note.title), highlights)}
       </span>{' '}
-      <span className="note-row-preview" dir="auto">
+      <span className="note-row-preview truncated" dir="auto">
         {highlightMatches(escapeBidi(hit.excerpt || note.preview), highlights)}
       </span>{' '}
       <span className="partial-hit-missing">

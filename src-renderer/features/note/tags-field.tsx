@@ -66,7 +66,7 @@ export function TagsField({
           <li key={tag} className="tag" inert={!isAll && at >= fitting}>
             <button
               type="button"
-              className="tag-name"
+              className="tag-name truncated"
               title={t('Show notes tagged “{tag}”', { tag: escapeBidi(tag) })}
               onClick={() => browse.show({ kind: 'tag', tag })}
             >

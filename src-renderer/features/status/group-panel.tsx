@@ -118,7 +118,7 @@ function LeaderLine({ lines, isLost, label }: LeaderLineProps) {
       ) : (
         lines.map((line) => <MemberDot key={line.member.id} {...line} />)
       )}
-      <span className="group-leader-name">{label}</span>
+      <span className="group-leader-name truncated">{label}</span>
       <ChevronRight size={13} aria-hidden className="group-chevron" />
     </p>
   )
@@ -166,11 +166,11 @@ function MemberLine({ member, total, unsent }: MemberLineProps) {
     <li>
       <button type="button" className="member" onClick={onOpen} title={t('Show this device')}>
         <MemberDot member={member} total={total} />
-        <span className="member-name">
+        <span className="member-name truncated">
           {member.name}
           {member.isSelf ? <span className="member-self"> {t('this device')}</span> : null}
         </span>
-        <span className="member-status">
+        <span className="member-status truncated">
           {unsent === null
             ? memberLabel(member, total, now)
             : withLeader(unsentMessage(unsent, now), member)}

@@ -112,7 +112,7 @@ export function PastRows(props: PastRowsProps) {
             >
               <span className="note-row-head">
                 <KindIcon kind={note?.dataKind} />
-                <span className="note-row-title" dir="auto">
+                <span className="note-row-title truncated" dir="auto">
                   {note?.icon ? <bdi>{note.icon} </bdi> : null}
                   {withMarks(displayTitle(row.title))}
                 </span>
@@ -121,7 +121,7 @@ export function PastRows(props: PastRowsProps) {
                 ) : null}
               </span>
               {row.preview === '' ? null : (
-                <span className="note-row-preview" dir="auto">
+                <span className="note-row-preview truncated" dir="auto">
                   {withMarks(row.preview)}
                 </span>
               )}

@@ -122,7 +122,7 @@ function Panes({ index, blocked, onRestore }: PanesProps) {
       />
       <div className="past-list">
         <div className="pane-bar">
-          <h3 className="list-title" dir="auto">
+          <h3 className="list-title truncated" dir="auto">
             {titleOfPast(filter)}
           </h3>
         </div>

@@ -224,7 +224,7 @@ export function CellEditor({ editing }: { readonly editing: Editing }) {
         if (save(true)) editing.close(null)
       }}
     >
-      <p className="cell-editor-owner" aria-hidden>
+      <p className="cell-editor-owner truncated" aria-hidden>
         {t('{property} of “{name}”', { property, name: noteName })}
       </p>
       <SuggestingBox suggestions={suggestions} note={id} property={property} taken={() => items}>

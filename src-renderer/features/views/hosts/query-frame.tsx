@@ -42,7 +42,7 @@ export function QueryFrame({
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it only follows the events of its button */}
       <div className="base-toolbar" onMouseDown={keepFocus}>
         <div className="base-toolbar-start">
-          <span className="base-count" role="status">
+          <span className="base-count truncated" role="status">
             {result === null || failure !== null
               ? label
               : result.counts === null

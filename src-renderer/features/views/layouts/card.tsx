@@ -64,7 +64,7 @@ export const CardContent = memo(({ row, columns, options, without }: CardContent
         </span>
         {fields.slice(first === undefined ? 0 : 1).map(({ column, cell }) => (
           <Fragment key={column.key}>
-            <span className="card-label">{column.title}</span>
+            <span className="card-label truncated">{column.title}</span>
             <CellValue cell={cell} from={noteIn(row)} />
           </Fragment>
         ))}

@@ -181,7 +181,7 @@ const ListItemContent = memo((props: RowProps & { readonly number: number }) => 
         {others.map(({ column, cell }) =>
           options.indentProperties ? (
             <div key={column.key} className="list-property">
-              <span className="card-label">{column.title}</span>
+              <span className="card-label truncated">{column.title}</span>
               <CellValue cell={cell} from={from} />
             </div>
           ) : (

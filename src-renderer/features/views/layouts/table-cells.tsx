@@ -81,7 +81,7 @@ export function SummaryCells(props: LineProps & { readonly summaries: readonly S
       >
         {summary === null ? null : (
           <>
-            <span className="table-title">{summaryLabel(summary.name)}</span>
+            <span className="table-title truncated">{summaryLabel(summary.name)}</span>
             <CellValue cell={roundCell(summary.value) ?? '–'} from={null} />
           </>
         )}

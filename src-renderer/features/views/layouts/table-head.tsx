@@ -108,7 +108,7 @@ export function HeadCells({ grid, result, actions, onPreview }: HeadCellsProps) 
         onPointerDown={(press) => move(press, column, at)}
       >
         <Icon size={14} aria-hidden />
-        <span className="table-title" dir="auto">
+        <span className="table-title truncated" dir="auto">
           {column.title}
         </span>
         {sorted === undefined ? null : <Arrow className="table-sort" size={13} aria-hidden />}

@@ -170,7 +170,7 @@ export function Toolbar(props: ToolbarProps) {
           after={<ChevronDown size={13} aria-hidden />}
           {...panel('views', viewsPanel)}
         />
-        <span className="base-count" role="status">
+        <span className="base-count truncated" role="status">
           {props.status ?? (result?.failure === null ? countText(result) : null)}
         </span>
         <IconButton
