@@ -1,5 +1,5 @@
 /** What the commands and transaction filters need to build and rewrite changes. */
-import { type ChangeSet, EditorSelection, type Line } from '@codemirror/state'
+import { type ChangeSet, EditorSelection, type Line, type Text } from '@codemirror/state'
 import type { Edit } from '../../src-shared/markdown/edits.ts'
 
 export function editsOf(changes: ChangeSet): readonly Edit[] {
@@ -20,4 +20,13 @@ export function mapSelection(
 ): EditorSelection {
   const moved = ranges.map(({ anchor, head }) => EditorSelection.range(move(anchor), move(head)))
   return EditorSelection.create(moved, mainIndex)
+}
+
+/** Before the CR of a CR LF. */
+export function endOf({ text, to }: Line): number {
+  return text.endsWith('\r') ? to - 1 : to
+}
+
+export function isBlankLine(doc: Text, number: number): boolean {
+  return number < 1 || number > doc.lines || doc.line(number).text.trim() === ''
 }

@@ -55,7 +55,9 @@ export function SyncLine() {
       >
         <Icon size={18} aria-hidden />
         <span>
-          {collection === null ? null : <span className="phone-collection truncated">{collection} </span>}
+          {collection === null ? null : (
+            <span className="phone-collection truncated">{collection} </span>
+          )}
           <strong>{unsentText(unsent)}</strong> <span>{contactText(guest, now)}</span>
         </span>
         <ChevronRight size={16} aria-hidden />

@@ -5,15 +5,13 @@
  * separator between thousands is never read as a fraction.
  */
 
+import { memoize } from '../../src-shared/basics/collections.ts'
 import { currentLocale } from '../../src-shared/i18n/translate.ts'
 
-const marks = new Map<string, string>()
+const markOf = memoize((locale: string) => ((0.5).toLocaleString(locale).includes(',') ? ',' : '.'))
 
 function decimalMark(): string {
-  const locale = currentLocale()
-  const mark = marks.get(locale) ?? ((0.5).toLocaleString(locale).includes(',') ? ',' : '.')
-  marks.set(locale, mark)
-  return mark
+  return markOf(currentLocale())
 }
 
 /** With all of its digits. A text is a number as YAML spells it. */

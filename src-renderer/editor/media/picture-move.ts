@@ -1,10 +1,10 @@
 /** Moves a picture's link to a line of its own. The invariant is rule 9 in ../preview/README.md. */
 import { ensureSyntaxTree } from '@codemirror/language'
-import type { ChangeSet, EditorState, Line, Text } from '@codemirror/state'
+import type { ChangeSet, EditorState, Text } from '@codemirror/state'
 import type { SyntaxNode, Tree } from '@lezer/common'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { closestNode } from '../../../src-shared/markdown/syntax-nodes.ts'
-import { lineEndOf } from '../changes.ts'
+import { endOf, isBlankLine, lineEndOf } from '../changes.ts'
 import { lineMarks } from '../line-marks.ts'
 import { marginBelow } from '../list-keys.ts'
 
@@ -80,15 +80,6 @@ function outlineOf(tree: Tree, picture: Span): string {
   return `${isFound} ${names.join()}`
 }
 
-/** Before the carriage return, if the line has one. */
-function endOf({ text, to }: Line): number {
-  return text.endsWith('\r') ? to - 1 : to
-}
-
-function isBlank(doc: Text, number: number): boolean {
-  return number < 1 || number > doc.lines || doc.line(number).text.trim() === ''
-}
-
 /** What may be taken out, the tidiest first. */
 function removalsOf(doc: Text, source: Span): readonly Span[] {
   const line = doc.lineAt(source.from)
@@ -100,7 +91,7 @@ function removalsOf(doc: Text, source: Span): readonly Span[] {
   }
   const { number } = line
   // A paragraph of its own takes one of its two empty lines along.
-  const count = isBlank(doc, number - 1) && isBlank(doc, number + 1) ? 2 : 1
+  const count = isBlankLine(doc, number - 1) && isBlankLine(doc, number + 1) ? 2 : 1
   if (number > count) return [{ from: endOf(doc.line(number - count)), to: endOf(line) }, source]
   return [{ from: 0, to: doc.line(Math.min(doc.lines, count + 1)).from }, source].filter(
     ({ to }) => to >= source.to,
@@ -112,12 +103,12 @@ function placesAt(state: EditorState, tree: Tree, at: number): readonly Place[] 
   const { doc } = state
   const lineEnd = lineEndOf(doc.line(1))
   let number = at < 0 ? 0 : doc.lineAt(at).number
-  while (number > 0 && isBlank(doc, number)) number -= 1
+  while (number > 0 && isBlankLine(doc, number)) number -= 1
   if (number === 0) return [{ below: -1, before: '', after: lineEnd + lineEnd }]
   const line = doc.line(number)
   const node = tree.resolve(line.from + line.text.trimEnd().length, -1)
   const last = doc.lineAt(Math.max(line.to, topBlockOf(node)?.to ?? 0))
-  const isLast = isBlank(doc, last.number + 1)
+  const isLast = isBlankLine(doc, last.number + 1)
   const behindBlock = {
     below: endOf(last),
     before: lineEnd + lineEnd,

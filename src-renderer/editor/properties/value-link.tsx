@@ -26,7 +26,7 @@ export function ValueLink({ view, text, isTag = false }: ValueLinkProps): ReactN
   const button = (label: string, open: (event: MouseEvent) => void, className?: string | false) => (
     <button
       type="button"
-      className={classes('property-link', className)}
+      className={classes('property-link truncated', className)}
       title={link === null || link.isExternal ? (link?.destination ?? text) : undefined}
       data-link={link === null ? undefined : text}
       dir="auto"

@@ -1,7 +1,7 @@
 /** Moving through a grid by keyboard. */
 import { EditorSelection, type EditorState, type StateCommand } from '@codemirror/state'
 import type { Command, EditorView, KeyBinding } from '@codemirror/view'
-import { lineEndOf } from '../changes.ts'
+import { isBlankLine, lineEndOf } from '../changes.ts'
 import { positionOnNextLine } from './cell-geometry.ts'
 import { type ActiveCell, activeCell, gridAt } from './find-table.ts'
 import { visiblePart } from './grid.ts'
@@ -125,10 +125,6 @@ const deleteForward = inGrid(({ state }, { cell }) => {
   return empty && head >= cell.end
 })
 
-function isBlank({ doc }: EditorState, line: number): boolean {
-  return line < 1 || line > doc.lines || doc.line(line).text.trim() === ''
-}
-
 /** Deleting the line break beside a grid would join a line to it. The cursor enters the grid instead. */
 function deleteTowards(step: 1 | -1): Command {
   return (view) => {
@@ -140,7 +136,8 @@ function deleteTowards(step: 1 | -1): Command {
     if (row === null) return false
     const { beyond, cells } = row
     const at = (step === 1 ? cells[0]?.start : cells.at(-1)?.end) ?? beyond
-    const isSpare = isBlank(state, line.number) && isBlank(state, line.number - step)
+    const isSpare =
+      isBlankLine(state.doc, line.number) && isBlankLine(state.doc, line.number - step)
     const spare = step === 1 ? { from: line.from, to: beyond } : { from: beyond, to: line.to }
     const changes = state.changes(isSpare && !line.text.includes('\r') ? spare : [])
     view.dispatch({ changes, selection: { anchor: changes.mapPos(at, -1) }, scrollIntoView: true })

@@ -40,7 +40,7 @@ export class CanvasWidget extends PropsWidget<{ embed: FileEmbed; ports: Ports }
     const open = iconButton('maximize', '', t('Open {name}', { name }))
     const save = iconButton('download', '', t('Save {name}', { name }))
     save.addEventListener('click', this.props.embed.save)
-    const bar = element('span', 'canvas-embed-bar', element('bdi', '', name), save, open)
+    const bar = element('span', 'canvas-embed-bar', element('bdi', 'truncated', name), save, open)
     const box = element('span', 'canvas-embed-box')
     for (const target of [open, box])
       target.addEventListener('click', (event) =>

@@ -18,7 +18,7 @@ export function CollectionButton() {
       title={name}
       onClick={() => run('collections.open')}
     >
-      <span>{name}</span>
+      <span className="truncated">{name}</span>
       <ChevronDown size={15} aria-hidden />
     </button>
   )

@@ -135,7 +135,10 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
         ) : null}
         {/* A badge that names devices leaves no room. */}
         {openOn === null || ('durability' in note && note.durability.carriedBy?.length) ? null : (
-          <span className="note-row-open" title={t('Open on {device}', { device: openOn })}>
+          <span
+            className="note-row-open truncated"
+            title={t('Open on {device}', { device: openOn })}
+          >
             {t('Open on {device}', { device: openOn })}
           </span>
         )}

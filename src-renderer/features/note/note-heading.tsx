@@ -106,7 +106,7 @@ function Edited({ id, session }: Pick<NoteHeadingProps, 'session'> & { readonly 
   if (elsewhere !== null) {
     return (
       <span
-        className="note-open-on"
+        className="note-open-on truncated"
         title={t('Last edited: {time}', { time: exactTime(note.updatedAt) })}
       >
         {t('Open on {devices}', { devices: elsewhere })}

@@ -1,13 +1,9 @@
 import { t } from '../../../../src-shared/i18n/translate.ts'
+import type { FieldProps } from '../../../ui/field.tsx'
 import { PassphraseField } from '../../../workspace/passphrase-form.tsx'
 
-interface SecretFieldProps {
-  readonly value: string
-  readonly onChange: (secret: string) => void
-}
-
 /** Asks for what opens an encrypted backup. */
-export function SecretField(props: SecretFieldProps) {
+export function SecretField(props: Pick<FieldProps, 'value' | 'onChange'>) {
   return (
     <>
       <PassphraseField {...props} label={t('The backup’s passphrase or recovery code')} />

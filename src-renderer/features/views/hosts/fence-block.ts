@@ -17,10 +17,10 @@ import {
   type TransactionSpec,
 } from '@codemirror/state'
 import { EditorView, keymap } from '@codemirror/view'
-import { editsOf, lineEndOf } from '../../../editor/changes.ts'
+import { editsOf, endOf, lineEndOf } from '../../../editor/changes.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { modeOf } from '../../../editor/preview/mode.ts'
-import { endOf, type Fence, fenceAt, isInside, isSelected, showsYaml } from './fence-span.ts'
+import { type Fence, fenceAt, isInside, isSelected, showsYaml } from './fence-span.ts'
 
 type Filtered = TransactionSpec | readonly TransactionSpec[]
 

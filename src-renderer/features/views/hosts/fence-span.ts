@@ -1,18 +1,15 @@
 /** Where a view's fence lies, and whether it shows as its view or as its source. */
+
 import { syntaxTree } from '@codemirror/language'
-import type { EditorState, Line, SelectionRange, Text } from '@codemirror/state'
+import type { EditorState, SelectionRange, Text } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { closestNode } from '../../../../src-shared/markdown/syntax-nodes.ts'
+import { endOf } from '../../../editor/changes.ts'
 import { isViewFence } from '../../../editor/preview/view-fence.ts'
 
 export interface Fence extends Span {
   readonly node: SyntaxNode
-}
-
-/** Before the CR of a CR LF. */
-export function endOf({ to, text }: Line): number {
-  return text.endsWith('\r') ? to - 1 : to
 }
 
 /** Whole lines, except for the marks of a quote or a list before the first. */

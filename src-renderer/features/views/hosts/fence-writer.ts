@@ -6,13 +6,13 @@ import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { closestNode } from '../../../../src-shared/markdown/syntax-nodes.ts'
 import { fenceEdits } from '../../../../src-shared/views/editing/fence-edits.ts'
+import { endOf } from '../../../editor/changes.ts'
 import { codeOf } from '../../../editor/preview/code-text.ts'
 import { isLocked, modeOf, setMode } from '../../../editor/preview/mode.ts'
 import { isViewFence } from '../../../editor/preview/view-fence.ts'
 import { undoWithGroups } from '../../../session/undo-groups.ts'
 import { undoStepsMax } from '../../../ui/announce.ts'
 import { fenceStart } from './fence-ids.ts'
-import { endOf } from './fence-span.ts'
 import { applyViewSpecChange, cannotChange, type ViewSpecWriter } from './view-spec-writer.ts'
 
 const parseMsMax = 1_000
