@@ -1,5 +1,4 @@
 /** Recognizes a drawing and finds its parts, without decoding the scene. The Markdown parser asks, so this imports nothing of it. */
-import type { Span } from '../markdown/span.ts'
 
 export const drawingProperty = 'excalidraw-plugin'
 
@@ -16,14 +15,19 @@ export function isDrawing(text: string): boolean {
   return end >= 0 && /^---[ \t]*[\r\n]/.test(start) && property.test(start.slice(0, end))
 }
 
+export interface Part {
+  readonly from: number
+  readonly to: number
+}
+
 /** The Markdown ends where `sections` begins, and may go on after `scene`. */
 export interface Layout {
   /** Text Elements, Element Links and Embedded Files, with their headings. */
-  readonly sections: Span
+  readonly sections: Part
   /** From the heading "Drawing", or from the `%%` above it, to the end of the closing fence. */
-  readonly scene: Span
+  readonly scene: Part
   /** Between the fences. It is empty if the note has no scene. */
-  readonly data: Span
+  readonly data: Part
   /** Where the opening fence begins. */
   readonly fenceAt: number
   readonly isCompressed: boolean

@@ -1,6 +1,5 @@
 /** Tells what a person wrote in a drawing from its data, without decoding the scene. Other texts pass unchanged. */
-import type { Span } from '../markdown/span.ts'
-import { isDrawing, layoutOf, sectionHeading } from './layout.ts'
+import { isDrawing, layoutOf, type Part, sectionHeading } from './layout.ts'
 
 /** The plug-in's warning, and its heading with the `%%` that may stand above it. */
 const preamble =
@@ -12,11 +11,11 @@ const sectionMarks = new RegExp(
 const entryMarks = new RegExp(String.raw`${sectionHeading.source}|^[\w-]+: `, sectionHeading.flags)
 
 /** The ranges of the scene, the ids and the plug-in's own lines, in order. */
-export function dataPartsOf(text: string): readonly Span[] {
+export function dataPartsOf(text: string): readonly Part[] {
   if (!isDrawing(text)) return []
   const { sections, scene } = layoutOf(text)
   const entriesAt = entriesStart(text, sections)
-  const partsIn = (from: number, to: number, pattern: RegExp): readonly Span[] =>
+  const partsIn = (from: number, to: number, pattern: RegExp): readonly Part[] =>
     [...text.slice(from, to).matchAll(pattern)].map(({ index, 0: mark }) => ({
       from: from + index,
       to: from + index + mark.length,
@@ -31,14 +30,14 @@ export function dataPartsOf(text: string): readonly Span[] {
 }
 
 /** Where the texts end, and Element Links or Embedded Files begins. */
-function entriesStart(text: string, { from, to }: Span): number {
+function entriesStart(text: string, { from, to }: Part): number {
   const headings = [...text.slice(from, to).matchAll(sectionHeading)]
   const first = headings.find(([, name]) => name !== 'Text Elements')
   return first === undefined ? to : from + first.index
 }
 
 /** Where a drawing has its texts and the Markdown around them, with its front matter. Links and formulas are left out. */
-export function writtenPartsOf(text: string): readonly Span[] {
+export function writtenPartsOf(text: string): readonly Part[] {
   const { sections } = layoutOf(text)
   const entriesAt = entriesStart(text, sections)
   const data = dataPartsOf(text)
@@ -59,7 +58,7 @@ export function withBlankDrawingData(text: string): string {
   return replaceDataParts(text, ({ from, to }) => ' '.repeat(to - from))
 }
 
-function replaceDataParts(text: string, by: (part: Span) => string): string {
+function replaceDataParts(text: string, by: (part: Part) => string): string {
   let result = ''
   let at = 0
   for (const part of dataPartsOf(text)) {
