@@ -23,8 +23,8 @@ export const pageFacts = {
 /** One channel for all calls. The first argument is the call's name, which the main process validates. */
 export const callChannel = 'call'
 
-/** The channels that only the desktop shell has. */
-export const channels = {
+/** The channels that are answered once the device's code is loaded. */
+export const deviceChannels = {
   export: 'desktop/export',
   saveFile: 'desktop/save-file',
   readFile: 'desktop/read-file',
@@ -34,10 +34,18 @@ export const channels = {
   print: 'desktop/print',
   chooseFolder: 'desktop/choose-folder',
   pickFiles: 'desktop/pick-files',
-  givenFiles: 'desktop/given-files',
   readPicked: 'desktop/read-picked',
-  copyText: 'desktop/copy-text',
   openFile: 'desktop/open-file',
+  moveNotes: 'desktop/move-notes',
+  storageItems: 'desktop/storage-items',
+  storageChange: 'desktop/storage-change',
+} as const
+
+/** The channels that only the desktop shell has. */
+export const channels = {
+  ...deviceChannels,
+  givenFiles: 'desktop/given-files',
+  copyText: 'desktop/copy-text',
   openLink: 'desktop/open-link',
   openNote: 'desktop/open-note',
   colors: 'desktop/colours',
@@ -54,13 +62,10 @@ export const channels = {
   changeCollections: 'desktop/change-collections',
   openCollection: 'desktop/open-collection',
   openElsewhere: 'desktop/open-elsewhere',
-  moveNotes: 'desktop/move-notes',
   lockView: 'desktop/lock-view',
   lockViewChanged: 'desktop/lock-view-changed',
   lockReady: 'desktop/lock-ready',
   unlock: 'desktop/unlock',
-  storageItems: 'desktop/storage-items',
-  storageChange: 'desktop/storage-change',
   ping: 'desktop/ping',
   ready: 'desktop/ready',
   dismiss: 'desktop/dismiss',

@@ -28,21 +28,14 @@ export interface ContextActions extends Omit<ItemContext, 'shellItems'> {
   readonly checkSpelling: (() => void) | null
 }
 
-type Params = Pick<
-  ContextMenuParams,
-  | 'misspelledWord'
-  | 'dictionarySuggestions'
-  | 'isEditable'
-  | 'selectionText'
-  | 'linkURL'
-  | 'hasImageContents'
-  | 'editFlags'
->
-
 type Items = MenuItemConstructorOptions[]
 
 /** The items of the context menu. Empty: show no menu. */
-export function contextTemplate(params: Params, offer: Offer, actions: ContextActions): Items {
+export function contextTemplate(
+  params: ContextMenuParams,
+  offer: Offer,
+  actions: ContextActions,
+): Items {
   const { isEditable } = params
   const { checkSpelling, platform } = actions
   const offered = offer.items.map(({ id, label }) => ({
@@ -63,7 +56,7 @@ export function contextTemplate(params: Params, offer: Offer, actions: ContextAc
 }
 
 function corrections(
-  { misspelledWord, dictionarySuggestions, isEditable }: Params,
+  { misspelledWord, dictionarySuggestions, isEditable }: ContextMenuParams,
   actions: ContextActions,
 ): Items {
   if (!isEditable || misspelledWord === '') return []
@@ -80,12 +73,12 @@ function corrections(
   ]
 }
 
-function picture({ hasImageContents }: Params, { copyImage }: ContextActions): Items {
+function picture({ hasImageContents }: ContextMenuParams, { copyImage }: ContextActions): Items {
   return hasImageContents ? [{ id: 'image', label: t('Copy image'), click: copyImage }] : []
 }
 
 /** For an anchor that the page offers nothing for. */
-function link({ linkURL }: Params, actions: ContextActions): Items {
+function link({ linkURL }: ContextMenuParams, actions: ContextActions): Items {
   const address = outsideAddress(linkURL)
   if (address === null) return []
   return [
@@ -95,7 +88,10 @@ function link({ linkURL }: Params, actions: ContextActions): Items {
 }
 
 /** A picture in a note is not editable itself, but the page has selected it. */
-function editing({ isEditable, selectionText, editFlags }: Params, { isNoteText }: Offer): Items {
+function editing(
+  { isEditable, selectionText, editFlags }: ContextMenuParams,
+  { isNoteText }: Offer,
+): Items {
   const items = editingItems()
   const item = (id: keyof typeof items, enabled: boolean) => ({ ...items[id], id, enabled })
   const cut = item('cut', editFlags.canCut)

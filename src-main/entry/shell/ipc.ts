@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
 import { isCommandId } from '../../../src-shared/ipc/commands.ts'
 import { desktopOptionNames, type Unconfirmed } from '../../../src-shared/ipc/desktop.ts'
-import { callChannel, channels } from './channels.ts'
+import { callChannel, channels, deviceChannels } from './channels.ts'
 import { offerSchema } from './context-menu.ts'
 import { colorsSchema, parseLanguage, parseShortcuts } from './desktop-settings.ts'
 import { parseUnconfirmed } from './flushing.ts'
@@ -14,25 +14,9 @@ import { isRefused } from './while-locked.ts'
 
 type IpcHandler = (event: IpcMainInvokeEvent, ...args: unknown[]) => Promise<unknown>
 
-const deviceChannels = [
-  callChannel,
-  channels.export,
-  channels.saveFile,
-  channels.readFile,
-  channels.saveDocument,
-  channels.showSaved,
-  channels.savePdf,
-  channels.print,
-  channels.chooseFolder,
-  channels.pickFiles,
-  channels.readPicked,
-  channels.openFile,
-  channels.moveNotes,
-  channels.storageItems,
-  channels.storageChange,
-] as const
+const waitingChannels = [callChannel, ...Object.values(deviceChannels)] as const
 
-export type DeviceHandlers = Readonly<Record<(typeof deviceChannels)[number], IpcHandler>>
+export type DeviceHandlers = Readonly<Record<(typeof waitingChannels)[number], IpcHandler>>
 
 /** Shell actions that a window can trigger. */
 export interface ShellActions {
@@ -48,7 +32,7 @@ export interface ShellActions {
 
 /** Serves the window API over Electron's IPC. Every sender is checked here. Requests to the device wait for it, in their order. */
 export function serveIpc(device: Promise<DeviceHandlers>, actions: ShellActions): void {
-  for (const channel of deviceChannels) {
+  for (const channel of waitingChannels) {
     handleFromApp(channel, async (event, ...args) => (await device)[channel](event, ...args))
   }
   handleFromApp(channels.ping, async () => undefined)

@@ -99,16 +99,11 @@ function commandItem(id: CommandId, { platform, shortcuts, run }: ItemContext): 
   }
 }
 
-/** The part of Electron's `MenuItem` that `enableItems` uses. */
-interface BuiltItem {
-  readonly id: string
-  readonly type: string
-  readonly submenu?: { readonly items: readonly BuiltItem[] } | undefined
-  enabled: boolean
-}
-
 /** Disables these commands in a menu's items, and each submenu in which nothing is left. */
-export function enableItems(items: readonly BuiltItem[], disabled: ReadonlySet<CommandId>): void {
+export function enableItems(
+  items: readonly Electron.MenuItem[],
+  disabled: ReadonlySet<CommandId>,
+): void {
   for (const item of items) {
     const rows = item.submenu?.items.filter(({ type }) => type !== 'separator') ?? []
     enableItems(rows, disabled)

@@ -16,15 +16,8 @@ export function noteAt(address: string): NoteId | null {
   return noteInHash(URL.parse(address)?.hash ?? '')
 }
 
-/** The sender of an IPC call: the subset of Electron's WebFrameMain used here. */
-export interface SenderFrame {
-  readonly url: string
-  /** Null for the main frame of its window. */
-  readonly parent: unknown
-}
-
 /** Only the main frame of the app's own page may make IPC calls (Electron's security checklist, 17). */
-export function isAppFrame(frame: SenderFrame | null): boolean {
+export function isAppFrame(frame: Pick<Electron.WebFrameMain, 'url' | 'parent'> | null): boolean {
   if (frame === null || frame.parent !== null) return false
   const url = URL.parse(frame.url)
   return url !== null && originOf(url) === windowOrigin

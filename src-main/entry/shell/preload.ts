@@ -1,14 +1,10 @@
 import { contextBridge, ipcRenderer, webUtils } from 'electron'
 import { isLocated } from '../../../src-shared/basics/paths.ts'
-import type { ManualSection } from '../../../src-shared/i18n/manual-sections.ts'
-import type { CollectionsState } from '../../../src-shared/ipc/collections.ts'
 import { type CommandId, isCommandId } from '../../../src-shared/ipc/commands.ts'
 import type { EventName, Events } from '../../../src-shared/ipc/contract.ts'
 import type {
   ContextOffer,
   DesktopBridge,
-  DesktopOptions,
-  LockView,
   PickedFile,
   ReminderNotice,
   Unconfirmed,
@@ -52,26 +48,25 @@ listen(channels.contextChosen, (chosen) => offered.find(({ id }) => id === chose
 
 /** They may arrive before the page listens. */
 let reminders: readonly ReminderNotice[] = []
-listen(channels.reminders, (notices) => {
-  reminders = notices as readonly ReminderNotice[]
+listen(channels.reminders, (notices: readonly ReminderNotice[]) => {
+  reminders = notices
 })
 
 /** These too. */
 const given: PickedFile[] = []
-listen(channels.givenFiles, (files) => given.push(...(files as readonly PickedFile[])))
+listen(channels.givenFiles, (files: readonly PickedFile[]) => given.push(...files))
 
 /** The whole API exposed to the page. It contains no Electron objects. */
 const desktop: DesktopBridge = {
   call: (name, request) => ipcRenderer.invoke(callChannel, name, request),
   subscribe<N extends EventName>(name: N, listener: (event: Events[N]) => void): () => void {
     if (!isEventName(name)) throw new Error('no such event')
-    return listen(eventChannel(name), (event) => listener(event as Events[N]))
+    return listen(eventChannel(name), listener)
   },
   preferences: {
     getOptions: () => ipcRenderer.invoke(channels.getOptions),
     setOption: (name, on) => ipcRenderer.invoke(channels.setOption, name, on),
-    onOptions: (listener) =>
-      listen(channels.optionsChanged, (options) => listener(options as DesktopOptions)),
+    onOptions: (listener) => listen(channels.optionsChanged, listener),
     setLanguage: (setting) => ipcRenderer.invoke(channels.language, setting),
     setShortcuts: (changed) => ipcRenderer.invoke(channels.shortcuts, changed),
     pauseShortcuts: (isPaused) => ipcRenderer.invoke(channels.pauseShortcuts, isPaused),
@@ -104,8 +99,7 @@ const desktop: DesktopBridge = {
   copyText: (text) => ipcRenderer.invoke(channels.copyText, text),
   menus: {
     setDisabled: (ids) => ipcRenderer.invoke(channels.disabledCommands, ids),
-    onManual: (listener) =>
-      void listen(channels.manual, (section) => listener(section as ManualSection | null)),
+    onManual: (listener) => void listen(channels.manual, listener),
     onContextMenu: (listener) => {
       describeClick = listener
     },
@@ -119,8 +113,7 @@ const desktop: DesktopBridge = {
   },
   collections: {
     get: () => ipcRenderer.invoke(channels.collections),
-    subscribe: (listener) =>
-      listen(channels.collectionsChanged, (state) => listener(state as CollectionsState)),
+    subscribe: (listener) => listen(channels.collectionsChanged, listener),
     change: (change) => ipcRenderer.invoke(channels.changeCollections, change),
     open: (dataDir) => ipcRenderer.invoke(channels.openCollection, dataDir),
     openElsewhere: (note) => ipcRenderer.invoke(channels.openElsewhere, note),
@@ -129,8 +122,7 @@ const desktop: DesktopBridge = {
   lockWindow: {
     locale: facts.get(pageFacts.locale),
     get: () => ipcRenderer.invoke(channels.lockView),
-    subscribe: (listener) =>
-      void listen(channels.lockViewChanged, (view) => listener(view as LockView)),
+    subscribe: (listener) => void listen(channels.lockViewChanged, listener),
     ready: () => ipcRenderer.invoke(channels.lockReady),
     unlock: (secret) => ipcRenderer.invoke(channels.unlock, secret),
   },
@@ -163,8 +155,8 @@ function onCommand(listener: (id: CommandId) => void): () => void {
   })
 }
 
-function listen(channel: string, listener: (value: unknown) => void): () => void {
-  const receive = (_event: unknown, value: unknown): void => listener(value)
+function listen<Value = unknown>(channel: string, listener: (value: Value) => void): () => void {
+  const receive = (_event: unknown, value: Value): void => listener(value)
   ipcRenderer.on(channel, receive)
   return () => ipcRenderer.off(channel, receive)
 }

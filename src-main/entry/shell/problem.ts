@@ -6,25 +6,24 @@ import type { Question } from './question.ts'
 /** The user's options when Quire could not start or had to stop. */
 export type Choice = 'again' | 'new-key' | 'in-file' | 'folder' | 'copy' | 'quit'
 
-function commonChoices(): Question<Choice>['choices'] {
-  return [
+/** Enter repeats the step: the dialog may appear while the user types, and a space presses that button. */
+const retryOrQuit = { usual: 'again', cancel: 'quit' } as const
+
+function errorQuestion(message: string, detail: string, again = t('Try again')): Question<Choice> {
+  const choices: Question<Choice>['choices'] = [
+    [again, 'again'],
     [t('Open data folder'), 'folder'],
     [t('Copy details'), 'copy'],
     [t('Quit'), 'quit'],
   ]
+  return { type: 'error', message, detail, choices, ...retryOrQuit }
 }
 
 /** Every such dialog offers a next step and says that the notes are kept. */
 export function openErrorQuestion(error: DeviceOpenError, platform: string): Question<Choice> {
   if (error.kind === 'locked') return lockedQuestion(platform)
-  return {
-    type: 'error',
-    message: t('Quire couldn’t start'),
-    detail: `${errorText(error)}\n\n${t('Your notes were not changed.')}`,
-    choices: [[t('Try again'), 'again'], ...commonChoices()],
-    usual: 'again',
-    cancel: 'quit',
-  }
+  const detail = `${errorText(error)}\n\n${t('Your notes were not changed.')}`
+  return errorQuestion(t('Quire couldn’t start'), detail)
 }
 
 /**
@@ -44,8 +43,7 @@ function lockedQuestion(platform: string): Question<Choice> {
       [t('Create a new key'), 'new-key'],
       [t('Quit'), 'quit'],
     ],
-    usual: 'again',
-    cancel: 'quit',
+    ...retryOrQuit,
   }
 }
 
@@ -71,9 +69,7 @@ export function openKeyQuestion(platform: string): Question<Choice> {
       [t('Try again'), 'again'],
       [t('Quit'), 'quit'],
     ],
-    // The dialog may appear while the user types, and a space presses this button.
-    usual: 'again',
-    cancel: 'quit',
+    ...retryOrQuit,
   }
 }
 
@@ -82,24 +78,13 @@ export function conversionQuestion(error: DeviceOpenError): Question<Choice> {
   // The text for a full disk says this already.
   const isFull = error.messageI18n?.code === 'encryption.disk-full'
   const advice = t('Nothing is lost. The next start goes on where this stopped.')
-  return {
-    type: 'error',
-    message: t('Quire couldn’t finish converting your notes'),
-    detail: isFull ? errorText(error) : `${errorText(error)}\n\n${advice}`,
-    choices: [[t('Try again'), 'again'], ...commonChoices()],
-    usual: 'again',
-    cancel: 'quit',
-  }
+  const detail = isFull ? errorText(error) : `${errorText(error)}\n\n${advice}`
+  return errorQuestion(t('Quire couldn’t finish converting your notes'), detail)
 }
 
 /** For an unexpected error, during startup or later. */
 export function failureQuestion(error: unknown, isStarting: boolean): Question<Choice> {
-  return {
-    type: 'error',
-    message: isStarting ? t('Quire couldn’t start') : t('Something went wrong'),
-    detail: `${errorText(error)}\n\n${t('Your saved notes are safe on this device. Restart Quire to continue.')}`,
-    choices: [[t('Restart Quire'), 'again'], ...commonChoices()],
-    usual: 'again',
-    cancel: 'quit',
-  }
+  const message = isStarting ? t('Quire couldn’t start') : t('Something went wrong')
+  const detail = `${errorText(error)}\n\n${t('Your saved notes are safe on this device. Restart Quire to continue.')}`
+  return errorQuestion(message, detail, t('Restart Quire'))
 }
