@@ -1,3 +1,4 @@
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import type * as Engine from './engine/entry.ts'
 import type { Output } from './output.ts'
 
@@ -15,6 +16,13 @@ export class CommandError extends Error {
 
 export function usageError(message: string): CommandError {
   return new CommandError(message, exitCodes.usage)
+}
+
+/** The value. An error ends the command with its message. */
+export function orExit<T>(outcome: Outcome<T, string | { message: string }>, exitCode?: number): T {
+  if (outcome.ok) return outcome.value
+  const { error } = outcome
+  throw new CommandError(typeof error === 'string' ? error : error.message, exitCode)
 }
 
 /** What a command gets from the process that runs it. */

@@ -1,21 +1,14 @@
 /** Finds the device behind a data directory: the desktop app, a headless device, or one that is opened for the command. */
+
 import { readdirSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { MissingPart } from '../../../src-shared/ipc/backups.ts'
 import { appVersion } from '../../app/version.ts'
 import { hasNotes, isEncryptedFolder, missingFolder } from '../collections/list.ts'
-import { ApiClient, findRunningDevice } from '../serve/api-client.ts'
+import { ApiClient, type Connection, findRunningDevice } from '../serve/api-client.ts'
 import { CommandError, type Context, exitCodes } from './command.ts'
 import { keyOptions } from './folder-key.ts'
 import { shellWord } from './printable.ts'
-
-export interface Connection {
-  readonly api: ApiClient
-  /** The device was opened for this command, and talks to no other device. */
-  readonly isOffline: boolean
-  /** How long a write waits for the other devices, in ms. */
-  readonly wait: number
-}
 
 /** How long a command waits for one process that has the directory but does not respond. */
 const busyMsMax = 60_000
@@ -25,7 +18,7 @@ const retryMs = 200
 const commitMsMax = 3_000
 
 /** Nothing was ever stored in the data directory. */
-export class NoNotesYet extends CommandError {
+class NoNotesYet extends CommandError {
   constructor(dataDir: string) {
     super(`There are no notes in ${dataDir} yet.`)
   }
@@ -48,13 +41,9 @@ export async function connectIfRunning(context: Context): Promise<ApiClient | nu
 /** Of any version, for a command that sends it no request. */
 export async function findRunning({ dataDir, out }: Context): Promise<ApiClient | null> {
   const timeout = new AbortController()
-  const timers = [
-    setTimeout(() => out.notice('Waiting for Quire to respond…'), noticeAfterMs),
-    setTimeout(() => timeout.abort(), busyMsMax),
-  ]
-  const api = await findRunningDevice(dataDir, timeout.signal).finally(() => {
-    for (const timer of timers) clearTimeout(timer)
-  })
+  using _notice = setTimeout(() => out.notice('Waiting for Quire to respond…'), noticeAfterMs)
+  using _limit = setTimeout(() => timeout.abort(), busyMsMax)
+  const api = await findRunningDevice(dataDir, timeout.signal)
   if (api === null && timeout.signal.aborted) {
     throw new CommandError('Quire isn’t responding. Restart it and try again.')
   }
@@ -126,6 +115,18 @@ export async function withDevice<T>(
     }
     await wait(retryMs)
   }
+}
+
+/** Returns `empty` for a directory that has no notes yet. */
+export function readOr<T>(
+  context: Context,
+  empty: NoInfer<T>,
+  read: (api: ApiClient, isOffline: boolean) => Promise<T>,
+): Promise<T> {
+  return withDevice(context, ({ api, isOffline }) => read(api, isOffline)).catch((error) => {
+    if (error instanceof NoNotesYet) return empty
+    throw error
+  })
 }
 
 function missingNotes({ dataDir, isDataDirGiven }: Context): CommandError {

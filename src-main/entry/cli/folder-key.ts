@@ -1,6 +1,6 @@
 /** The key of an encrypted folder, for a command that opens it. */
 import { isEncryptedFolder } from '../collections/list.ts'
-import { CommandError, type Context } from './command.ts'
+import { type Context, orExit } from './command.ts'
 import type { KeyOptions, SecretInputs } from './engine/entry.ts'
 import { ask, canAsk } from './prompt.ts'
 
@@ -19,12 +19,11 @@ export async function keyOptions(context: Context, exitCode?: number): Promise<K
   const earlier = known.get(context)
   if (earlier !== undefined) return earlier
   const { headlessKey } = await context.loadEngine()
-  const found = await headlessKey(context.dataDir, secretInputs(context))
-  if (!found.ok) throw new CommandError(found.error.message, exitCode)
-  if (found.value.key?.isRecovered && context.keyFile === undefined)
+  const found = orExit(await headlessKey(context.dataDir, secretInputs(context)), exitCode)
+  if (found.key?.isRecovered && context.keyFile === undefined)
     context.out.notice(
       'If you have forgotten the passphrase, set a new one with: quire encryption passphrase',
     )
-  known.set(context, found.value)
-  return found.value
+  known.set(context, found)
+  return found
 }

@@ -1,7 +1,12 @@
 /** Notes as the local API returns them, and how commands name them. */
-import type { ApiClient, ApiParams, ApiResult } from '../serve/api-client.ts'
+import {
+  type ApiClient,
+  type ApiParams,
+  type ApiResult,
+  type Connection,
+  notesOfPages,
+} from '../serve/api-client.ts'
 import { CommandError, type Context, usageError } from './command.ts'
-import type { Connection } from './connection.ts'
 import { formatTime, printableField, quoteTitle } from './printable.ts'
 
 export type ListedNote = Pick<Note, 'id' | 'title' | 'updatedAt'> &
@@ -19,7 +24,6 @@ export interface Written {
 export const dataNotesFlag = { '--data-notes': 'include canvases and bases' }
 
 const shortIdLength = 8
-const pageNotes = 10_000
 const candidatesMax = 10
 
 export async function readNote(api: ApiClient, id: string): Promise<Note> {
@@ -27,23 +31,12 @@ export async function readNote(api: ApiClient, id: string): Promise<Note> {
   return { ...note, body: draft ?? note.body }
 }
 
-export async function listNotes(
+export function listNotes(
   api: ApiClient,
   filter: ApiParams<'GET /v1/notes'>,
-  limit = Number.POSITIVE_INFINITY,
+  count?: number,
 ): Promise<readonly ListedNote[]> {
-  let all: ListedNote[] = []
-  for (let cursor: string | null = ''; cursor !== null && all.length < limit;) {
-    const size = Math.min(pageNotes, limit - all.length)
-    const page: ApiResult<'GET /v1/notes'> = await api.call('GET /v1/notes', {
-      ...filter,
-      limit: size,
-      cursor,
-    })
-    all = all.concat(page.notes)
-    cursor = page.cursor
-  }
-  return all
+  return notesOfPages((page) => api.call('GET /v1/notes', { ...filter, ...page }), count)
 }
 
 /** Finds the one note with this id, start of an id, title or `Notebook/Title`. Never guesses. */

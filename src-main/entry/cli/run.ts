@@ -10,6 +10,7 @@ import {
   type Context,
   exitCodes,
   type Host,
+  orExit,
   usageError,
 } from './command.ts'
 import { commands, defaultCommand } from './command-table.ts'
@@ -170,10 +171,9 @@ function choosePlace(
   const usual = { dataDir: platformDataDir(platform, env), isDataDirGiven: false, collection: null }
   if (collection === undefined) return usual
   const list = readCollections(usual.dataDir)
-  const found = findCollection(list, collection)
-  if (!found.ok) throw new CommandError(found.error, exitCodes.notRunning)
-  const isDefault = collectionAt(list, found.value) === list.all[0]
-  return isDefault ? usual : { ...usual, dataDir: found.value, collection }
+  const found = orExit(findCollection(list, collection), exitCodes.notRunning)
+  const isDefault = collectionAt(list, found) === list.all[0]
+  return isDefault ? usual : { ...usual, dataDir: found, collection }
 }
 
 function nameOf({ usage }: Command): string | undefined {

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { mkdir, open } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { fromUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -42,11 +42,7 @@ export async function saveRecoveryCopy(
   const path = join(dataDir, 'inbox', `unsaved-${time}-${process.pid}.md`)
   try {
     if (!existsSync(dirname(path))) await mkdir(dirname(path), { mode: 0o700 })
-    const file = await open(path, 'wx', 0o600)
-    await file
-      .writeFile(content)
-      .then(() => file.sync())
-      .finally(() => file.close())
+    await writeFile(path, content, { flag: 'wx', mode: 0o600, flush: true })
     return path
   } catch {
     return null

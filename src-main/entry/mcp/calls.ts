@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { isSameName } from '../../../src-shared/notes/scope.ts'
 import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
-import { type ApiClient, ApiError } from '../serve/api-client.ts'
-import { DeviceAccess, type DeviceConnection } from './device-access.ts'
+import { type ApiClient, ApiError, type Connection } from '../serve/api-client.ts'
+import { DeviceAccess } from './device-access.ts'
 import { attemptsMax, choicesMax, waitingCallsMax } from './limits.ts'
 import type { Tool } from './tool.ts'
 
@@ -13,7 +13,7 @@ export interface CallPorts {
   readonly notebooks?: NotebookLimit
   /** Finds or opens the device anew, and lets go of it after `work`. */
   withDevice(
-    work: (connection: DeviceConnection) => Promise<string>,
+    work: (connection: Connection) => Promise<string>,
     options: { readonly mayCreate: boolean },
   ): Promise<string>
   /** Reaches the user's log, and not the model. */
@@ -58,7 +58,7 @@ export class Calls {
     const { tool, client, signal } = call
     const { withDevice, notebooks } = this.#ports
     let answer: string | undefined
-    const work = async (connection: DeviceConnection): Promise<string> => {
+    const work = async (connection: Connection): Promise<string> => {
       await this.#checkNotebooks(connection.api)
       signal.throwIfAborted()
       const api = connection.api.actingFor({ id: this.#connectionId, client })

@@ -2,19 +2,11 @@
 import type { NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import {
   type ApiArguments,
-  type ApiClient,
   ApiError,
   type ApiResult,
+  type Connection,
   type RouteWith,
 } from '../serve/api-client.ts'
-
-export interface DeviceConnection {
-  readonly api: ApiClient
-  /** The device was opened for this call, and talks to no other device. */
-  readonly isOffline: boolean
-  /** How long a write waits for the other devices, in ms. */
-  readonly wait: number
-}
 
 type LimitedRoute = RouteWith<'within'>
 type WriteRoute = Extract<LimitedRoute, RouteWith<'wait'>> &
@@ -26,9 +18,9 @@ const uncertainKinds = ['disconnected', 'broken', 'stopped']
 /** Serves one call of a tool. */
 export class DeviceAccess {
   readonly notebooks: NotebookLimit
-  readonly #connection: DeviceConnection
+  readonly #connection: Connection
 
-  constructor(connection: DeviceConnection, notebooks: NotebookLimit) {
+  constructor(connection: Connection, notebooks: NotebookLimit) {
     this.#connection = connection
     this.notebooks = notebooks
   }

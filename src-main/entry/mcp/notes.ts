@@ -1,13 +1,11 @@
 /** How tools name, fetch and describe notes. */
 import { foldName, isSameName, tagsOf } from '../../../src-shared/notes/scope.ts'
-import type { ApiParams, ApiResult } from '../serve/api-client.ts'
+import { type ApiParams, type ApiResult, notesOfPages } from '../serve/api-client.ts'
 import type { DeviceAccess } from './device-access.ts'
 import { choicesMax } from './limits.ts'
 
 type BriefNote = ApiResult<'GET /v1/lookup'>['notes'][number]
 type NotePage = ApiResult<'GET /v1/notes'>
-
-const notesPerRequest = 10_000
 
 /** As the command line does, and then by what answers show: a canvas or a view spec, a link, or a file's path. Never guesses. */
 export async function findNote(device: DeviceAccess, name: string): Promise<BriefNote> {
@@ -54,20 +52,12 @@ export async function fetchNote(
 export async function fetchNotes(
   device: DeviceAccess,
   filter: ApiParams<'GET /v1/notes'>,
-  count = Number.POSITIVE_INFINITY,
+  count?: number,
 ): Promise<NotePage['notes']> {
-  let notes: NotePage['notes'] = []
-  for (let cursor: string | null = ''; cursor !== null && notes.length < count;) {
-    const limit = Math.min(notesPerRequest, count - notes.length)
-    const page: NotePage = await device.read('GET /v1/notes', {
-      ...filter,
-      dataNotes: true,
-      limit,
-      cursor,
-    })
-    notes = notes.concat(page.notes)
-    cursor = page.cursor
-  }
+  const notes = await notesOfPages(
+    (page) => device.read('GET /v1/notes', { ...filter, dataNotes: true, ...page }),
+    count,
+  )
   if (notes.length === 0 && filter.notebook && !filter.trashed)
     await checkNotebook(device, String(filter.notebook))
   return notes

@@ -159,7 +159,15 @@ function rest(input: z.ZodType, params: Params = {}): z.ZodType | undefined {
   return fields.length === 0 ? undefined : z.strictObject(Object.fromEntries(fields))
 }
 
-function windowRows<On>(isForGuests: boolean) {
+type PartOf<From, Part> = (device: From) => Promise<Part>
+
+function windowRows<On>(isForGuests: boolean, partOf?: PartOf<never, On>) {
+  function rowOf({ run, ...call }: Omit<WindowCall, 'isForGuests'>) {
+    const runOnPart: WindowCall['run'] = async (input, device, caller) =>
+      run(input, (await partOf?.(device)) as never, caller)
+    return row({ ...call, isForGuests, run: partOf === undefined ? run : runOnPart })
+  }
+
   /** A window call that cannot fail. If the handler returns nothing, the response is null. */
   function call<const Name extends string, Input extends z.ZodType, Result>(
     name: Name,
@@ -167,7 +175,7 @@ function windowRows<On>(isForGuests: boolean) {
     run: Handler<z.output<Input>, Result, Caller, On>,
     // biome-ignore lint/suspicious/noConfusingVoidType: matches a handler that returns nothing
   ): CallRow<Name, Input, [Result] extends [void] ? null : Result> & Routable<Input, Result> {
-    return row({ name, input, run, isForGuests, mayFail: false })
+    return rowOf({ name, input, run, mayFail: false })
   }
 
   /** A window call that responds with an `Outcome`. On a route, its error becomes a problem document. */
@@ -176,7 +184,7 @@ function windowRows<On>(isForGuests: boolean) {
     input: Input,
     run: Handler<z.output<Input>, Outcome<Value, Failure>, Caller, On>,
   ): CallRow<Name, Input, Outcome<Value, Failure>> & Routable<Input, Value> {
-    return row({ name, input, run, isForGuests, mayFail: true })
+    return rowOf({ name, input, run, mayFail: true })
   }
 
   /** Like `fallible`, but the window learns only whether it succeeded, or what `toWindow` picks. A route gets the whole value. */
@@ -186,7 +194,7 @@ function windowRows<On>(isForGuests: boolean) {
     run: Handler<z.output<Input>, Outcome<Value, ApiError>, Caller, On>,
     toWindow?: (value: Value) => Picked,
   ): CallRow<Name, Input, Outcome<NoInfer<Picked>, ApiError>> & Routable<Input, Value> {
-    return row({ name, input, run, isForGuests, mayFail: true, toWindow: toWindow ?? (() => null) })
+    return rowOf({ name, input, run, mayFail: true, toWindow: toWindow ?? (() => null) })
   }
 
   return { call, fallible, write }
@@ -196,6 +204,12 @@ export const { call, fallible, write } = windowRows<Device>(false)
 
 /** The same rows, for calls that a guest answers too. */
 export const guest = windowRows<NotesDevice>(true)
+
+/** Rows whose handlers get a part of the device in its place, once that part is ready. */
+export const rowsOn = <Part>(partOf: PartOf<Device, Part>) => windowRows(false, partOf)
+export const guestRowsOn = <Part>(partOf: PartOf<NotesDevice, Part>) => windowRows(true, partOf)
+export const onMember = rowsOn((device) => device.member())
+export const guestMember = guestRowsOn((device) => device.member())
 
 /** A route without a window call. The handler returns the response, or an `Outcome` of it. */
 export function route<

@@ -1,8 +1,10 @@
 /** A client for the local API, over TCP or the private channel. It uses `node:http`: `fetch` loads slowly and gives up on long calls. */
+
 import { stat } from 'node:fs/promises'
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
 import { connect } from 'node:net'
 import { Readable } from 'node:stream'
+import { json } from 'node:stream/consumers'
 import {
   type AssistantConnection,
   clientHeader,
@@ -15,6 +17,15 @@ import type { Routes } from '../operations/operations.ts'
 import { type ChannelAddress, readApiFile, readChannelFile } from './api-file.ts'
 
 export type ApiAddress = ChannelAddress | { readonly api: string; readonly token: string }
+
+/** A device as a command or a tool has found it. */
+export interface Connection {
+  readonly api: ApiClient
+  /** The device was opened for this use, and talks to no other device. */
+  readonly isOffline: boolean
+  /** How long a write waits for the other devices, in ms. */
+  readonly wait: number
+}
 
 /** A request that failed. `kind` is the end of the problem's `type`, or `disconnected`. */
 export class ApiError extends Error {
@@ -101,11 +112,11 @@ export class ApiClient {
       }
       path = filled
     }
-    const json = { headers: { 'content-type': 'application/json' } }
+    const headers = { 'content-type': 'application/json' }
     const upload =
       body === undefined || body instanceof Readable
         ? { body }
-        : { ...json, body: JSON.stringify(body) }
+        : { headers, body: JSON.stringify(body) }
     return readJson(await this.stream(method, query.size > 0 ? `${path}?${query}` : path, upload))
   }
 
@@ -138,14 +149,26 @@ export class ApiClient {
   }
 }
 
-async function readJson<T>(response: IncomingMessage): Promise<T> {
-  try {
-    const chunks: Buffer[] = []
-    for await (const chunk of response) chunks.push(chunk)
-    return JSON.parse(Buffer.concat(chunks).toString())
-  } catch {
-    throw disconnectionError()
+type NotePage = ApiResult<'GET /v1/notes'>
+
+const notesPerPage = 10_000
+
+/** The first `count` notes of a list, which `read` requests page by page. */
+export async function notesOfPages(
+  read: (page: { limit: number; cursor: string }) => Promise<NotePage>,
+  count = Number.POSITIVE_INFINITY,
+): Promise<NotePage['notes']> {
+  let notes: NotePage['notes'] = []
+  for (let cursor: string | null = ''; cursor !== null && notes.length < count;) {
+    const page = await read({ limit: Math.min(notesPerPage, count - notes.length), cursor })
+    notes = notes.concat(page.notes)
+    cursor = page.cursor
   }
+  return notes
+}
+
+function readJson<T>(response: IncomingMessage): Promise<T> {
+  return json(response).catch(() => Promise.reject(disconnectionError())) as Promise<T>
 }
 
 function disconnectionError(): ApiError {

@@ -16,7 +16,7 @@ import {
   writeChannelFile,
 } from './api-file.ts'
 import { importInbox } from './inbox.ts'
-import { createChannelServer } from './server.ts'
+import { closeNow, createChannelServer } from './server.ts'
 
 export interface PrivateChannel {
   readonly address: ChannelAddress
@@ -42,9 +42,7 @@ export async function openChannel(
   return {
     address: { socket, uid: process.getuid?.() ?? -1, token },
     close: async () => {
-      const closed = new Promise((resolve) => server.close(resolve))
-      server.closeAllConnections()
-      await closed
+      await closeNow(server)
       process.off('exit', remove)
       remove()
     },

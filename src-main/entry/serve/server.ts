@@ -59,13 +59,16 @@ export async function startServer(options: Options): Promise<ApiServer> {
   server.on('upgrade', (request, socket, head) => windows.upgrade(request, socket, head))
   return {
     url: `http://127.0.0.1:${port}`,
-    close: () =>
-      new Promise((resolve) => {
-        windows.close()
-        server.close(() => resolve())
-        server.closeAllConnections()
-      }),
+    close: () => {
+      windows.close()
+      return closeNow(server)
+    },
   }
+}
+
+/** Also ends the requests that are under way. */
+export function closeNow(server: Server): Promise<void> {
+  return new Promise((resolve) => server.close(() => resolve()).closeAllConnections())
 }
 
 /** The same calls for the private channel, without the window. The server does not listen yet. */

@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type RawData, type WebSocket, WebSocketServer } from 'ws'
 import { z } from 'zod'
+import { jsonIn } from '../../../src-shared/basics/json.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Device } from '../../app/device/open-device.ts'
@@ -139,10 +140,7 @@ function serveWindow(page: WebSocket, window: string, options: Options): void {
 
 const frameSchema = callFrame.extend({ call: z.custom<DeviceCallName>(isCallName) })
 
+/** Null closes the socket: a Quire page sends only valid frames. */
 function parseFrame(text: string): z.infer<typeof frameSchema> | null {
-  try {
-    return jsonLimitError(text) === null ? frameSchema.parse(JSON.parse(text)) : null
-  } catch {
-    return null // the caller closes the socket: a Quire page sends only valid frames
-  }
+  return jsonLimitError(text) === null ? (frameSchema.safeParse(jsonIn(text)).data ?? null) : null
 }

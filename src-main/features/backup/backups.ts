@@ -11,6 +11,7 @@ import type { BackupInfo, BackupStatus, DeletedBackups } from '../../../src-shar
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { Vault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
+import { writeJsonFile } from '../../storage/disk/json-file.ts'
 import type { GivenPassphrase, OpenKeys } from '../../storage/sealed/keys.ts'
 import { Cleaning } from './cleaning.ts'
 import { type BackupKeys, DeviceKeys, type KeySummary } from './device-keys.ts'
@@ -34,8 +35,8 @@ import {
   newerSettings,
   noSettings,
   readBackupSettings,
+  settingsFile,
   unreadableSettings,
-  writeBackupSettings,
 } from './settings.ts'
 import type { BackupInput } from './write.ts'
 
@@ -449,7 +450,7 @@ export class Backups {
     const { disk, log, changed } = this.#ports
     this.#settings = { ...this.#settings, ...change }
     changed()
-    await writeBackupSettings(disk, this.#settings).catch((error: unknown) =>
+    await writeJsonFile(disk, settingsFile, this.#settings).catch((error: unknown) =>
       log.error(`backup: ${String(error)}`),
     )
   }

@@ -212,7 +212,7 @@ export class DeviceKeys {
   }
 
   async #seal(secret: Uint8Array): Promise<Pick<Stored, 'vault' | 'sealed'>> {
-    return { vault: this.#vault.name, sealed: base64(await this.#vault.seal(secret)) }
+    return { vault: this.#vault.name, sealed: (await this.#vault.seal(secret)).toBase64() }
   }
 
   #unseal({ vault, sealed }: Stored): Promise<Uint8Array | null> {
@@ -248,9 +248,6 @@ async function wrap(
   passphrase: string,
   workFactor: number,
 ): Promise<string> {
-  return base64(await (await loadAge()).wrapIdentities(identities, passphrase, workFactor))
-}
-
-function base64(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('base64')
+  const { wrapIdentities } = await loadAge()
+  return (await wrapIdentities(identities, passphrase, workFactor)).toBase64()
 }

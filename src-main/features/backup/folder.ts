@@ -1,8 +1,10 @@
 /** A folder that holds backups: one set for each device, and in a set one folder for each backup. */
+
 import { mkdir, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
+import { dayMs } from '../../../src-shared/time/local-time.ts'
 import { isWithin } from '../../storage/host/paths.ts'
 import type { Cipher } from './age.ts'
 import type { BackupKeys } from './device-keys.ts'
@@ -216,7 +218,6 @@ function namesIn(folder: string): Promise<string[]> {
 /** How many days, weeks and months keep their newest scheduled backup. Periods without a backup do not count. */
 const retentionPeriods = { days: 7, weeks: 4, months: 12 } as const
 
-const dayMs = 86_400_000
 /** 1 January 1970 was a Thursday, and weeks begin on Monday. */
 const daysSinceMonday = 3
 
@@ -226,12 +227,8 @@ export function findExpired<B extends { readonly createdAt: string }>(
 ): readonly B[] {
   const newestFirst = backups.toSorted((a, b) => b.createdAt.localeCompare(a.createdAt))
   const newestOf = (periodOf: (time: string) => string | number, count: number): B[] => {
-    const newest = new Map<string | number, B>()
-    for (const backup of newestFirst) {
-      const period = periodOf(backup.createdAt)
-      if (newest.size < count && !newest.has(period)) newest.set(period, backup)
-    }
-    return [...newest.values()]
+    const periods = Map.groupBy(newestFirst, ({ createdAt }) => periodOf(createdAt))
+    return Array.from(periods.values().take(count), ([newest]) => newest as B)
   }
   const retained = new Set([
     ...newestOf((time) => time.slice(0, 10), retentionPeriods.days),

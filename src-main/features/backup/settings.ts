@@ -9,7 +9,6 @@ import {
   type JsonFile,
   newerVersionOf,
   readJsonFile,
-  writeJsonFile,
 } from '../../storage/disk/json-file.ts'
 import { keysFile } from './device-keys.ts'
 
@@ -63,10 +62,6 @@ export const noSettings: BackupSettings = {
 export async function readBackupSettings(disk: Disk): Promise<BackupSettings> {
   const read = await readJsonFile(disk, settingsFile).catch(() => null)
   return read?.ok ? (read.value ?? noSettings) : { ...noSettings, error: unreadableSettings.text }
-}
-
-export function writeBackupSettings(disk: Disk, settings: BackupSettings): Promise<void> {
-  return writeJsonFile(disk, settingsFile, settings)
 }
 
 /** Why no backup can be made: a later release wrote the settings or the keys. Null: it wrote neither. */

@@ -56,7 +56,6 @@ export interface FileParts extends ReplacingParts {
 export interface ListFiles extends DataNotesOption {
   /** Only files that this note links to. */
   readonly note: NoteId | null
-  /** True: only files that no note or canvas links to. False: only linked files. Null: all. */
   /** True: only the files that may be tidied away. False: only those that a note or a canvas uses. */
   readonly unused: boolean | null
 }

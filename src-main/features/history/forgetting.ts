@@ -1,7 +1,7 @@
 /** "Delete older versions". On the current version it also erases what the note has recorded of its past beside its texts [H30]. */
 
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { Draft } from '../../../src-shared/ipc/drafts.ts'
 import type { ForgetPreview, HistoryRemains } from '../../../src-shared/ipc/history.ts'
 import {
@@ -22,7 +22,7 @@ import { keepDate, settingEdit, withMetadataEdits } from '../../core/notes/write
 import type { Edited } from '../../core/notes/writes/planned-edit.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import { noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { type Document, nextHeader } from '../../logic/edits/document.ts'
 import { forgetRequestsIn, repeatRequestSetting } from '../../logic/edits/forget-requests.ts'
@@ -60,10 +60,7 @@ interface Records extends NameUse {
   readonly hasRecords: boolean
 }
 
-export async function previewForgetting(
-  ports: ForgettingPorts,
-  id: NoteId,
-): Promise<Outcome<ForgetPreview, ApiError>> {
+export async function previewForgetting(ports: ForgettingPorts, id: NoteId): Result<ForgetPreview> {
   const records = await recordsOf(ports, id)
   if (records === null) return fail(noSuchNote)
   const { note, hasRecords, needed, unneeded, linkers } = records
@@ -81,7 +78,7 @@ export async function forgetOlderVersions(
   id: NoteId,
   { before, ...option }: { readonly before: number } & VersionOption,
   wait: Wait,
-): Promise<Outcome<Forgotten, ApiError>> {
+): Result<Forgotten> {
   const { historyView, writes, drafts } = ports
   const edit = await historyView.toForget(id, before, option)
   if (!edit.ok) return edit
@@ -133,7 +130,7 @@ async function erase(
   { note: { id }, unneeded }: Records,
   deletion: MetadataEdit,
   wait: Wait,
-): Promise<Outcome<Written, ApiError>> {
+): Result<Written> {
   const edit = (document: Document, at: string): Edited => {
     const unset = withMetadataEdits(document, unsettingEdits(document, unneeded), at)
     return unset.ok ? withRepeatedVersion(unset.value, deletion, at) : unset

@@ -2,8 +2,7 @@
 
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { textField, userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type {
@@ -23,7 +22,7 @@ import {
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
-import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import { type ApiError, failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import { hasCarriedConflicts } from '../../logic/edits/carried-conflicts.ts'
 import { displacedIn } from '../../logic/edits/displaced-conflicts.ts'
 import type { Document } from '../../logic/edits/document.ts'
@@ -45,7 +44,7 @@ import {
 import { carriedConflictsOf } from './carried-conflicts.ts'
 import type { HistoryFetcher } from './history-fetcher.ts'
 import { versionUnavailable } from './lost-versions.ts'
-import { walkSliceMs } from './past-texts.ts'
+import { walkSlices } from './past-texts.ts'
 import { withPendingVersions } from './pending-versions.ts'
 import { type ReviewedHistory, withMerges } from './recorded-merges.ts'
 import { extentOf } from './replacements.ts'
@@ -113,9 +112,9 @@ export class HistoryView {
   }
 
   /** One page of versions, newest first. The cursor is the last revision of the previous page. */
-  async versions(id: NoteId, request: ListVersions): Promise<Outcome<HistoryPage, ApiError>> {
+  async versions(id: NoteId, request: ListVersions): Result<HistoryPage> {
     const before = request.cursor === null ? Number.POSITIVE_INFINITY : Number(request.cursor)
-    if (Number.isNaN(before)) return fail({ kind: 'malformed', message: 'cursor: invalid' })
+    if (Number.isNaN(before)) return failWith('malformed', 'cursor: invalid')
     const history = request.pending ? (await this.read(id, request))?.history : await this.whole(id)
     if (history === undefined) return fail(noSuchNote)
     if (history === null)
@@ -133,11 +132,7 @@ export class HistoryView {
     return ok(loss === null ? page : { ...page, ...textField('loss', loss) })
   }
 
-  async version(
-    id: NoteId,
-    rev: number,
-    option: VersionOption = {},
-  ): Promise<Outcome<VersionWithText, ApiError>> {
+  async version(id: NoteId, rev: number, option: VersionOption = {}): Result<VersionWithText> {
     const found = await this.#covering(id, { from: rev, to: rev }, option, (history) =>
       hasTextAt(history, rev),
     )
@@ -161,9 +156,8 @@ export class HistoryView {
   async change(
     id: NoteId,
     { from, to, ...option }: RevisionRange & VersionOption,
-  ): Promise<Outcome<OldChange, ApiError>> {
-    if (from >= to)
-      return fail({ kind: 'malformed', message: 'from: expected a revision before `to`' })
+  ): Result<OldChange> {
+    if (from >= to) return failWith('malformed', 'from: expected a revision before `to`')
     const found = await this.#covering(
       id,
       { from, to },
@@ -186,7 +180,7 @@ export class HistoryView {
     { from, to }: RevisionRange,
     option: PendingOption,
     suffices: (history: NoteHistory) => boolean,
-  ): Promise<Outcome<NoteHistory, ApiError>> {
+  ): Result<NoteHistory> {
     const note = await this.#ports.note(id)
     const committed = note === undefined ? null : await this.#ports.history.read(note)
     const shown = async (history: NoteHistory | null) =>
@@ -203,7 +197,7 @@ export class HistoryView {
   async #hashed(
     text: string,
     { pending, hash: seen }: VersionOption,
-  ): Promise<Outcome<{ readonly hash?: string }, ApiError>> {
+  ): Result<{ readonly hash?: string }> {
     if (!pending && !seen) return ok({})
     const hash = await offloadFor(this.#ports.offload, text.length).run(textHash, text)
     return seen && seen !== hash ? fail(versionChanged) : ok({ hash })
@@ -228,7 +222,7 @@ export class HistoryView {
       }
     }
     const { offload, clock } = this.#ports
-    const slice = timeSlices(clock, walkSliceMs, () => sleep(clock))
+    const slice = walkSlices(clock)
     const history = await withPendingVersions(committed, document, { offload, slice })
     return history && { history, document }
   }
@@ -263,11 +257,7 @@ export class HistoryView {
    * Builds the edit for "Delete older versions", which deletes those before the revision `before`. The edit carries the hash of the
    * oldest text that is kept. If that version is pending, the edit is a request, which `forgetter.ts` carries out later.
    */
-  async toForget(
-    id: NoteId,
-    before: number,
-    option: VersionOption = {},
-  ): Promise<Outcome<MetadataEdit, ApiError>> {
+  async toForget(id: NoteId, before: number, option: VersionOption = {}): Result<MetadataEdit> {
     const note = await this.#ports.note(id)
     if (option.pending && before > (note?.rev ?? 0)) return this.#toForgetLater(id, before, option)
     if (note === undefined) return fail(noSuchNote)
@@ -281,11 +271,7 @@ export class HistoryView {
     return ok({ kind: 'forget', before, text: textHash(historyStart.value.text) })
   }
 
-  async #toForgetLater(
-    id: NoteId,
-    before: number,
-    option: VersionOption,
-  ): Promise<Outcome<MetadataEdit, ApiError>> {
+  async #toForgetLater(id: NoteId, before: number, option: VersionOption): Result<MetadataEdit> {
     const { history, document } = (await this.read(id, option)) ?? {}
     if (!history || document === undefined) return fail(noSuchNote)
     const newest = history.note.rev
@@ -311,7 +297,7 @@ export class HistoryView {
     return note === undefined ? null : revisionOf(await this.#ports.history.read(note), text)
   }
 
-  async reviews(id: NoteId): Promise<Outcome<readonly Review[], ApiError>> {
+  async reviews(id: NoteId): Result<readonly Review[]> {
     const { documents } = this.#ports
     const note = await this.#ports.note(id)
     if (note === undefined) return documents.get(id) === undefined ? fail(noSuchNote) : ok([])

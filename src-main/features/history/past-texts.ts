@@ -1,5 +1,7 @@
 /** Reconstructs a note's old texts by undoing its changes one by one, from the current text back to the oldest retained version. */
 
+import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import {
   type Changes,
   invert,
@@ -14,6 +16,10 @@ import { composeChanges } from './replacements.ts'
 
 /** A long walk through the history yields to the event loop this often. */
 export const walkSliceMs = 8
+
+export function walkSlices(clock: Pick<Clock, 'now' | 'after'>): Slice {
+  return timeSlices(clock, walkSliceMs, () => sleep(clock))
+}
 
 export interface PastText {
   readonly rev: number

@@ -13,7 +13,7 @@ import { unreadableData } from '../../core/notes/writes/data-checks.ts'
 import { settingEdit, withMetadataEdits } from '../../core/notes/writes/metadata-edit.ts'
 import { reviewedElsewhere, type Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import type { ApiError } from '../../core/requests/errors.ts'
+import type { ApiError, Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { displacedSetting, unseenDisplaced } from '../../logic/edits/displaced-conflicts.ts'
 import type { Document } from '../../logic/edits/document.ts'
@@ -48,7 +48,7 @@ export async function resolveReview(
   history: ReviewedHistory,
   request: ResolveReview,
   wait: Wait,
-): Promise<Outcome<Written & { readonly edit: ChoiceEdit | null }, ApiError>> {
+): Result<Written & { readonly edit: ChoiceEdit | null }> {
   let edit: ChoiceEdit | null = null
   const choose = (document: Document, at: string) => {
     const chosen = withChoice(history, document, request, at)

@@ -4,7 +4,7 @@
  */
 
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
@@ -12,7 +12,7 @@ import { offloadEdit } from '../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../core/notes/writes/restoring.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import { noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../logic/edits/document.ts'
 import { spliceAll } from '../../logic/edits/text.ts'
@@ -30,7 +30,7 @@ export async function previewRevert(
   { historyView, offload }: RevertPorts,
   id: NoteId,
   range: RevisionRange & VersionOption,
-): Promise<Outcome<RevertPreview, ApiError>> {
+): Result<RevertPreview> {
   const change = await historyView.change(id, range)
   if (!change.ok) return change
   const document = await historyView.document(id)
@@ -49,7 +49,7 @@ export async function revert(
   id: NoteId,
   range: RevisionRange & VersionOption,
   wait: Wait,
-): Promise<Outcome<Written, ApiError>> {
+): Result<Written> {
   const change = await historyView.change(id, range)
   if (!change.ok) return change
   const edit = offloadEdit(offload, (document) =>

@@ -2,18 +2,18 @@
 
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import type { Slice } from '../../../src-shared/basics/time-slices.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { NoteVersion, TextOrigin } from '../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
-import { type ApiError, noSuchNote } from '../../core/requests/errors.ts'
+import { type ApiError, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import { oldestShownIn } from './forgotten-versions.ts'
 import type { HistoryView, PendingOption } from './history-view.ts'
-import { pastTexts, walkSliceMs } from './past-texts.ts'
+import { pastTexts, walkSlices } from './past-texts.ts'
 import { type Part, TextTrace } from './text-trace.ts'
 
 /** One device's edits with at most this pause between them are one origin. */
@@ -29,7 +29,7 @@ export async function textOrigins(
   { historyView, clock }: OriginPorts,
   id: NoteId,
   { from, text, ...option }: { readonly from: number; readonly text: string } & PendingOption,
-): Promise<Outcome<readonly TextOrigin[], ApiError>> {
+): Result<readonly TextOrigin[]> {
   const read = await historyView.read(id, option)
   if (read === null) return fail(noSuchNote)
   const { history, document } = read
@@ -49,7 +49,7 @@ export async function textOrigins(
       },
     ])
   }
-  const slice = timeSlices(clock, walkSliceMs, () => sleep(clock))
+  const slice = walkSlices(clock)
   const selection = { from: start, to: start + text.length }
   const origins = groupOrigins(await traceParts(history, document, selection, slice)).map(
     (origin) => (origin.kind === 'pending' ? { ...origin, ...pending } : origin),

@@ -45,13 +45,25 @@ async function refusals(text: string, isBase: boolean): Promise<readonly Message
   )
 }
 
+/** How many scripts of one kind there are, and in which notes. */
+class Tally {
+  count = 0
+  readonly #paths: string[] = []
+
+  add(path: string, count: number): void {
+    this.count += count
+    if (count > 0) this.#paths.push(path)
+  }
+
+  get params() {
+    return { count: this.count, notes: this.#paths.length, files: formatNames(this.#paths) }
+  }
+}
+
 export class PlugInCode {
-  #scripts = 0
-  readonly #withScripts: string[] = []
-  #taskScripts = 0
-  readonly #withTaskScripts: string[] = []
-  #commands = 0
-  readonly #withCommands: string[] = []
+  readonly #scripts = new Tally()
+  readonly #taskScripts = new Tally()
+  readonly #commands = new Tally()
 
   /** Returns the report's lines for this note or base. */
   async check(path: string, bytes: Uint8Array): Promise<readonly ImportItem[]> {
@@ -76,12 +88,9 @@ export class PlugInCode {
     const taskScripts = viewFencesIn(text).filter(
       ({ language, yaml }) => language === 'tasks' && taskScript.test(yaml),
     ).length
-    this.#taskScripts += taskScripts
-    if (taskScripts > 0) this.#withTaskScripts.push(path)
-    this.#scripts += scripts
-    this.#commands += commands
-    if (scripts > 0) this.#withScripts.push(path)
-    if (commands > 0) this.#withCommands.push(path)
+    this.#scripts.add(path, scripts)
+    this.#taskScripts.add(path, taskScripts)
+    this.#commands.add(path, commands)
     const count = scripts + commands + (text.match(inlineScript)?.length ?? 0)
     const matter = frontMatterOf(text)
     const isKanban = matter !== null && fieldsUnder(matter, 'kanban-plugin').length > 0
@@ -89,43 +98,31 @@ export class PlugInCode {
   }
 
   *warnings(): Generator<ImportItem> {
-    if (this.#scripts > 0)
+    if (this.#scripts.count > 0)
       yield warning(
         'Dataview',
         message(
           'import.dataview-scripts',
           'Quire runs no JavaScript, so {count, plural, one {# dataviewjs block stays} other {# dataviewjs blocks stay}} code, in {notes, plural, one {# note} other {# notes}}: {files}.',
-          {
-            count: this.#scripts,
-            notes: this.#withScripts.length,
-            files: formatNames(this.#withScripts),
-          },
+          this.#scripts.params,
         ),
       )
-    if (this.#taskScripts > 0)
+    if (this.#taskScripts.count > 0)
       yield warning(
         'Tasks',
         message(
           'import.tasks-scripts',
           'Quire runs no JavaScript, so {count, plural, one {# tasks block shows} other {# tasks blocks show}} no results, in {notes, plural, one {# note} other {# notes}}: {files}.',
-          {
-            count: this.#taskScripts,
-            notes: this.#withTaskScripts.length,
-            files: formatNames(this.#withTaskScripts),
-          },
+          this.#taskScripts.params,
         ),
       )
-    if (this.#commands > 0)
+    if (this.#commands.count > 0)
       yield warning(
         'Templater',
         message(
           'import.templater-scripts',
           'Quire runs no JavaScript, so {count, plural, one {# script or command stays} other {# scripts or commands stay}} as written, in {notes, plural, one {# note} other {# notes}}: {files}.',
-          {
-            count: this.#commands,
-            notes: this.#withCommands.length,
-            files: formatNames(this.#withCommands),
-          },
+          this.#commands.params,
         ),
       )
   }

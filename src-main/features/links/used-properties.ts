@@ -1,4 +1,5 @@
 /** The names and values of properties that the notes use, the most frequent first. */
+import { countsOf } from '../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { frontMatterOf, valuesUnder } from '../../../src-shared/markdown/front-matter.ts'
 import type { LinkIndex } from '../../core/link-index/link-index.ts'
@@ -42,7 +43,5 @@ export async function usedPropertyValues(
 }
 
 function byFrequency(texts: readonly string[]): readonly string[] {
-  const counts = new Map<string, number>()
-  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1)
-  return [...counts].sort((a, b) => b[1] - a[1]).map(([text]) => text)
+  return [...countsOf(texts)].sort((a, b) => b[1] - a[1]).map(([text]) => text)
 }

@@ -1,9 +1,10 @@
 /** The mirror's folder, which other programs use too. A file is replaced or removed only if it is still what Quire expects. */
+
 import { join, posix } from 'node:path'
-import { foldCase } from '../../../src-shared/basics/fold.ts'
 import { folderOf } from '../../../src-shared/basics/paths.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
+import { nameKey } from '../../../src-shared/markdown/paths.ts'
 import { isLeftOut, isSystemFolder, manifestName } from '../../../src-shared/notes/file-names.ts'
 import { hashOf, sha256 } from '../../storage/contents/content-file.ts'
 import { retryWhileBusy } from '../../storage/host/busy-retry.ts'
@@ -298,14 +299,10 @@ export function isIgnoredName(name: string): boolean {
   return name.startsWith('.') || backupSetName.test(name) || isSystemFolder(name)
 }
 
-export function spellingKey(path: string): string {
-  return foldCase(path.normalize())
-}
-
 /** Whether the path or a folder around it is one of `keys`. */
 export function isAmong(keys: ReadonlySet<string>, path: string): boolean {
   if (keys.size === 0 || path === '') return false
-  return keys.has(spellingKey(path)) || isAmong(keys, folderOf(path))
+  return keys.has(nameKey(path)) || isAmong(keys, folderOf(path))
 }
 
 /** Null: nothing is at the path. */

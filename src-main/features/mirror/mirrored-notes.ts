@@ -4,7 +4,6 @@ import { posix } from 'node:path'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { type DataKind, dataKindOf, dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { originalPathOf } from '../../../src-shared/files/replacing.ts'
@@ -48,7 +47,7 @@ import { validMetadata } from '../../core/note-files/reading/note-metadata.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
-import type { ApiError } from '../../core/requests/errors.ts'
+import type { Result } from '../../core/requests/errors.ts'
 import { deriveId } from '../../logic/matching/derived-id.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
 import { continues, writingOf } from '../../logic/matching/writing.ts'
@@ -100,10 +99,10 @@ export interface MirrorParts {
   readonly links: {
     readonly keeper: Pick<LinkKeeper, 'declare'>
     readonly renames: {
-      change(requests: readonly NameRequest[]): Promise<Outcome<unknown, ApiError>>
+      change(requests: readonly NameRequest[]): Result<unknown>
     }
     readonly fileRenames: {
-      rename(address: string, to: string): Promise<Outcome<{ readonly path: string }, ApiError>>
+      rename(address: string, to: string): Result<{ readonly path: string }>
     }
   }
   writes(): Writes

@@ -33,8 +33,9 @@ export async function newcomersIn(
   const files = [...notes.files().records].filter(({ state }) => state === 'active')
   const total = outlines.length + files.filter(({ path }) => dataKindOfPath(path) !== null).length
   const count = { notes: 0, attachments: 0, total }
+  const paths = isAbsolute(folder.root) ? folder.paths(() => null) : []
   // Choosing the folder says why it cannot be used.
-  const listed = await pathsIn(folder).catch((): string[] => [])
+  const listed = await Array.fromAsync(paths).catch((): string[] => [])
   if (!listed.some(isNoteFile)) return count
   const hasMirrored = (await folder.token().catch(() => null)) === token
   const present = new Set(listed.map((path) => path.normalize()))
@@ -55,10 +56,4 @@ export async function newcomersIn(
     count[isNote ? 'notes' : 'attachments']++
   }
   return count
-}
-
-async function pathsIn(folder: MirrorFolder): Promise<string[]> {
-  const paths: string[] = []
-  if (isAbsolute(folder.root)) for await (const path of folder.paths(() => null)) paths.push(path)
-  return paths
 }

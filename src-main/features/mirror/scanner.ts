@@ -1,15 +1,10 @@
 /** [I4] Finds the files that differ from their records, and reports each once it has stopped changing. */
+
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
+import { nameKey } from '../../../src-shared/markdown/paths.ts'
 import { ignoreFileProblem, onlyInCloud } from './errors.ts'
-import {
-  type FoundFile,
-  isAmong,
-  isIgnored,
-  type OnLeftOut,
-  partsOf,
-  spellingKey,
-} from './folder.ts'
+import { type FoundFile, isAmong, isIgnored, type OnLeftOut, partsOf } from './folder.ts'
 import type { Content } from './record-codec.ts'
 import type { Session } from './session.ts'
 import type { FolderWatcher } from './watcher.ts'
@@ -37,7 +32,7 @@ export class Scanner {
   doubts = new Map<string, { readonly stamp: string | null; readonly since: number }>()
   /** What the last scan passed over. */
   leftOut = new Map<string, { readonly reason: Text; readonly isError: boolean }>()
-  /** The errors among those, by `spellingKey`. */
+  /** The errors among those, by `nameKey`. */
   #unreadable = new Set<string>()
   /** The last scan has listed every recorded file that is there, and could look at everything. */
   #isAllWatched = false
@@ -117,7 +112,7 @@ export class Scanner {
     const unreadable = new Set<string>()
     const onLeftOut: OnLeftOut = (path, reason, isError) => {
       leftOut.set(path, { reason, isError })
-      if (isError) unreadable.add(spellingKey(path))
+      if (isError) unreadable.add(nameKey(path))
     }
     /** Undefined: it is unreadable, so nothing is known of it. */
     const find = async (path: string): Promise<FoundFile | null | undefined> => {
@@ -145,7 +140,7 @@ export class Scanner {
         if (file.inode !== inode) records.contents.set(path, { ...content, inode: file.inode })
         present.add(file.inode)
       }
-      if (!listed.has(path)) respelled.add(spellingKey(path))
+      if (!listed.has(path)) respelled.add(nameKey(path))
     }
     const recorded = [...records.contents]
     const together = this.#watcher.isWorking ? localLooksMax : 1
@@ -160,7 +155,7 @@ export class Scanner {
       if (await folder.isReachable(path).catch(ignoreFileProblem)) listed.add(path)
     }
     for (const path of listed) {
-      if (records.contents.has(path) || respelled.has(spellingKey(path))) continue
+      if (records.contents.has(path) || respelled.has(nameKey(path))) continue
       const file = await find(path)
       if (file && (file.inode === null || !present.has(file.inode))) found.set(path, file)
     }

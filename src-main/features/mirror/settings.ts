@@ -11,22 +11,17 @@ import {
   writeJsonFile,
 } from '../../storage/disk/json-file.ts'
 
-export interface MirrorSettings {
-  readonly folder: string
-  /** The id of the folder's file system when it was chosen. */
-  readonly fileSystem: number
-  /** What the folder's mark holds. */
-  readonly token: string
-  /** `adopting`: the files that the folder had when it was chosen are still being taken in. */
-  readonly state: 'adopting' | 'on' | 'off'
-}
-
 const schema = z.object({
   folder: z.string(),
+  /** What the folder's mark holds. */
   token: z.string(),
+  /** The id of the folder's file system when it was chosen. */
   fileSystem: z.number(),
+  /** `adopting`: the files that the folder had when it was chosen are still being taken in. */
   state: z.enum(['adopting', 'on', 'off']),
 })
+
+export type MirrorSettings = Readonly<z.infer<typeof schema>>
 
 export const settingsFile: JsonFile<MirrorSettings & { readonly isMigrated?: true }> = {
   path: `${mirrorDir}/settings.json`,

@@ -1,7 +1,9 @@
 /** [I26] Learns from the system when the folder changes, and judges whether that can be relied on. It only decides when to scan. */
+
 import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { nameKey } from '../../../src-shared/markdown/paths.ts'
 import { isMissing, type Watch } from './file-system.ts'
-import { isAmong, isIgnoredName, type MirrorFolder, spellingKey } from './folder.ts'
+import { isAmong, isIgnoredName, type MirrorFolder } from './folder.ts'
 
 /** Linux has a watch for each folder, and may allow a user only 8,192. Other programs need some too. */
 export const watchedFoldersMax = 4_000
@@ -22,7 +24,7 @@ export class FolderWatcher {
   #state: 'untried' | 'probed' | 'working' | 'failed' = 'untried'
   /** The paths that nobody has looked at since they were reported. */
   readonly #fresh = new Set<string>()
-  /** What was reported since the latest scan began, by `spellingKey`. Null: anything may have changed. */
+  /** What was reported since the latest scan began, by `nameKey`. Null: anything may have changed. */
   #reported: Set<string> | null = null
   /** Changes that the latest scan found without a report. Their reports may still be on their way. */
   #unreported: readonly string[] = []
@@ -135,7 +137,7 @@ export class FolderWatcher {
     // Windows also reports the folder around a file that has changed.
     if (path.split('/').some(isIgnoredName) || (isInPlace && this.#entered.has(path))) return
     if (!this.isWorking || this.#reported === null) return
-    this.#reported.add(spellingKey(path))
+    this.#reported.add(nameKey(path))
     if (this.#reported.size > reportedPathsMax) this.#reported = null
     this.#fresh.add(path)
     this.#onReport()

@@ -1,9 +1,9 @@
 /** Adds a joiner whose code is proven, now or through the queue, whichever of the two devices showed the code. */
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, englishOf, sentences } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import { majority } from '../../core/cluster/status-sentence.ts'
-import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { failWith, type Result } from '../../core/requests/errors.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
 import type { JoinerInfo, PairedJoiner, PendingJoin } from '../../network/identity/pairing.ts'
 import { queueTokenBytes } from '../../network/identity/schemas.ts'
@@ -32,7 +32,7 @@ export async function chooseAdmission(
   { member, queue }: AdmissionPorts,
   joiner: JoinerInfo,
   mayQueue: boolean,
-): Promise<Outcome<Admission, ApiError>> {
+): Result<Admission> {
   const can = await member.group.canChange()
   if (can.ok) return ok(admitJoiner)
   if (!mayQueue || !mayGetMajority(member)) return can
@@ -135,7 +135,7 @@ async function waitForJoiner(
   member: PairingMember,
   { id, name }: PairedJoiner['joiner'],
   response: InvitationReply,
-): Promise<Outcome<null, ApiError>> {
+): Result<null> {
   const record = () => member.machine.state.members.get(id)
   const isRemoved = () => record() === undefined || record()?.removedAt !== null
   // Stop waiting if this device can no longer write. It may have to be added again itself, which is blocked while it adds another.

@@ -6,7 +6,7 @@ import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { PairingState } from '../../../src-shared/ipc/devices.ts'
-import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { type ApiError, failWith, type Result } from '../../core/requests/errors.ts'
 import { codeCheck } from '../../network/identity/code-check.ts'
 import { updateFirst } from '../../network/identity/error-messages.ts'
 import {
@@ -27,7 +27,7 @@ import { admitRelink, claimOf, isRelink, type Relink, relationTo } from './relin
 export interface HostingPorts extends CodePorts {
   invitingPorts(): InvitingPorts
   /** Runs `work` unless this device is joining another group, and keeps it from joining one meanwhile. */
-  runAddition<T>(work: () => Promise<Outcome<T, ApiError>>): Promise<Outcome<T, ApiError>>
+  runAddition<T>(work: () => Result<T>): Result<T>
 }
 
 export class Hosting {

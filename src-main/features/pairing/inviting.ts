@@ -37,20 +37,24 @@ export interface InvitingPorts extends AdmissionPorts, Pick<CodePorts, 'clock'> 
   recoverAndInvite(request: InviteRequest): Promise<AddResult>
 }
 
-export interface InviteRequest {
-  /** The joiner's addresses, the most likely first. */
-  readonly addresses: readonly string[]
+/** What the user has typed and chosen. */
+export interface AddChoices {
   readonly code: string
   /** The user has agreed to bring the joiner's notes into the group. */
   readonly bring: boolean
   /** The user has agreed to a recovery, if the group is deadlocked by a copy [E12]. */
-  readonly recover: boolean
+  readonly recover?: boolean
   /** Without a majority, let the addition wait instead of refusing it. */
-  readonly queue: boolean
+  readonly queue?: boolean
   /** If the two collections have different names, leave the code unspent and ask the user. */
-  readonly checkCollections: boolean
+  readonly checkCollections?: boolean
   /** If the code would take this device out of a group with other members, leave it unspent and ask the user. */
-  readonly checkLeaving: boolean
+  readonly checkLeaving?: boolean
+}
+
+export interface InviteRequest extends AddChoices {
+  /** The joiner's addresses, the most likely first. */
+  readonly addresses: readonly string[]
   /** The joiner's name, if discovery currently sees it. */
   readonly discoveredName: string | null
 }
@@ -63,7 +67,7 @@ export async function invite(ports: InvitingPorts, request: InviteRequest): Prom
   const { random, clock, member, side, attempt } = ports
   // This device may turn out to be the joiner, and a new membership needs a new key.
   const credential = newCredential(random)
-  const { addresses, code, bring, queue, checkCollections, checkLeaving } = request
+  const { addresses, code, bring, queue = false, checkCollections, checkLeaving } = request
   const [address = ''] = addresses
   const dialOne = pairingDialer(ports.channel(credential), clock)
   const dial = dialFirstAvailable(dialOne, addresses, clock)

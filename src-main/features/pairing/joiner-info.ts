@@ -31,8 +31,8 @@ export interface JoinByCode {
   readonly bring: boolean
   /** This device may be made to wait for a majority. */
   readonly queue: boolean
-  readonly checkCollections: boolean
-  readonly checkLeaving: boolean
+  readonly checkCollections?: boolean
+  readonly checkLeaving?: boolean
   readonly attempt: Attempt
 }
 

@@ -16,7 +16,7 @@ import { type AddResult, Attempt, WindowAttempts } from './attempt.ts'
 import type { NewGroup } from './bringing/groups.ts'
 import type { CodePorts } from './code-ports.ts'
 import { Hosting } from './hosting.ts'
-import { type InvitingPorts, invite } from './inviting.ts'
+import { type AddChoices, type InvitingPorts, invite } from './inviting.ts'
 import { stillQueuedMessage } from './join-messages.ts'
 import { Joiner } from './joiner.ts'
 import { hasNotes } from './joiner-info.ts'
@@ -25,20 +25,10 @@ import type { ActiveJoin, JoinRequest, PairingMember } from './pairing-member.ts
 import { AdditionQueue, type AdditionQueuePorts } from './queue/addition-queue.ts'
 import { joinerObstacle, Stalls } from './stalls.ts'
 
-export interface AddDevice {
+export interface AddDevice extends AddChoices {
   /** Give either `ref` (from `nearby`) or `address` ("HOST:PORT"). */
   readonly ref: string | null
   readonly address: string | null
-  readonly code: string
-  readonly bring: boolean
-  /** See `InviteRequest`. */
-  readonly recover?: boolean | undefined
-  /** Without a majority, let the addition wait instead of refusing it. */
-  readonly queue?: boolean | undefined
-  /** See `InviteRequest`. */
-  readonly checkCollections?: boolean | undefined
-  /** See `InviteRequest`. */
-  readonly checkLeaving?: boolean | undefined
 }
 
 type Member = PairingMember &
@@ -93,7 +83,7 @@ export class PairingApi {
     this.#ports = ports
     const { memberships, discovery } = ports
     const member = () => memberships.current
-    this.#stalls = new Stalls(ports.clock, () => ports.emit(this.#state()))
+    this.#stalls = new Stalls(ports.clock, () => ports.emit(this.state()))
     const shared: CodePorts = {
       ...ports,
       emit: (state) => ports.emit(this.#withStall(state)),
@@ -188,11 +178,7 @@ export class PairingApi {
     return this.#joiner.state.state === 'joining'
   }
 
-  async state(): Promise<PairingState> {
-    return this.#state()
-  }
-
-  #state(): PairingState {
+  state(): PairingState {
     const isHosting = this.#hosting.state.state !== 'closed'
     return this.#withStall(isHosting ? this.#hosting.state : this.#joiner.state)
   }
@@ -226,7 +212,7 @@ export class PairingApi {
     if (!opened.ok) return opened
     const isListening = await this.#listening.refreshNow()
     // The code was on the screen meanwhile, and may have been hidden or replaced.
-    const now = await this.state()
+    const now = this.state()
     if (isListening || now.code !== opened.value.code) return ok(now)
     // Another program has taken the port since startup. A device without peers can switch ports, because nobody relies on its address.
     if (this.#ports.memberships.current.isAlone() && (await this.#listening.switchPort())) {
@@ -273,8 +259,7 @@ export class PairingApi {
   }
 
   async #add(request: AddDevice, attempt: Attempt): Promise<AddResult> {
-    const { ref, address, code, bring, recover = false, queue = false } = request
-    const { checkCollections = false, checkLeaving = false } = request
+    const { ref, address, ...choices } = request
     const { discovery } = this.#ports
     if (discovery.isDiscovering) await discovery.search()
     const member = await this.#ports.memberships.settled()
@@ -288,16 +273,7 @@ export class PairingApi {
     return this.#runAddition(async () => {
       await this.#listening.replaceTakenPort()
       const discoveredName = discovery.nameAt(addresses)
-      return invite(this.#invitingPorts(member, attempt), {
-        addresses,
-        code,
-        bring,
-        recover,
-        queue,
-        checkCollections,
-        checkLeaving,
-        discoveredName,
-      })
+      return invite(this.#invitingPorts(member, attempt), { ...choices, addresses, discoveredName })
     })
   }
 

@@ -15,7 +15,7 @@ import {
   updateAdvice,
 } from '../../core/cluster/status-sentence.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
-import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { failWith, type Result } from '../../core/requests/errors.ts'
 import { cleanName } from '../../network/identity/name.ts'
 
 function disallow(name: string, reason: Message): DestructiveAction {
@@ -124,7 +124,7 @@ export async function runIfConfirmed<T>(
   { allowed, lines, linesI18n, confirm: name }: DestructiveAction,
   typed: string,
   run: () => Promise<Outcome<T, Text>>,
-): Promise<Outcome<T, ApiError>> {
+): Result<T> {
   if (!allowed) return failWith('not-now', linesI18n?.[0] ?? lines.join(' '))
   if (typed.normalize().trim() !== name.normalize().trim()) {
     return failWith(

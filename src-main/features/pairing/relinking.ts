@@ -5,7 +5,7 @@ import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import { withProven } from '../../core/cluster/discovery/member-addresses.ts'
-import { type ApiError, failWith } from '../../core/requests/errors.ts'
+import { failWith, type Result } from '../../core/requests/errors.ts'
 import type { JoinerInfo, MemberClaim, PairedJoiner } from '../../network/identity/pairing.ts'
 import { isOlderCopy } from '../../network/transport/hello-verdict.ts'
 import type { PairingMember } from './pairing-member.ts'
@@ -119,7 +119,7 @@ export async function finishRelink(
   member: PairingMember,
   relink: Relink,
   { address, joiner: { name, addresses: reported } }: Pick<PairedJoiner, 'address' | 'joiner'>,
-): Promise<Outcome<null, ApiError>> {
+): Result<null> {
   const addresses = withProven(address, reported)
   const reachable =
     relink.kind === 'member' ? relink : { ...relink, record: { ...relink.record, addresses } }

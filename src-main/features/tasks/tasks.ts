@@ -1,7 +1,7 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
 import { compareCodeUnits } from '../../../src-shared/basics/compare.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { isTemplate } from '../../../src-shared/daily/templates.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -20,7 +20,7 @@ import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { markdownOfDocument, withMarkdownEdits } from '../../core/notes/writes/replacements.ts'
 import { withAppended } from '../../core/notes/writes/text-edits.ts'
-import { type ApiError, notNow } from '../../core/requests/errors.ts'
+import { notNow, type Result } from '../../core/requests/errors.ts'
 import { allowsNotebook, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import { candidatesFor } from './task-candidates.ts'
 import type { TaskChange } from './task-changes.ts'
@@ -102,8 +102,8 @@ const notATask = notNow(
  */
 export async function changeTask<Written>(
   plan: (text: string) => TaskChange | null,
-  write: (edit: Edit) => Promise<Outcome<Written, ApiError>>,
-): Promise<Outcome<Written & { readonly task: ChangedTask }, ApiError>> {
+  write: (edit: Edit) => Result<Written>,
+): Result<Written & { readonly task: ChangedTask }> {
   let task: ChangedTask | undefined
   const written = await write((document, at) => {
     const change = plan(markdownOfDocument(document))

@@ -12,6 +12,7 @@ import type { PendingNote } from '../../logic/edits/pending.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { listLogs } from '../../storage/outbox/outbox-files.ts'
 import { framesIn } from '../../storage/outbox/outbox-reader.ts'
+import { applySplice, type Splice } from '../../storage/outbox/text-splice.ts'
 import { fieldsFrom, notebookFrom, originFrom, type TitleOf } from './old-commands.ts'
 
 type Head = Pick<NoteCommand, 'noteId' | 'client' | 'seq' | 'at'>
@@ -27,7 +28,6 @@ type OldCommand =
   | (Head & { readonly kind: 'note.notebook'; readonly notebook: string | null })
 
 type OldPending = Omit<PendingNote, 'commands'> & { readonly commands: readonly OldCommand[] }
-type Splice = readonly [at: number, deleted: number, inserted: string]
 
 /** A range of the previous commands, a new command, or a previous one whose body or changes (as JSON) are spliced. */
 type Step =
@@ -122,10 +122,6 @@ function commandsOf(step: Step, before: readonly OldCommand[]): readonly OldComm
   }
   const json = applySplice(JSON.stringify((old as ChangeNote).changes), splice)
   return [{ ...rest, changes: JSON.parse(json) as ChangeNote['changes'] }]
-}
-
-function applySplice(text: string, [at, deleted, inserted]: Splice): string {
-  return text.slice(0, at) + inserted + text.slice(at + deleted)
 }
 
 function currentCommand(command: OldCommand, titleOf: TitleOf): NoteCommand {

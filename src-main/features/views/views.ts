@@ -2,7 +2,8 @@
 
 import type { CutList } from '../../../src-shared/basics/cut-list.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { fail, ok } from '../../../src-shared/basics/outcome.ts'
+import { runStepsInSlices } from '../../../src-shared/basics/time-slices.ts'
 import { englishOf, listOf, quoteName } from '../../../src-shared/i18n/fields.ts'
 import type {
   Prefill,
@@ -12,7 +13,7 @@ import type {
   ViewRow,
 } from '../../../src-shared/ipc/views.ts'
 import { shorten } from '../../../src-shared/views/faults.ts'
-import { type ApiError, failWith, noSuchNote } from '../../core/requests/errors.ts'
+import { failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import { allowsNote, type NotebookLimit } from '../../core/requests/notebook-limit.ts'
 import {
   plainQuery,
@@ -132,7 +133,7 @@ export class Views {
     return at === -1 ? { ...prefill, isGroupGone: true } : prefill
   }
 
-  async plain(request: ViewRequest): Promise<Outcome<PlainView, ApiError>> {
+  async plain(request: ViewRequest): Result<PlainView> {
     await this.#update(request)
     const self = request.this
     if (self !== undefined && 'note' in self && this.#ports.notes.note(self.note) === null)
@@ -265,13 +266,8 @@ export class Views {
     return fromEpoch(Date.parse(this.#ports.now()))
   }
 
-  async #finish<Result>(work: Work<Result>): Promise<Result> {
-    const slice = this.#ports.slices()
-    for (;;) {
-      const step = work.next()
-      if (step.done === true) return step.value
-      await slice()
-    }
+  #finish<Result>(work: Work<Result>): Promise<Result> {
+    return runStepsInSlices(work, this.#ports.slices())
   }
 }
 

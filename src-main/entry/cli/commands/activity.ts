@@ -1,7 +1,7 @@
 import { activityEventsMax, activityPageSize } from '../../../../src-shared/ipc/activity.ts'
 import type { ApiResult } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit } from '../command.ts'
-import { NoNotesYet, withDevice } from '../connection.ts'
+import { readOr } from '../connection.ts'
 import { dataNotesFlag, displayId } from '../notes.ts'
 import { formatCount, formatTime } from '../printable.ts'
 
@@ -19,12 +19,9 @@ export const activity: Command<{ limit?: string; notes?: boolean; dataNotes?: bo
   },
   async run(context, _args, options) {
     const limit = Math.min(parseLimit(options.limit, activityPageSize), activityEventsMax)
-    const { events, total } = await withDevice(context, ({ api }) =>
+    const { events, total } = await readOr(context, { events: [], total: 0 }, (api) =>
       api.call('GET /v1/activity', { limit, dataNotes: options.dataNotes }),
-    ).catch((error: unknown) => {
-      if (error instanceof NoNotesYet) return { events: [], total: 0 }
-      throw error
-    })
+    )
     const { out } = context
     const rows = events.flatMap((event) => [
       out.isTerminal

@@ -11,7 +11,7 @@ import {
   shownName,
 } from '../../collections/list.ts'
 import { platformDataDir } from '../../serve/options.ts'
-import { type Command, CommandError, type Context } from '../command.ts'
+import { type Command, CommandError, type Context, orExit } from '../command.ts'
 import { withDevice } from '../connection.ts'
 import { formatCount, printableField, quoteTitle, shellWord } from '../printable.ts'
 
@@ -96,9 +96,8 @@ function named(context: Context, name: string): Collection {
 /** Prints the folder of the collection. */
 async function change({ platform, env, out }: Context, wanted: CollectionChange): Promise<void> {
   const { changeCollections } = await import('../../collections/changes.ts')
-  const changed = await changeCollections(platformDataDir(platform, env), wanted)
-  if (!changed.ok) throw new CommandError(changed.error)
-  out.table({ dataDir: changed.value }, [[changed.value]])
+  const dataDir = orExit(await changeCollections(platformDataDir(platform, env), wanted))
+  out.table({ dataDir }, [[dataDir]])
 }
 
 /** Null: the folder is missing, or can't be opened. */

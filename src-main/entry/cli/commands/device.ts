@@ -1,7 +1,7 @@
 /** `quire status` and `quire device VERB`: the Devices screen on the command line. */
 
 import type { ApiResult } from '../../serve/api-client.ts'
-import { type Command, CommandError } from '../command.ts'
+import { type Command, orExit } from '../command.ts'
 import { connectIfRunning, connectToRunning } from '../connection.ts'
 import {
   addDevice,
@@ -100,9 +100,9 @@ const recover: Command<Options> = {
     const api = await connectIfRunning(context)
     if (api !== null) return runIfConfirmed('recover', api, context, confirm)
     const { recoverStopped } = await context.loadEngine()
-    const recovered = await recoverStopped(context.dataDir, confirm, await keyOptions(context))
-    if (!recovered.ok) throw new CommandError(recovered.error)
-    context.out.result(recovered.value, recoveredLines(recovered.value))
+    const key = await keyOptions(context)
+    const recovered = orExit(await recoverStopped(context.dataDir, confirm, key))
+    context.out.result(recovered, recoveredLines(recovered))
   },
 }
 

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { type Command, CommandError } from '../command.ts'
+import { type Command, orExit } from '../command.ts'
 import { keyOptions } from '../folder-key.ts'
 
 /** Wrong arguments, no such directory, or a running Quire. */
@@ -23,8 +23,7 @@ export const doctor: Command<{ repair?: boolean; export?: string }> = {
       isRepair: options.repair === true,
       exportTo: options.export === undefined ? null : resolve(cwd, options.export),
     })
-    if (!checked.ok) throw new CommandError(checked.error, notChecked)
-    const { lines, exitCode, ...report } = checked.value
+    const { lines, exitCode, ...report } = orExit(checked, notChecked)
     out.result(report, lines)
     return exitCode
   },

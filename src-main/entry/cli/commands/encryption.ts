@@ -1,11 +1,11 @@
 /** `quire encryption`, `quire lock` and `quire unlock`. */
 import { existsSync } from 'node:fs'
-import { mkdir, open, readFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { hasNotes, isEncryptedFolder } from '../../collections/list.ts'
 import { newPassphrase, type PassphraseFlags, scriptedPassphrase } from '../backup-passphrase.ts'
-import { type Command, CommandError, type Context, usageError } from '../command.ts'
+import { type Command, CommandError, type Context, orExit, usageError } from '../command.ts'
 import { connectIfRunning, connectToRunning, findRunning, withDevice } from '../connection.ts'
 import type { Encryption, KeyOptions } from '../engine/entry.ts'
 import { keyOptions, secretInputs } from '../folder-key.ts'
@@ -110,10 +110,9 @@ const extract: Command = {
     if (key === undefined) throw notEncrypted()
     const target = resolve(context.cwd, folder)
     const { extractFiles } = await (await context.loadEngine()).loadEncryption()
-    const count = await extractFiles(context.dataDir, key, path, target)
-    if (!count.ok) throw new CommandError(count.error)
-    context.out.result({ files: count.value, folder: target }, [
-      `Wrote ${formatCount(count.value, 'file')} to ${target}`,
+    const files = orExit(await extractFiles(context.dataDir, key, path, target))
+    context.out.result({ files, folder: target }, [
+      `Wrote ${formatCount(files, 'file')} to ${target}`,
     ])
   },
 }
@@ -174,9 +173,8 @@ async function readablePlaces(context: Context): Promise<readonly string[]> {
 
 async function isBeingConverted({ dataDir, loadEngine }: Context): Promise<boolean> {
   if (!isEncryptedFolder(dataDir)) return false
-  const keys = await (await loadEngine()).folderKeys(dataDir)
-  if (!keys.ok) throw new CommandError(keys.error.message)
-  return keys.value !== null && keys.value.state !== 'sealed'
+  const keys = orExit(await (await loadEngine()).folderKeys(dataDir))
+  return keys !== null && keys.state !== 'sealed'
 }
 
 function notEncrypted(): CommandError {
@@ -189,9 +187,7 @@ async function refuseIfRunning(context: Context): Promise<void> {
 }
 
 async function givenSecret(context: Context): Promise<string> {
-  const secret = await (await context.loadEngine()).readSecret(secretInputs(context))
-  if (!secret.ok) throw new CommandError(secret.error.message)
-  return secret.value
+  return orExit(await (await context.loadEngine()).readSecret(secretInputs(context)))
 }
 
 async function unlockStopped(context: Context): Promise<{ secret: string; options: KeyOptions }> {
@@ -199,9 +195,8 @@ async function unlockStopped(context: Context): Promise<{ secret: string; option
   if (!isEncryptedFolder(context.dataDir)) throw notEncrypted()
   const secret = await givenSecret(context)
   const { headlessKey } = await context.loadEngine()
-  const options = await headlessKey(context.dataDir, { ask: async () => secret })
-  if (!options.ok) throw new CommandError(options.error.message)
-  return { secret, options: options.value }
+  const options = orExit(await headlessKey(context.dataDir, { ask: async () => secret }))
+  return { secret, options }
 }
 
 /** The variable with the passphrase of backups does not count here. */
@@ -218,8 +213,7 @@ async function change(
   work: (encryption: Encryption) => Changed,
 ): Promise<void> {
   const { changeEncryption } = await (await context.loadEngine()).loadEncryption()
-  const changed = await changeEncryption(context.dataDir, options, work)
-  if (!changed.ok) throw new CommandError(changed.error.message)
+  orExit(await changeEncryption(context.dataDir, options, work))
 }
 
 async function confirmCode(context: Context, encryption: Encryption, code: string): Changed {
@@ -238,11 +232,7 @@ async function confirmCode(context: Context, encryption: Encryption, code: strin
 /** Returns the code as the file has it. */
 async function storeCode(path: string, code: string): Promise<string> {
   try {
-    const file = await open(path, 'wx', 0o600)
-    await file
-      .writeFile(`${code}\n`)
-      .then(() => file.sync())
-      .finally(() => file.close())
+    await writeFile(path, `${code}\n`, { flag: 'wx', mode: 0o600, flush: true })
     return await readFile(path, 'utf8')
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException

@@ -84,18 +84,14 @@ async function download(api: ApiClient, path: string, progress: Progress) {
   const status = await api.call('GET /v1/status')
   const trashed = await listNotes(api, { trashed: 'true' })
   const before = await api.call('GET /v1/files')
-  const file = await open(path, 'wx', 0o600)
-  try {
-    let bytes = 0
-    for await (const chunk of await api.stream('GET', '/v1/export')) {
-      await file.appendFile(chunk)
-      bytes += chunk.length
-      progress.detail = formatBytes(bytes)
-    }
-    await file.sync()
-  } finally {
-    await file.close()
+  await using file = await open(path, 'wx', 0o600)
+  let bytes = 0
+  for await (const chunk of await api.stream('GET', '/v1/export')) {
+    await file.appendFile(chunk)
+    bytes += chunk.length
+    progress.detail = formatBytes(bytes)
   }
+  await file.sync()
   // The export has fetched the files that this device skips, if it could.
   const { files } = before.files.some((each) => each.skipped)
     ? await api.call('GET /v1/files')

@@ -1,9 +1,8 @@
 import { isCanvas } from '../../../../src-shared/files/media.ts'
 import { searchSorts } from '../../../../src-shared/ipc/contract.ts'
 import { noteTasksMax } from '../../../../src-shared/markdown/limits.ts'
-import type { ApiClient } from '../../serve/api-client.ts'
 import { type Command, type Context, parseLimit, usageError } from '../command.ts'
-import { NoNotesYet, withDevice } from '../connection.ts'
+import { readOr, withDevice } from '../connection.ts'
 import {
   dataNotesFlag,
   displayId,
@@ -209,20 +208,6 @@ export const tasks: Command<{
       context.out.notice(`Showing the first ${formatCount(limit, 'task')}.`)
     }
   },
-}
-
-/** Returns `empty` for a directory that has no notes yet. */
-function readOr<T>(
-  context: Context,
-  empty: NoInfer<T>,
-  read: (api: ApiClient, isOffline: boolean) => Promise<T>,
-): Promise<T> {
-  return withDevice(context, ({ api, isOffline }) => read(api, isOffline)).catch(
-    (error: unknown) => {
-      if (error instanceof NoNotesYet) return empty
-      throw error
-    },
-  )
 }
 
 function rowOf(context: Context, note: ListedNote): string[] {

@@ -5,7 +5,14 @@ import { join } from 'node:path'
 import { isUnused } from '../../collections/list.ts'
 import { type ServeFlags, type ServeOptions, serveOptionsOf } from '../../serve/options.ts'
 import { prepareRestore } from '../backup-choice.ts'
-import { type Command, CommandError, type Context, usageError } from '../command.ts'
+import {
+  type Command,
+  CommandError,
+  type Context,
+  exitCodes,
+  orExit,
+  usageError,
+} from '../command.ts'
 import { findRunning } from '../connection.ts'
 import { findDesktopApp } from '../desktop-app.ts'
 import { secretInputs } from '../folder-key.ts'
@@ -138,9 +145,8 @@ function reportUnapplied(context: Context, flags: DeviceFlags): void {
 }
 
 export function parseFlags(context: Context, flags: DeviceFlags): ServeOptions {
-  const options = serveOptionsOf(serveFlagsOf(context, flags), context.cwd, context.env)
-  if (!options.ok) throw usageError(options.error)
-  return options.value
+  const given = serveFlagsOf(context, flags)
+  return orExit(serveOptionsOf(given, context.cwd, context.env), exitCodes.usage)
 }
 
 /** Never resolves: the device ends the process. */

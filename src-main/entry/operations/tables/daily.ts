@@ -8,7 +8,7 @@ import { period, weekRule } from '../../../../src-shared/ipc/periodic.ts'
 import { string } from '../../../../src-shared/ipc/public-schema.ts'
 import { isTimeOfDay } from '../../../../src-shared/time/local-time.ts'
 import { dailyQuestions, openDailyNote } from '../../../features/daily/daily-note.ts'
-import { guest, route } from '../operation.ts'
+import { guestMember, route } from '../operation.ts'
 import { wait } from '../parameters.ts'
 import { within } from '../within.ts'
 
@@ -23,11 +23,11 @@ const answeredDay = dayInRegion.extend({
 })
 
 export const dailyOperations = [
-  guest.call('daily/questions', dayInRegion, async (request, device) =>
-    dailyQuestions(await device.member(), request),
+  guestMember.call('daily/questions', dayInRegion, (request, member) =>
+    dailyQuestions(member, request),
   ),
-  guest.fallible('daily/open', answeredDay, async (request, device, { wait }) => {
-    const opened = await openDailyNote(await device.member(), request, wait)
+  guestMember.fallible('daily/open', answeredDay, async (request, member, { wait }) => {
+    const opened = await openDailyNote(member, request, wait)
     if (!opened.ok) return opened
     const { written: _written, ...note } = opened.value
     return ok(note)

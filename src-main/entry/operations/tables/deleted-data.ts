@@ -6,7 +6,7 @@ import { object, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { eraseNow, erasingStatus } from '../../../app/device/deleted-data/erase-now.ts'
 import { deleteCopies, listCopies } from '../../../app/device/deleted-data/kept-copies.ts'
 import type { Device } from '../../../app/device/open-device.ts'
-import { call, fallible, nothing, route } from '../operation.ts'
+import { call, fallible, nothing, onMember, route } from '../operation.ts'
 import { unwrap } from '../problem.ts'
 
 export const confirmedCopiesMax = 1_000
@@ -35,7 +35,7 @@ export const deletedDataOperations = [
     run: (_, device) => statusWithCopies(device),
   }),
 
-  fallible('deleted-data/erase', nothing, async (_, device) => eraseNow(await device.member())),
+  onMember.fallible('deleted-data/erase', nothing, (_, member) => eraseNow(member)),
   route('POST /v1/deleted-data/erase', 'Erase permanently deleted text from this device now', {
     output: deletedData,
     run: async (_, device) => {

@@ -13,7 +13,7 @@ import { addressSchema, deviceNameSchema } from '../../../../src-shared/ipc/sche
 import { voterLimit } from '../../../../src-shared/ipc/status.ts'
 import type { Device } from '../../../app/device/open-device.ts'
 import { listUnsent } from '../../../features/pairing/recovery.ts'
-import { call, fallible, nothing, route, write } from '../operation.ts'
+import { call, fallible, nothing, onMember, route, write } from '../operation.ts'
 import { parameter } from '../parameters.ts'
 import { ProblemError, unwrap } from '../problem.ts'
 
@@ -60,9 +60,7 @@ export const deviceOperations = [
     { params, output: object(() => ({ id: string, name: string })), present: (_, named) => named },
   ),
   // The consequences of removing a device, shown before the user confirms.
-  call('devices/consequences', oneDevice, async ({ id }, device) =>
-    (await device.member()).reports.removal(id),
-  ),
+  onMember.call('devices/consequences', oneDevice, ({ id }, member) => member.reports.removal(id)),
   // `successor`: the learner that replaces the removed voter; null: any suitable one.
   write('devices/remove', removal, ({ id, successor }, device) => remove(device, id, successor)),
   route('DELETE /v1/devices/{id}', 'Remove a device permanently', {
@@ -94,13 +92,14 @@ export const deviceOperations = [
     'Diagnose the connections to the other devices',
     { output: doctorReport },
   ),
-  call('devices/unsent', nothing, async (_, device) => {
-    const { view, machine } = await device.member()
-    return listUnsent(view, machine.state.members)
-  }).route('GET /v1/outbox', 'List the notes with edits that have not reached the other devices', {
-    output: object(() => ({ notes: z.array(unsent) })),
-    present: (notes) => ({ notes }),
-  }),
+  onMember
+    .call('devices/unsent', nothing, (_, { view, machine }) =>
+      listUnsent(view, machine.state.members),
+    )
+    .route('GET /v1/outbox', 'List the notes with edits that have not reached the other devices', {
+      output: object(() => ({ notes: z.array(unsent) })),
+      present: (notes) => ({ notes }),
+    }),
 
   call('devices/loss-plan', loss, ({ answers }, { group }) => group.lossPlan(answers)),
   write('devices/mark-lost', loss, ({ answers }, { group, lost }) =>

@@ -30,7 +30,7 @@ import { homeIn, linkToPage, suggestFiles } from '../../../features/files/link-n
 import { replaceHere } from '../../../features/files/replacing.ts'
 import { findQuotes } from '../../../features/links/file-quotes.ts'
 import { stateFrom } from '../../../logic/replicated/files/codec.ts'
-import { call, fallible, guest, nothing, route } from '../operation.ts'
+import { call, fallible, guest, guestMember, nothing, route } from '../operation.ts'
 import { filePath, flag, invalid, parameter, wait } from '../parameters.ts'
 import { noSuchRoute, ProblemError, unwrap } from '../problem.ts'
 import {
@@ -157,27 +157,25 @@ export const fileOperations = [
     return opened.ok ? ok(opened.value.info) : opened
   }),
   // The file that a canvas or a view spec is; null for any other note.
-  guest.call('files/of-note', z.strictObject({ id: note }), async ({ id }, device) => {
-    const { attachments } = await device.member()
+  guestMember.call('files/of-note', z.strictObject({ id: note }), ({ id }, { attachments }) => {
     const record = attachments.dataFiles.of(id)
     return { file: record && attachments.info(record) }
   }),
   // `dataNotes`: the caller lists canvases and view specs among its notes, so those that are notes are left out.
-  guest.call(
+  guestMember.call(
     'files/openable',
     z.strictObject({ dataNotes: z.boolean() }).nullable(),
-    async (request, device) => listOpenable(await device.member(), request?.dataNotes),
+    (request, member) => listOpenable(member, request?.dataNotes),
   ),
   // For the completion of a link.
-  guest.call('files/names', typedName, async ({ query, from }, device) =>
-    suggestFiles(await device.member(), query, from),
+  guestMember.call('files/names', typedName, ({ query, from }, member) =>
+    suggestFiles(member, query, from),
   ),
-  guest.call('files/page-link', filePage, async (request, device) => ({
-    link: linkToPage(await device.member(), request),
+  guestMember.call('files/page-link', filePage, (request, member) => ({
+    link: linkToPage(member, request),
   })),
   // The links to passages of a PDF, in the notes outside Trash.
-  guest.call('files/quotes', namedFile, async ({ path }, device) => {
-    const member = await device.member()
+  guestMember.call('files/quotes', namedFile, async ({ path }, member) => {
     const file = member.attachments.at(path)
     if (file === null) return []
     return findQuotes(member.links, file, (link, from) => {
@@ -185,17 +183,11 @@ export const fileOperations = [
       return found !== null && addressOf(found) === addressOf(file)
     })
   }),
-  guest.call('files/text', namedFile, async ({ path }, device) =>
-    readText(await device.member(), path),
-  ),
+  guestMember.call('files/text', namedFile, ({ path }, member) => readText(member, path)),
   // Responds when the new content is durable here, also without a majority.
-  guest.fallible('files/replace-text', newText, async (text, device) =>
-    replaceText(await device.member(), text),
-  ),
+  guestMember.fallible('files/replace-text', newText, (text, member) => replaceText(member, text)),
   // Adds a canvas or a view spec.
-  guest.fallible('files/new-text', newDataFile, async (file, device) =>
-    addText(await device.member(), file),
-  ),
+  guestMember.fallible('files/new-text', newDataFile, (file, member) => addText(member, file)),
   // Resolves each link to a file, in order; null where there is none.
   guest.call('files/look', noteLinks, ({ note, links }, { files }) =>
     files.resolveLinks(note, links),
@@ -215,10 +207,9 @@ export const fileOperations = [
     files.addChunk(withBytes(part), window),
   ),
   // Points a note's or a canvas's links to the file at `to`, the path that `files/add` has returned.
-  guest.fallible('files/replace-here', newTarget, async (request, device, { window }) => {
-    const member = await device.member()
-    return replaceHere(member, member.writes(window), request)
-  }),
+  guestMember.fallible('files/replace-here', newTarget, (request, member, { window }) =>
+    replaceHere(member, member.writes(window), request),
+  ),
   call('files/folder', nothing, (_, { files }) => files.folder.get()),
   call(
     'files/choose-folder',

@@ -12,7 +12,7 @@ import {
   deletedMatchesMax,
 } from '../../../features/history/deleted/search.ts'
 import { textOrigins } from '../../../features/history/text-origins.ts'
-import { call, fallible, nothing, route } from '../operation.ts'
+import { nothing, onMember, route } from '../operation.ts'
 import { flag, flagOn, integer, invalid, makeRequired, parameter } from '../parameters.ts'
 import { dataNotesField, oneNote, pendingField } from '../shared-schemas.ts'
 
@@ -29,8 +29,8 @@ const query = parameter({ type: 'string', maxLength: queryLengthMax }, (text, na
 )
 
 export const historySearchOperations = [
-  fallible('history/origins', selection, async ({ id, ...selected }, device) =>
-    textOrigins(await device.member(), id, selected),
+  onMember.fallible('history/origins', selection, ({ id, ...selected }, member) =>
+    textOrigins(member, id, selected),
   ),
   route('GET /v1/history/search', 'Find text that was deleted from notes', {
     params: {
@@ -46,33 +46,30 @@ export const historySearchOperations = [
       return { ...found, complete: found.isComplete && found.state === 'done' }
     },
   }),
-  call(
+  onMember.call(
     'history/search',
     z.strictObject({ ...words, ...dataNotesField }),
-    async ({ query, ...option }, device, { window }) =>
-      (await device.member()).deletedSearches.start(window, query, option),
+    ({ query, ...option }, member, { window }) =>
+      member.deletedSearches.start(window, query, option),
   ),
-  call('history/search-progress', nothing, async (_, device, { window }) =>
-    (await device.member()).deletedSearches.progress(window),
+  onMember.call('history/search-progress', nothing, (_, member, { window }) =>
+    member.deletedSearches.progress(window),
   ),
-  call('history/search-cancel', nothing, async (_, device, { window }) =>
-    (await device.member()).deletedSearches.cancel(window),
+  onMember.call('history/search-cancel', nothing, (_, member, { window }) =>
+    member.deletedSearches.cancel(window),
   ),
-  call('history/search-end', nothing, async (_, device, { window }) =>
-    (await device.member()).deletedSearches.end(window),
+  onMember.call('history/search-end', nothing, (_, member, { window }) =>
+    member.deletedSearches.end(window),
   ),
-  fallible(
+  onMember.fallible(
     'history/put-back-preview',
     oneNote.extend(words),
-    async ({ id, query, pending }, device) =>
-      previewPutBack(await device.member(), id, query, { pending }),
+    ({ id, query, pending }, member) => previewPutBack(member, id, query, { pending }),
   ),
-  fallible(
+  onMember.fallible(
     'history/put-back',
     oneNote.extend(words),
-    async ({ id, query, pending }, device, { window }) => {
-      const member = await device.member()
-      return putBack(member, member.writes(window), id, query, { pending })
-    },
+    ({ id, query, pending }, member, { window }) =>
+      putBack(member, member.writes(window), id, query, { pending }),
   ),
 ] as const

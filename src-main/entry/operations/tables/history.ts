@@ -31,7 +31,7 @@ import { forgetOlderVersions, previewForgetting } from '../../../features/histor
 import { historyPageVersions, type VersionOption } from '../../../features/history/history-view.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/resolve-review.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
-import { fallible, guest, route, write } from '../operation.ts'
+import { fallible, guest, guestMember, guestRowsOn, route, write } from '../operation.ts'
 import {
   flag,
   integer,
@@ -79,10 +79,11 @@ const review = parameter(
 )
 
 const viewOf = async (device: NotesDevice) => (await device.member()).historyView
+const guestHistory = guestRowsOn(viewOf)
 
 export const historyOperations = [
-  guest.fallible('notes/history', page, async ({ id, ...request }, device) =>
-    (await viewOf(device)).versions(id, { limit: historyPageVersions, ...request }),
+  guestHistory.fallible('notes/history', page, ({ id, ...request }, view) =>
+    view.versions(id, { limit: historyPageVersions, ...request }),
   ),
   route('GET /v1/notes/{id}/history', 'List the versions of a note, newest first', {
     params: { id: note, limit: integer(1, listLimitMax, listLimitDefault), cursor, pending: flag },
@@ -103,13 +104,12 @@ export const historyOperations = [
       return ok({ ...listed.value, complete: isComplete, retention })
     },
   }),
-  guest.fallible('notes/revert-preview', oldChange, async ({ id, ...range }, device) =>
-    previewRevert(await device.member(), id, range),
+  guestMember.fallible('notes/revert-preview', oldChange, ({ id, ...range }, member) =>
+    previewRevert(member, id, range),
   ),
-  guest.write('notes/revert', oldChange, async ({ id, ...range }, device, { wait, window }) => {
-    const member = await device.member()
-    return revert(member, member.writes(window), id, range, wait)
-  }),
+  guestMember.write('notes/revert', oldChange, ({ id, ...range }, member, { wait, window }) =>
+    revert(member, member.writes(window), id, range, wait),
+  ),
   route('POST /v1/notes/{id}/history/revert', 'Undo an old change and keep all later ones', {
     params: { id: note, wait, ...seenParams },
     body: z.strictObject(range),
@@ -119,11 +119,11 @@ export const historyOperations = [
       return revert(member, member.writes(), id, range, wait)
     },
   }),
-  guest
+  guestHistory
     .fallible(
       'notes/version',
       oneNote.extend({ rev: int.min(0), ...pendingField }),
-      async ({ id, rev, pending }, device) => (await viewOf(device)).version(id, rev, { pending }),
+      ({ id, rev, pending }, view) => view.version(id, rev, { pending }),
     )
     .route('GET /v1/notes/{id}/history/{rev}', 'Read a version', {
       // A read does not wait, but rejects an invalid value.
@@ -173,11 +173,9 @@ export const historyOperations = [
       ...written.output.options,
     ]),
   }),
-  guest.fallible('notes/reviews', oneNote, async ({ id }, device) =>
-    (await viewOf(device)).reviews(id),
-  ),
-  guest.call('notes/carried-conflicts', oneNote, async ({ id }, device) =>
-    (await viewOf(device)).carriedConflicts(id),
+  guestHistory.fallible('notes/reviews', oneNote, ({ id }, view) => view.reviews(id)),
+  guestHistory.call('notes/carried-conflicts', oneNote, ({ id }, view) =>
+    view.carriedConflicts(id),
   ),
   route('GET /v1/notes/{id}/receipts', 'List the unresolved conflicts of a note', {
     params: { id: note },

@@ -11,10 +11,9 @@ import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { timeSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { validateNotebook } from '../../../../src-shared/notes/fields.ts'
 import { pathLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import type { Device } from '../../../app/device/open-device.ts'
 import { uploadBytesMax, uploadTooLarge } from '../../../features/import/limits.ts'
 import { openChoicesOf } from '../../../features/import/open-choices.ts'
-import { call, fallible, nothing, route } from '../operation.ts'
+import { fallible, nothing, route, rowsOn } from '../operation.ts'
 import { fileName, flag, invalid, type Parameter, segment } from '../parameters.ts'
 import { ProblemError } from '../problem.ts'
 import { bodyChunks, chunk, runSchema as run, withBytes } from '../shared-schemas.ts'
@@ -58,7 +57,7 @@ const destination = fileName((text, name) =>
   text ? (notebook.safeParse(text).data ?? invalid(name, 'a notebook, such as Work/2020')) : null,
 )
 
-const stagedImportsOf = async ({ transfer }: Device) => (await transfer.importing()).staged
+const onStaged = rowsOn(async ({ transfer }) => (await transfer.importing()).staged)
 
 function withRemedy(report: ImportReport): ImportReport {
   const remedies = openChoicesOf(report).map(
@@ -69,28 +68,24 @@ function withRemedy(report: ImportReport): ImportReport {
 
 export const importOperations = [
   // Hands over files of any format, in order; a large one in chunks. `isFirst` starts a run and discards the window's last.
-  fallible(
+  onStaged.fallible(
     'imports/add',
     z.strictObject({ run, isFirst: boolean, parts }),
-    async ({ run, isFirst, parts }, device, { window }) =>
-      (await stagedImportsOf(device)).add(window, run, isFirst, parts.map(withBytes)),
+    ({ run, isFirst, parts }, staged, { window }) =>
+      staged.add(window, run, isFirst, parts.map(withBytes)),
   ),
   // Reads the run's files without changing anything. May be repeated: with `confirmed` after `to-confirm`, or with an encoding.
-  fallible('imports/preview', preview, async (request, device, { window }) => {
+  onStaged.fallible('imports/preview', preview, (request, staged, { window }) => {
     const { run, language, codePage = null, confirmed: isConfirmed = false } = request
     const options = { language, encoding: request.encoding ?? null, codePage, isConfirmed }
-    return (await stagedImportsOf(device)).preview(window, run, options)
+    return staged.preview(window, run, options)
   }),
-  fallible('imports/start', start, async ({ run, notebook }, device, { window }) =>
-    (await stagedImportsOf(device)).start(window, run, notebook),
+  onStaged.fallible('imports/start', start, ({ run, notebook }, staged, { window }) =>
+    staged.start(window, run, notebook),
   ),
-  call('imports/progress', nothing, async (_, device, { window }) =>
-    (await stagedImportsOf(device)).progress(window),
-  ),
+  onStaged.call('imports/progress', nothing, (_, staged, { window }) => staged.progress(window)),
   // Discards the window's run. If it is importing, it stops and answers with its report.
-  call('imports/cancel', nothing, async (_, device, { window }) =>
-    (await stagedImportsOf(device)).cancel(window),
-  ),
+  onStaged.call('imports/cancel', nothing, (_, staged, { window }) => staged.cancel(window)),
   route('POST /v1/import', 'Import a zip of Markdown, or the export of another app', {
     params: {
       name: archiveName,

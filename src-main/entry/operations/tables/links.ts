@@ -34,7 +34,7 @@ import { cardPaths } from '../../../features/links/renaming/canvas-renames.ts'
 import type { NamingOptions } from '../../../features/links/renaming/note-renames.ts'
 import { findSharedName } from '../../../features/links/shared-names.ts'
 import { usedPropertyNames, usedPropertyValues } from '../../../features/links/used-properties.ts'
-import { guest, nothing, route } from '../operation.ts'
+import { guest, guestMember, guestRowsOn, nothing, route } from '../operation.ts'
 import { flag, flagOn, note } from '../parameters.ts'
 import {
   dataNotesField,
@@ -95,32 +95,26 @@ const extraction = oneNote.extend({
 const twoNotes = oneNote.extend({ into: id })
 const undoToken = z.strictObject({ undo: string.max(64) })
 
-const linksOf = async (device: NotesDevice) => (await device.member()).links
-const indexOf = async (device: NotesDevice) => (await linksOf(device)).index
-const linkLocationOf = async (device: NotesDevice, from: LinkOrigin) => ({
-  id: '',
-  ...homeIn(await device.member(), from),
-})
+const guestLinks = guestRowsOn(async (device) => (await device.member()).links)
+
+function linkLocationOf(member: Parameters<typeof homeIn>[0], from: LinkOrigin) {
+  return { id: '', ...homeIn(member, from) }
+}
 
 export const linkOperations = [
   // The note that each link leads to, in order. `from` null: a note that does not exist yet.
-  guest.call('links/resolve', linksFrom, async ({ from, links }, device) =>
-    resolveLinks(
-      await indexOf(device),
-      from === null || isNoteId(from) ? from : await linkLocationOf(device, from),
-      links,
-    ),
-  ),
+  guestMember.call('links/resolve', linksFrom, ({ from, links }, member) => {
+    const origin = from === null || isNoteId(from) ? from : linkLocationOf(member, from)
+    return resolveLinks(member.links.index, origin, links)
+  }),
   // What a card of this canvas names each note by; null where there is no such note.
-  guest.call('links/card-paths', notesOnCanvas, async ({ from, ids }, device) =>
-    cardPaths(await indexOf(device), await linkLocationOf(device, from), ids),
+  guestMember.call('links/card-paths', notesOnCanvas, ({ from, ids }, member) =>
+    cardPaths(member.links.index, linkLocationOf(member, from), ids),
   ),
-  guest.call('links/backlinks', someNotes, async (request, device) =>
-    findBacklinks(await linksOf(device), request, withSentences),
+  guestLinks.call('links/backlinks', someNotes, (request, links) =>
+    findBacklinks(links, request, withSentences),
   ),
-  guest.call('links/shared-name', oneNote, async ({ id }, device) =>
-    findSharedName(await indexOf(device), id),
-  ),
+  guestLinks.call('links/shared-name', oneNote, ({ id }, links) => findSharedName(links.index, id)),
   route('GET /v1/notes/{id}/links', 'List the links and backlinks of a note', {
     params: { id: note, backlinks: flagOn, dataNotes: flag, complete: flag, within },
     output: noteLinks,
@@ -134,45 +128,32 @@ export const linkOperations = [
     },
   }),
   // Where the note's title, name or aliases stand without a link.
-  guest.call('links/mentions', someNotes, async (request, device) => {
-    const { links, view, derived } = await device.member()
-    return findMentions(links, { search: view.searchIndex, texts: derived.texts }, request)
-  }),
-  // Makes the mention in `note` a link to `id`.
-  guest.write('links/link-mention', mention, async (request, device) =>
-    linkMention(await linksOf(device), request),
+  guestMember.call('links/mentions', someNotes, (request, { links, view, derived }) =>
+    findMentions(links, { search: view.searchIndex, texts: derived.texts }, request),
   ),
-  guest.write('links/name-block', block, async ({ id, paragraph, block }, device) =>
-    nameBlock(await linksOf(device), id, paragraph, block),
+  // Makes the mention in `note` a link to `id`.
+  guestLinks.write('links/link-mention', mention, (request, links) => linkMention(links, request)),
+  guestLinks.write('links/name-block', block, ({ id, paragraph, block }, links) =>
+    nameBlock(links, id, paragraph, block),
   ),
   // `id` null: all notes.
-  guest.call('links/graph', graph, async (request, device) => {
-    const { index, slices } = await linksOf(device)
-    return linkGraph(index, slices, request)
-  }),
-  // Notes by title, name, alias or path, best first; the newest for an empty query.
-  guest.call('links/names', nameQuery, async (query, device) =>
-    matchNames(await indexOf(device), query),
+  guestLinks.call('links/graph', graph, (request, { index, slices }) =>
+    linkGraph(index, slices, request),
   ),
-  guest.call('links/aliases', dataNotesOption, async (option, device) =>
-    otherNames(await indexOf(device), option),
+  // Notes by title, name, alias or path, best first; the newest for an empty query.
+  guestLinks.call('links/names', nameQuery, (query, links) => matchNames(links.index, query)),
+  guestLinks.call('links/aliases', dataNotesOption, (option, links) =>
+    otherNames(links.index, option),
   ),
   // Tags of both kinds, with the parents of nested ones.
-  guest.call('links/tags', dataNotesOption, async (option, device) =>
-    tagCounts(await linksOf(device), option),
-  ),
+  guestLinks.call('links/tags', dataNotesOption, (option, links) => tagCounts(links, option)),
   // What the notes' properties use, the most frequent first.
-  guest.call('links/property-names', nothing, async (_, device) =>
-    usedPropertyNames(await indexOf(device)),
+  guestLinks.call('links/property-names', nothing, (_, links) => usedPropertyNames(links.index)),
+  guestLinks.call('links/property-values', ofProperty, (request, { index, notes }) =>
+    usedPropertyValues(index, notes, request),
   ),
-  guest.call('links/property-values', ofProperty, async (request, device) => {
-    const { index, notes } = await linksOf(device)
-    return usedPropertyValues(index, notes, request)
-  }),
   // A note's text with its pending edits, without opening it.
-  guest.call('links/text', oneNote, async ({ id }, device) =>
-    (await linksOf(device)).notes.text(id),
-  ),
+  guestLinks.call('links/text', oneNote, ({ id }, links) => links.notes.text(id)),
   // `name` null: back to the name that the note's file or first line gives it. `before`: the explicit title, or null for
   // none, that the user saw. If the note has another by now, that one is listed as a conflict.
   guest.fallible('links/rename', newName, ({ id, name, before }, device) =>
@@ -200,33 +181,31 @@ export const linkOperations = [
       }
     },
   }),
-  guest.fallible('links/rename-heading', newHeading, async (request, device) => {
-    const { headings, titles } = await linksOf(device)
+  guestLinks.fallible('links/rename-heading', newHeading, async (request, { headings, titles }) => {
     await titles.left(request.id)
     return headings.rename(request)
   }),
   // Moves the `text` at `from` into a new note, and leaves a link.
-  guest.fallible('links/extract', extraction, async (request, device) => {
-    const { composer, titles } = await linksOf(device)
+  guestLinks.fallible('links/extract', extraction, async (request, { composer, titles }) => {
     await titles.left(request.id)
     return (await composer()).extract(request)
   }),
   // Appends the note to another one, and moves it to Trash.
-  guest.fallible('links/merge', twoNotes, async ({ id, into }, device) => {
-    const { composer, titles } = await linksOf(device)
+  guestLinks.fallible('links/merge', twoNotes, async ({ id, into }, { composer, titles }) => {
     await Promise.all([titles.left(id), titles.left(into)])
     return (await composer()).merge(id, into)
   }),
   // The cursor has left the line that the note takes its title from. If that was changed, this is a rename.
-  guest.fallible('links/title-left', oneNote, async ({ id }, device) =>
-    (await linksOf(device)).titles.left(id),
+  guestLinks.fallible('links/title-left', oneNote, ({ id }, links) => links.titles.left(id)),
+  guestLinks.fallible(
+    'links/undo',
+    undoToken,
+    async ({ undo }, { renames, allRenames }): Result<Renamed> => {
+      if (undo !== inlineTagsUndo) return renames.undo(undo)
+      const undone = await allRenames.restoreInlineTags()
+      return undone.ok ? ok({ updated: [], undo: null }) : undone
+    },
   ),
-  guest.fallible('links/undo', undoToken, async ({ undo }, device): Result<Renamed> => {
-    const { renames, allRenames } = await linksOf(device)
-    if (undo !== inlineTagsUndo) return renames.undo(undo)
-    const undone = await allRenames.restoreInlineTags()
-    return undone.ok ? ok({ updated: [], undo: null }) : undone
-  }),
 ] as const
 
 /** Resolves when all is saved here. */
@@ -236,7 +215,7 @@ async function rename(
   name: string | null,
   options: NamingOptions,
 ): Result<Renamed> {
-  const { renames, titles } = await linksOf(device)
+  const { renames, titles } = (await device.member()).links
   await titles.left(id)
   return renames.rename(id, name, options)
 }

@@ -8,7 +8,7 @@ import {
   someFields,
 } from '../../../../src-shared/ipc/schemas.ts'
 import { arrived, arrivingNote } from '../../../features/moving/arriving-note.ts'
-import { fallible, route } from '../operation.ts'
+import { onMember, route } from '../operation.ts'
 import { fileName } from '../parameters.ts'
 import { bodyChunks } from '../shared-schemas.ts'
 
@@ -20,9 +20,9 @@ export const moveRequest = chosenNotesSchema.extend({
 
 export const moveOperations = [
   // What a move would take along and cut, or why it would be refused.
-  fallible('moves/preview', moveRequest, async (request, device) => {
+  onMember.fallible('moves/preview', moveRequest, async (request, member) => {
     const { previewMove } = await import('../../../features/moving/preview.ts')
-    return previewMove(await device.member(), request)
+    return previewMove(member, request)
   }),
   route('POST /v1/arrivals/files', 'Add an attachment from another collection, under a free name', {
     params: { name: fileName((text) => text ?? '') },

@@ -31,7 +31,7 @@ import {
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import { knownRenameOf } from '../../../core/notes/renaming/rename-feed.ts'
 import type { EditNote } from '../../../core/notes/writes/write-requests.ts'
-import { guest, nothing, route } from '../operation.ts'
+import { guest, guestMember, nothing, route } from '../operation.ts'
 import { flag, integer, note, noteWrite, oneOf, text, wait } from '../parameters.ts'
 import { historyMark, listAt, moment, momentParams, readAt, whenOf } from '../past-routes.ts'
 import { regexOf } from '../regex-query.ts'
@@ -232,12 +232,10 @@ export const noteOperations = [
   }),
 
   // Renames a notebook or a tag, and those nested in it, also in notes that arrive later.
-  guest.write(
+  guestMember.write(
     'names/rename',
     nameChange,
-    async (change, device, { wait }) => {
-      return (await device.member()).links.allRenames.rename(change, wait)
-    },
+    (change, member, { wait }) => member.links.allRenames.rename(change, wait),
     (renamed) => renamed.unchangedQueries ?? null,
   ),
   // The latest of those renames, from any device, oldest first.
@@ -247,8 +245,8 @@ export const noteOperations = [
     return { device: feed.device, renames: feed.renames.map(knownRenameOf) }
   }),
   // Takes a rename back in the views, queries and settings that have followed it.
-  guest.write('names/restore-in-views', nameChange, async (change, device) => {
-    await (await device.member()).links.allRenames.restoreNamers(change)
+  guestMember.write('names/restore-in-views', nameChange, async (change, member) => {
+    await member.links.allRenames.restoreNamers(change)
     return ok(null)
   }),
   renameRoute('notebook'),

@@ -7,8 +7,7 @@ import { boolean, int, string } from '../../../../src-shared/ipc/public-schema.t
 import { noteIdSchema, timeSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import { notebookLengthMax } from '../../../../src-shared/notes/replicated/limits.ts'
-import type { Device } from '../../../app/device/open-device.ts'
-import { call, fallible, nothing, write } from '../operation.ts'
+import { nothing, onMember, rowsOn } from '../operation.ts'
 import { dataNotesField } from '../shared-schemas.ts'
 
 const position = z.strictObject({ index: int.min(0) })
@@ -24,53 +23,50 @@ const restoration = position.extend({
   replacesWaiting: boolean,
 })
 
-const pastOf = async (device: Device) => (await device.member()).past.load()
+const onPast = rowsOn(async (device) => (await device.member()).past.load())
 
 export const pastOperations = [
-  call('past/bursts', nothing, async (_, device) =>
-    (await pastOf(device)).bursts((await device.member()).renames.unlogged),
+  onMember.call('past/bursts', nothing, async (_, { past, renames }) =>
+    (await past.load()).bursts(renames.unlogged),
   ),
-  call('past/pending-since', nothing, async (_, device) => (await pastOf(device)).pendingSince()),
-  fallible('past/moment', z.strictObject({ at: timeSchema }), async (when, device) => {
-    const collection = await (await pastOf(device)).at(when)
+  onPast.call('past/pending-since', nothing, (_, past) => past.pendingSince()),
+  onPast.fallible('past/moment', z.strictObject({ at: timeSchema }), async (when, past) => {
+    const collection = await past.at(when)
     return collection.ok ? ok(collection.value.moment) : collection
   }),
-  fallible('past/first', position.extend(dataNotesField), async ({ index, ...option }, device) =>
-    (await pastOf(device)).first({ index }, option),
+  onPast.fallible('past/first', position.extend(dataNotesField), ({ index, ...option }, past) =>
+    past.first({ index }, option),
   ),
   // With the notes in Trash.
-  fallible(
+  onPast.fallible(
     'past/list',
     position.extend({ cursor: string.max(200).nullable(), ...dataNotesField }),
-    async ({ index, cursor, dataNotes }, device) => {
+    ({ index, cursor, dataNotes }, past) => {
       const request = { cursor, dataNotes, limit: summariesPerRequestMax, query: null, tag: null }
-      return (await pastOf(device)).list({ index }, { ...request, trashed: 'too' })
+      return past.list({ index }, { ...request, trashed: 'too' })
     },
   ),
-  fallible(
+  onPast.fallible(
     'past/search',
     position.extend({ query: string.max(queryLengthMax), ...dataNotesField }),
-    async ({ index, query, ...option }, device) =>
-      (await pastOf(device)).search({ index }, query, option),
+    ({ index, query, ...option }, past) => past.search({ index }, query, option),
   ),
-  fallible('past/note', position.extend({ id: noteIdSchema }), async ({ index, id }, device) =>
-    (await pastOf(device)).read({ index }, id),
+  onPast.fallible('past/note', position.extend({ id: noteIdSchema }), ({ index, id }, past) =>
+    past.read({ index }, id),
   ),
-  fallible(
+  onPast.fallible(
     'past/file',
     position.extend({ id: noteIdSchema, link: string }),
-    async ({ index, id, link }, device) => (await pastOf(device)).restorer.file(index, id, link),
+    ({ index, id, link }, past) => past.restorer.file(index, id, link),
   ),
-  fallible('past/changes', position.extend({ scope }), async ({ index, scope }, device) =>
-    (await pastOf(device)).restorer.changes(index, scope),
+  onPast.fallible('past/changes', position.extend({ scope }), ({ index, scope }, past) =>
+    past.restorer.changes(index, scope),
   ),
-  fallible('past/file-changes', position.extend({ scope }), async ({ index, scope }, device) =>
-    (await pastOf(device)).restorer.fileChanges(index, scope),
+  onPast.fallible('past/file-changes', position.extend({ scope }), ({ index, scope }, past) =>
+    past.restorer.fileChanges(index, scope),
   ),
-  fallible('past/restore', restoration, async (request, device) =>
-    (await pastOf(device)).restorer.restore(request),
-  ),
-  write('past/undo', z.strictObject({ undo: string.max(64) }), async ({ undo }, device) =>
-    (await pastOf(device)).restorer.undo(undo),
+  onPast.fallible('past/restore', restoration, (request, past) => past.restorer.restore(request)),
+  onPast.write('past/undo', z.strictObject({ undo: string.max(64) }), ({ undo }, past) =>
+    past.restorer.undo(undo),
   ),
 ] as const

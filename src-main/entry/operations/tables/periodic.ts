@@ -14,7 +14,7 @@ import { linkedPeriod, neighborNote, notedDays } from '../../../features/daily/n
 import { periodicNotesOf, templateOf } from '../../../features/daily/note-finder.ts'
 import { currentSettings, saveSetting } from '../../../features/daily/settings.ts'
 import { offerOf } from '../../../features/daily/vaults.ts'
-import { fallible, guest, nothing } from '../operation.ts'
+import { guestMember, nothing, onMember } from '../operation.ts'
 
 /** The six weeks that a calendar shows. */
 const notedDaysMax = 42
@@ -29,26 +29,22 @@ const link = z.strictObject({ name: string, region: weekRule.optional() })
 const offer = z.strictObject({ vault: vaultSetting, into: string })
 
 export const periodicOperations = [
-  guest.call('daily/settings', nothing, async (_request, device) =>
-    currentSettings(await device.member()),
+  guestMember.call('daily/settings', nothing, (_request, member) => currentSettings(member)),
+  guestMember.fallible('daily/configure', periodicSetting, (setting, member, { wait }) =>
+    saveSetting(member, setting, wait),
   ),
-  guest.fallible('daily/configure', periodicSetting, async (setting, device, { wait }) =>
-    saveSetting(await device.member(), setting, wait),
+  guestMember.call(
+    'daily/template',
+    z.strictObject({ period }),
+    (request, member) =>
+      templateOf(member, periodicNotesOf(member, request.period).setting)?.id ?? null,
   ),
-  guest.call('daily/template', z.strictObject({ period }), async (request, device) => {
-    const member = await device.member()
-    return templateOf(member, periodicNotesOf(member, request.period).setting)?.id ?? null
-  }),
-  guest.call('daily/noted', someDays, async ({ days }, device) =>
-    notedDays(await device.member(), days),
+  guestMember.call('daily/noted', someDays, ({ days }, member) => notedDays(member, days)),
+  guestMember.call('daily/neighbor', neighbor, (request, member) => neighborNote(member, request)),
+  guestMember.call('daily/linked', link, ({ name, region }, member) =>
+    linkedPeriod(member, name, region),
   ),
-  guest.call('daily/neighbor', neighbor, async (request, device) =>
-    neighborNote(await device.member(), request),
-  ),
-  guest.call('daily/linked', link, async ({ name, region }, device) =>
-    linkedPeriod(await device.member(), name, region),
-  ),
-  fallible('daily/offer', offer, async ({ vault, into }, device) =>
-    offerOf(await device.member(), vault, into),
+  onMember.fallible('daily/offer', offer, ({ vault, into }, member) =>
+    offerOf(member, vault, into),
   ),
 ] as const

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { pictureLanguages } from '../../../../src-shared/files/picture-text.ts'
 import { boolean, int, namedObject, string } from '../../../../src-shared/ipc/public-schema.ts'
 import { waitMsMax } from '../../../core/requests/wait.ts'
-import { call, nothing } from '../operation.ts'
+import { call, nothing, onMember } from '../operation.ts'
 
 const languages = z.array(z.enum(pictureLanguages)).max(pictureLanguages.length)
 const choice = z.strictObject({ languages })
@@ -18,11 +18,11 @@ const output = namedObject('PictureText', () => ({
 }))
 
 export const pictureOperations = [
-  call('pictures/status', nothing, async (_, device) =>
-    (await device.member()).pdfs.pictureStatus(),
-  ).route('GET /v1/picture-text', 'Tell whether pictures are read, and how many are left', {
-    output,
-  }),
+  onMember
+    .call('pictures/status', nothing, (_, member) => member.pdfs.pictureStatus())
+    .route('GET /v1/picture-text', 'Tell whether pictures are read, and how many are left', {
+      output,
+    }),
   call('pictures/choose', choice, async (request, device) => {
     await device.pictures.choose(request.languages)
     return (await device.member()).pdfs.pictureStatus()
@@ -30,7 +30,7 @@ export const pictureOperations = [
     output,
   }),
   // A picture that is still to come is read at once.
-  call('pictures/text', picture, async ({ hash }, device) =>
-    (await device.member()).pdfs.textOfPicture(hash, waitMsMax),
+  onMember.call('pictures/text', picture, ({ hash }, member) =>
+    member.pdfs.textOfPicture(hash, waitMsMax),
   ),
 ] as const

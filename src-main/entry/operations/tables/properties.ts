@@ -8,7 +8,7 @@ import {
   propertyNameLengthMax,
 } from '../../../../src-shared/properties/property-change.ts'
 import { writeProperty } from '../../../core/notes/writes/property-edit.ts'
-import { guest } from '../operation.ts'
+import { guestMember } from '../operation.ts'
 import { isPending, oneNote, saved } from '../shared-schemas.ts'
 import { limitedWrite } from '../within.ts'
 
@@ -41,9 +41,9 @@ const request = oneNote.extend({
 
 export const propertyOperations = [
   // The response's `change` undoes the request.
-  guest
-    .fallible('notes/set-property', request, async (request, device, { wait }) =>
-      writeProperty((await device.member()).writes(), request, wait),
+  guestMember
+    .fallible('notes/set-property', request, (request, member, { wait }) =>
+      writeProperty(member.writes(), request, wait),
     )
     .route('POST /v1/notes/{id}/properties', 'Set or remove a property of a note', {
       params: limitedWrite,

@@ -15,7 +15,7 @@ import {
   replaceLengthMax,
   titleProblems,
 } from '../../../../src-shared/ipc/replace.ts'
-import { call, fallible } from '../operation.ts'
+import { rowsOn } from '../operation.ts'
 import { segment, wait } from '../parameters.ts'
 import { isPending, saved, unchangedQueries } from '../shared-schemas.ts'
 import { within } from '../within.ts'
@@ -55,37 +55,47 @@ const previewNote = z.object({
   hits: z.array(hit),
 })
 
+const onReplacer = rowsOn((device) => device.replacer())
+
 export const replaceOperations = [
-  fallible('replace/preview', previewRequest, async ({ scope, ...query }, device, caller) =>
-    (await device.replacer()).preview(query, scope ?? { kind: 'all' }, caller.within),
-  ).route('POST /v1/replacements', 'Preview a replacement in all notes; changes nothing', {
-    params: { within },
-    output: object(() => ({ id: string, notes: z.array(previewNote) })),
-  }),
-  fallible('replace/apply', choice, async ({ replacement, hits }, device, caller) =>
-    (await device.replacer()).replace(replacement, hits, caller.wait, caller.within),
-  ).route('POST /v1/replacements/{replacement}/apply', 'Replace the hits of a preview', {
-    params: { replacement: segment, wait, within },
-    output: object(() => ({
-      id: string,
-      replaced: int,
-      skipped: int,
-      notes: strings,
-      unchangedQueries,
-      state: saved,
-    })),
-    isPending,
-  }),
-  call('replace/progress', one, async ({ replacement }, device) => ({
-    progress: (await device.replacer()).progress(replacement),
-  })).route('GET /v1/replacements/{replacement}', 'Show how far a replacement has got', {
-    params: { replacement: segment },
-    output: object(() => ({ progress: z.object({ done: int, total: int }).nullable() })),
-  }),
-  fallible('replace/undo', one, async ({ replacement }, device, caller) =>
-    (await device.replacer()).undo(replacement, caller.wait),
-  ).route('POST /v1/replacements/{replacement}/undo', 'Take a replacement back', {
-    params: { replacement: segment, wait },
-    output: object(() => ({ id: string, notes: z.array(changedNote) })),
-  }),
+  onReplacer
+    .fallible('replace/preview', previewRequest, ({ scope, ...query }, replacer, caller) =>
+      replacer.preview(query, scope ?? { kind: 'all' }, caller.within),
+    )
+    .route('POST /v1/replacements', 'Preview a replacement in all notes; changes nothing', {
+      params: { within },
+      output: object(() => ({ id: string, notes: z.array(previewNote) })),
+    }),
+  onReplacer
+    .fallible('replace/apply', choice, ({ replacement, hits }, replacer, caller) =>
+      replacer.replace(replacement, hits, caller.wait, caller.within),
+    )
+    .route('POST /v1/replacements/{replacement}/apply', 'Replace the hits of a preview', {
+      params: { replacement: segment, wait, within },
+      output: object(() => ({
+        id: string,
+        replaced: int,
+        skipped: int,
+        notes: strings,
+        unchangedQueries,
+        state: saved,
+      })),
+      isPending,
+    }),
+  onReplacer
+    .call('replace/progress', one, ({ replacement }, replacer) => ({
+      progress: replacer.progress(replacement),
+    }))
+    .route('GET /v1/replacements/{replacement}', 'Show how far a replacement has got', {
+      params: { replacement: segment },
+      output: object(() => ({ progress: z.object({ done: int, total: int }).nullable() })),
+    }),
+  onReplacer
+    .fallible('replace/undo', one, ({ replacement }, replacer, caller) =>
+      replacer.undo(replacement, caller.wait),
+    )
+    .route('POST /v1/replacements/{replacement}/undo', 'Take a replacement back', {
+      params: { replacement: segment, wait },
+      output: object(() => ({ id: string, notes: z.array(changedNote) })),
+    }),
 ] as const

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { passphraseLengthMax } from '../../../../src-shared/ipc/backup-passphrase.ts'
 import { boolean, string } from '../../../../src-shared/ipc/public-schema.ts'
-import { call, fallible, nothing } from '../operation.ts'
+import { nothing, rowsOn } from '../operation.ts'
 import { newPassphrase, passphrase, path } from './backups.ts'
 
 const restoreRequest = z.strictObject({
@@ -13,29 +13,31 @@ const restoreRequest = z.strictObject({
   collection: z.strictObject({ name: string, isEncrypted: boolean }).nullable(),
 })
 
+const onRestorer = rowsOn((device) => device.restorer())
+
 export const restoringOperations = [
-  fallible('restoring/find', z.strictObject({ folder: path }), async ({ folder }, device) =>
-    (await device.restorer()).find(folder),
+  onRestorer.fallible('restoring/find', z.strictObject({ folder: path }), ({ folder }, restorer) =>
+    restorer.find(folder),
   ),
-  call('restoring/plan', nothing, async (_, device) => (await device.restorer()).plan()),
-  fallible(
+  onRestorer.call('restoring/plan', nothing, (_, restorer) => restorer.plan()),
+  onRestorer.fallible(
     'restoring/check-secret',
     z.strictObject({ path, passphrase: string.max(passphraseLengthMax) }),
-    async ({ path, passphrase }, device) => (await device.restorer()).checkSecret(path, passphrase),
+    ({ path, passphrase }, restorer) => restorer.checkSecret(path, passphrase),
   ),
-  fallible(
+  onRestorer.fallible(
     'restoring/prepare-keys',
     z.strictObject({ passphrase: newPassphrase }),
-    async ({ passphrase }, device) => (await device.restorer()).newKeys.prepare(passphrase),
+    ({ passphrase }, restorer) => restorer.newKeys.prepare(passphrase),
   ),
-  fallible(
+  onRestorer.fallible(
     'restoring/confirm-keys',
     z.strictObject({ recoveryCode: string.max(passphraseLengthMax) }),
-    async ({ recoveryCode }, device) => (await device.restorer()).newKeys.confirm(recoveryCode),
+    ({ recoveryCode }, restorer) => restorer.newKeys.confirm(recoveryCode),
   ),
-  fallible('restoring/start', restoreRequest, async (request, device) =>
-    (await device.restorer()).restore(request),
+  onRestorer.fallible('restoring/start', restoreRequest, (request, restorer) =>
+    restorer.restore(request),
   ),
-  call('restoring/progress', nothing, async (_, device) => (await device.restorer()).progress),
-  call('restoring/cancel', nothing, async (_, device) => (await device.restorer()).cancel()),
+  onRestorer.call('restoring/progress', nothing, (_, restorer) => restorer.progress),
+  onRestorer.call('restoring/cancel', nothing, (_, restorer) => restorer.cancel()),
 ] as const

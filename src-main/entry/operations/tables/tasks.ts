@@ -22,7 +22,7 @@ import { rescheduleInAgenda } from '../../../../src-shared/tasks/agenda.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 import { postponeLine } from '../../../../src-shared/tasks/schedule.ts'
 import { isLocalMinute, isTimeOfDay, localTimeOf } from '../../../../src-shared/time/local-time.ts'
-import type { NotesDevice } from '../../../app/guest/notes-device.ts'
+import type { Writes } from '../../../core/notes/writes/writes.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
 import {
   checkTask,
@@ -36,7 +36,7 @@ import {
   listTasks,
   taskAppended,
 } from '../../../features/tasks/tasks.ts'
-import { call, guest } from '../operation.ts'
+import { guestMember, onMember } from '../operation.ts'
 import { flag, ignoredFlag, integer, oneOf, segment } from '../parameters.ts'
 import { isPending, oneNote, saved } from '../shared-schemas.ts'
 import { limitedWrite, within } from '../within.ts'
@@ -84,20 +84,19 @@ function presentTask({ key, nextKey, mark, hasEnded, undo }: ChangedTask) {
   }
 }
 
-async function change(
-  device: NotesDevice,
+function change(
+  member: { writes(): Writes },
   id: NoteId,
   wait: Wait,
   plan: (text: string) => TaskChange | null,
 ) {
-  const member = await device.member()
   return changeTask(plan, (edit) => member.writes().change(id, edit, wait))
 }
 
 export const taskOperations = [
-  guest
-    .call('tasks/list', tasksRequest, async (request, device, { within }) =>
-      listTasks(await device.member(), request, within),
+  guestMember
+    .call('tasks/list', tasksRequest, (request, member, { within }) =>
+      listTasks(member, request, within),
     )
     .route(
       'GET /v1/tasks',
@@ -114,27 +113,24 @@ export const taskOperations = [
         output: taskPage,
       },
     ),
-  guest.call('tasks/done', taskFilter, async (filter, device) =>
-    listDoneTasks(await device.member(), filter),
-  ),
-  call(
+  guestMember.call('tasks/done', taskFilter, (filter, member) => listDoneTasks(member, filter)),
+  onMember.call(
     'tasks/set-in-time',
     oneNote.extend({ remindAt: minute }),
-    async ({ id, remindAt }, device) =>
-      (await device.member()).taskHistory.wasSetInTime(id, remindAt),
+    ({ id, remindAt }, member) => member.taskHistory.wasSetInTime(id, remindAt),
   ),
-  guest.write('tasks/add', adding, async ({ id, line }, device, { wait }) =>
-    (await device.member()).writes().change(id, taskAppended(line), wait),
+  guestMember.write('tasks/add', adding, ({ id, line }, member, { wait }) =>
+    member.writes().change(id, taskAppended(line), wait),
   ),
-  guest
+  guestMember
     .write(
       'tasks/tick',
       tick,
-      async ({ id, key, done, today }, device, { wait }): ReturnType<typeof change> => {
-        const { clock } = await device.member()
+      async ({ id, key, done, today }, member, { wait }): ReturnType<typeof change> => {
+        const { clock } = member
         const { nextDay } = await import('../../../../src-shared/tasks/recurrence.ts')
         const calendar = { today: today ?? localTimeOf(new Date(clock.wall())).date, nextDay }
-        return change(device, id, wait, (text) => checkTask(text, key, done, calendar))
+        return change(member, id, wait, (text) => checkTask(text, key, done, calendar))
       },
       ({ task }) => task,
     )
@@ -148,29 +144,29 @@ export const taskOperations = [
         state: write.state === 'saved' ? write.state : undefined,
       }),
     }),
-  guest.write(
+  guestMember.write(
     'tasks/postpone',
     postponing,
-    ({ id, key, until }, device, { wait }) =>
-      change(device, id, wait, (text) =>
+    ({ id, key, until }, member, { wait }) =>
+      change(member, id, wait, (text) =>
         rewriteTask(text, key, (line) => postponeLine(line, until)),
       ),
     ({ task }) => task,
   ),
-  guest.write(
+  guestMember.write(
     'tasks/reschedule',
     rescheduling,
-    ({ id, key, ...parts }, device, { wait }) =>
-      change(device, id, wait, (text) =>
+    ({ id, key, ...parts }, member, { wait }) =>
+      change(member, id, wait, (text) =>
         rewriteTask(text, key, (line) => rescheduleInAgenda(line, parts)),
       ),
     ({ task }) => task,
   ),
-  guest.write(
+  guestMember.write(
     'tasks/undo',
     undoing,
-    ({ id, undo }, device, { wait }) =>
-      change(device, id, wait, (text) => undoTaskChange(text, undo)),
+    ({ id, undo }, member, { wait }) =>
+      change(member, id, wait, (text) => undoTaskChange(text, undo)),
     ({ task }) => task,
   ),
 ] as const

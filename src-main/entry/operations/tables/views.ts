@@ -12,7 +12,7 @@ import { noteIdSchema } from '../../../../src-shared/ipc/schemas.ts'
 import { rowsPerRequestMax, viewLanguages } from '../../../../src-shared/ipc/views.ts'
 import { queryLengthMax } from '../../../../src-shared/notes/query.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
-import { guest, route } from '../operation.ts'
+import { guestRowsOn, route } from '../operation.ts'
 import { within } from '../within.ts'
 
 const count = int.min(0)
@@ -63,21 +63,19 @@ const plainView = object(() => {
 })
 
 const viewsOf = async (device: NotesDevice) => (await device.member()).views()
+const guestViews = guestRowsOn(viewsOf)
 
 export const viewOperations = [
-  guest.call('views/query', page, async (request, device) => {
-    const all = await viewsOf(device)
+  guestViews.call('views/query', page, (request, all) => {
     const views = request.withoutComments ? all.withoutComments() : all
     return views.page(request, request.offset, request.limit, request.locate)
   }),
-  guest.call('views/rows', rows, async (request, device) =>
-    (await viewsOf(device)).rows(request, request.ids),
+  guestViews.call('views/rows', rows, (request, views) => views.rows(request, request.ids)),
+  guestViews.call('views/draft', prefill, (request, views) =>
+    views.prefill(request, request.group),
   ),
-  guest.call('views/draft', prefill, async (request, device) =>
-    (await viewsOf(device)).prefill(request, request.group),
-  ),
-  guest.call('views/properties', request.nullable(), async (request, device) =>
-    (await viewsOf(device)).properties(request),
+  guestViews.call('views/properties', request.nullable(), (request, views) =>
+    views.properties(request),
   ),
   route('POST /v1/views/query', 'Evaluate a view over the properties of the notes', {
     params: { within },

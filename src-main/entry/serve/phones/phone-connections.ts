@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import { countsOf } from '../../../../src-shared/basics/collections.ts'
 import { RateLimit } from '../../../features/guests/allowance.ts'
 
 /** With those of the local API they fit a limit of 1,024 descriptors. */
@@ -80,10 +81,7 @@ export class PhoneConnections {
 
   /** The oldest stranger of the address that has the most, so that one machine cannot keep others out. */
   #evict(): void {
-    const counts = new Map<string, number>()
-    for (const address of this.#strangers.values()) {
-      counts.set(address, (counts.get(address) ?? 0) + 1)
-    }
+    const counts = countsOf(this.#strangers.values())
     const most = Math.max(...counts.values())
     for (const [socket, address] of this.#strangers) {
       if (counts.get(address) === most) return this.#drop(socket)

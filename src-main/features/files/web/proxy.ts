@@ -23,26 +23,22 @@ export function parseProxyList(list: string): HttpProxy | null {
   return null
 }
 
-type CertificateReader = (store: 'default' | 'system') => string[]
-
 /** Building a context takes tens of milliseconds, so it is kept. */
-const contexts = new WeakMap<CertificateReader, tls.SecureContext>()
+const contexts = new WeakMap<typeof tls.getCACertificates, tls.SecureContext>()
 
-/** Adds the system's roots to Node's own, for proxies and scanners that inspect TLS. Node reads them from version 22.15. */
-export function systemTrust(): { readonly secureContext?: tls.SecureContext } {
-  const { getCACertificates: read } = tls as { getCACertificates?: CertificateReader }
-  if (read === undefined) return {}
+/** Adds the system's roots to Node's own, for proxies and scanners that inspect TLS. */
+export function systemTrust(): { readonly secureContext: tls.SecureContext } {
+  const read = tls.getCACertificates
   const secureContext =
-    contexts.get(read) ??
-    tls.createSecureContext({ ca: [...read('default'), ...systemRoots(read)] })
+    contexts.get(read) ?? tls.createSecureContext({ ca: [...read('default'), ...systemRoots()] })
   contexts.set(read, secureContext)
   return { secureContext }
 }
 
 /** On Windows, reading the store can throw (nodejs/node#61636). Node's own roots still serve most sites. */
-function systemRoots(read: CertificateReader): string[] {
+function systemRoots(): string[] {
   try {
-    return read('system')
+    return tls.getCACertificates('system')
   } catch {
     return []
   }

@@ -5,8 +5,7 @@
 
 import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
-import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import { sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
+import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
@@ -21,7 +20,7 @@ import {
 import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
-import { type ApiError, noSuchNote } from '../../../core/requests/errors.ts'
+import { type ApiError, noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import { type Document, dataKindOfDocument } from '../../../logic/edits/document.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
@@ -29,7 +28,7 @@ import type { NoteHistory } from '../../../storage/history-files/note-history.ts
 import { changesSince } from '../current-text.ts'
 import { deletionMark, oldestShownIn } from '../forgotten-versions.ts'
 import type { HistoryView, PendingOption } from '../history-view.ts'
-import { walkSliceMs } from '../past-texts.ts'
+import { walkSlices } from '../past-texts.ts'
 import { reinsertInCanvas } from './canvas-reinsertion.ts'
 import { findLastMatch, searchableText, type VersionMatch } from './last-match.ts'
 import { type Reinsertion, reinsertPassage } from './reinsertion.ts'
@@ -53,7 +52,7 @@ export async function putBack(
   id: NoteId,
   words: string,
   option: PendingOption = {},
-): Promise<Outcome<Span, ApiError>> {
+): Result<Span> {
   const found = await findDeleted({ historyView, clock }, id, words, option)
   if (!found.ok) return found
   const { history, document, query, lastMatch } = found.value
@@ -94,7 +93,7 @@ export async function previewPutBack(
   id: NoteId,
   words: string,
   option: PendingOption = {},
-): Promise<Outcome<{ readonly excerpt: string; readonly length: number }, ApiError>> {
+): Result<{ readonly excerpt: string; readonly length: number }> {
   const found = await findDeleted(ports, id, words, option)
   if (!found.ok) return found
   const { history, document, lastMatch } = found.value
@@ -137,7 +136,7 @@ async function findDeleted(
   if (!history || document === undefined) return fail(noSuchNote)
   const query = readDeletedQuery(words)
   const pace = {
-    slice: timeSlices(clock, walkSliceMs, () => sleep(clock)),
+    slice: walkSlices(clock),
     isCanceled: () => false,
   }
   const lastMatch = query && (await findLastMatch(history, document, query, pace))

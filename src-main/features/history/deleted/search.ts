@@ -11,7 +11,6 @@ import {
   isIncluded,
 } from '../../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
-import { sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
 import type { DeletedMatch, DeletedSearchProgress } from '../../../../src-shared/ipc/history.ts'
 import { type DeletedQuery, readDeletedQuery } from '../../../../src-shared/notes/deleted-query.ts'
 import { type HeldNote, isLoaded } from '../../../../src-shared/notes/evicted-text.ts'
@@ -24,7 +23,7 @@ import { historyWith, type NoteHistory } from '../../../storage/history-files/no
 import { deletionMark, oldestShownRev } from '../forgotten-versions.ts'
 import type { HistoryFetcher } from '../history-fetcher.ts'
 import type { PendingOption } from '../history-view.ts'
-import { walkSliceMs } from '../past-texts.ts'
+import { walkSlices } from '../past-texts.ts'
 import { withoutForgotten, withPendingVersions } from '../pending-versions.ts'
 import { excerptOf, findLastMatch, type Pace } from './last-match.ts'
 
@@ -67,12 +66,11 @@ export class DeletedSearch {
   #isComplete = true
 
   constructor(ports: SearchPorts, query: string, limit: number, option?: SearchOption) {
-    const { clock } = ports
     this.#ports = ports
     this.#query = query
     this.#limit = limit
     this.#pace = {
-      slice: timeSlices(clock, walkSliceMs, () => sleep(clock)),
+      slice: walkSlices(ports.clock),
       isCanceled: () => this.#state === 'canceled' || ports.isClosed(),
     }
     this.#includesPending = option?.pending === true

@@ -6,7 +6,7 @@
 import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
-import { type Slice, sleep, timeSlices } from '../../../../src-shared/basics/time-slices.ts'
+import type { Slice } from '../../../../src-shared/basics/time-slices.ts'
 import {
   type ActionKind,
   type Burst,
@@ -26,7 +26,7 @@ import type { StateMachine } from '../../../core/state/machine.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import { lengthOf } from '../../../storage/history-files/waiting-steps.ts'
-import { walkSliceMs } from '../past-texts.ts'
+import { walkSlices } from '../past-texts.ts'
 import { actionOf } from './actions.ts'
 import { convertedNotes } from './converted-notes.ts'
 import { replacementStamps } from './file-versions.ts'
@@ -134,8 +134,7 @@ export class Timelines {
   }
 
   slices(): Slice {
-    const { clock } = this.#ports
-    return timeSlices(clock, walkSliceMs, () => sleep(clock))
+    return walkSlices(this.#ports.clock)
   }
 
   #afterUpdate<T>(work: () => Promise<T>): Promise<T> {

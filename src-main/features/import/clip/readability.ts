@@ -3,6 +3,7 @@
  * Asks Readability which texts and pictures are the article. It works on a copy, because it also cuts words out of sentences. The
  * copy is in its own small DOM, which reads only well-formed XML: on Turndown's it would lose paragraphs, as those lists are not live.
  */
+
 import { Readability } from '@mozilla/readability'
 import XmlParser from '@mozilla/readability/JSDOMParser.js'
 import {
@@ -14,6 +15,7 @@ import {
 } from '../../../../src-shared/html/dom.ts'
 import { noteAttribute } from '../../../../src-shared/html/footnotes.ts'
 import { textIn } from '../../../../src-shared/html/lines.ts'
+import { escapeMarkup } from '../text/markup.ts'
 
 interface Attributed extends HtmlElement {
   getAttributeNames(): readonly string[]
@@ -32,21 +34,17 @@ export function isPiece(node: HtmlNode): boolean {
   return /^(IMG|VIDEO|AUDIO|IFRAME|EMBED|HR|PRE)$/.test(node.nodeName)
 }
 
-function escapeXml(text: string | null): string {
-  return (text ?? '').replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)
-}
-
 /** Adds to `pieces`, and numbers each copy by its place there. */
 function xmlOf(node: HtmlNode, pieces: HtmlNode[]): string {
   const place = isPiece(node) ? ` ${placeAttribute}="${pieces.push(node) - 1}"` : ''
   if (node.nodeType === 3) {
-    const text = escapeXml(node.parentNode?.getAttribute(markdownAttribute) ?? node.textContent)
+    const text = escapeMarkup(node.parentNode?.getAttribute(markdownAttribute) ?? node.textContent)
     return place ? `<data${place}>${text}</data>` : text
   }
   // Long footnotes could be taken for the article.
   if (!isElement(node) || node.hasAttribute(noteAttribute)) return ''
   // Highlighted code has classes such as `comment` and `header`.
-  if (node.nodeName === 'PRE') return `<pre${place}>${escapeXml(textWithLines(node))}</pre>`
+  if (node.nodeName === 'PRE') return `<pre${place}>${escapeMarkup(textWithLines(node))}</pre>`
   // A block of many links is left out, and an anchor without an address is none.
   const isAnchor = node.nodeName === 'A' && !node.hasAttribute('href')
   const tag = xmlName.test(node.nodeName) && !isAnchor ? node.nodeName.toLowerCase() : 'span'
@@ -54,9 +52,9 @@ function xmlOf(node: HtmlNode, pieces: HtmlNode[]): string {
   // What styles hide is marked already.
   for (const name of (node as Attributed).getAttributeNames())
     if (xmlName.test(name) && name !== placeAttribute && name !== 'style')
-      xml += ` ${name}="${escapeXml(node.getAttribute(name))}"`
+      xml += ` ${name}="${escapeMarkup(node.getAttribute(name))}"`
   xml += '>'
-  if (/^(script|style|title)$/.test(tag)) xml += escapeXml(node.textContent)
+  if (/^(script|style|title)$/.test(tag)) xml += escapeMarkup(node.textContent)
   else
     for (let child = node.firstChild; child; child = child.nextSibling) xml += xmlOf(child, pieces)
   return `${xml}</${tag}>`

@@ -1,12 +1,9 @@
 /** The tree of Standard Notes' Super editor, as HTML. */
+import { escapeMarkup } from '../text/markup.ts'
 import { asObject, asObjects, asText, type JsonObject } from '../text/reading.ts'
 
 /** The HTML for a reference to a file or another note, by its id. */
 export type References = (kind: 'file' | 'note', id: string) => string
-
-export function escapeHtml(text: string): string {
-  return text.replace(/[&<>"]/g, (mark) => `&#${mark.charCodeAt(0)};`)
-}
 
 /** The elements for the bits of a text's `format`, innermost first. */
 const formats = [
@@ -33,7 +30,7 @@ const elements: Readonly<Record<string, string>> = {
 
 export function lexicalToHtml(node: JsonObject, references: References): string {
   const type = asText(node.type)
-  const attribute = (value: unknown) => escapeHtml(asText(value))
+  const attribute = (value: unknown) => escapeMarkup(asText(value))
   const inner = () =>
     asObjects(node.children)
       .map((child) => lexicalToHtml(child, references))
@@ -74,7 +71,7 @@ export function lexicalToHtml(node: JsonObject, references: References): string 
   }
   if (typeof node.text === 'string') {
     const used = formats.filter(([bit]) => (Number(node.format) & bit) !== 0)
-    return used.reduce((html, [, tag]) => `<${tag}>${html}</${tag}>`, escapeHtml(node.text))
+    return used.reduce((html, [, tag]) => `<${tag}>${html}</${tag}>`, escapeMarkup(node.text))
   }
   return Object.hasOwn(elements, type)
     ? `<${elements[type]}>${inner()}</${elements[type]}>`

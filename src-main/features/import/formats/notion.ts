@@ -97,14 +97,11 @@ export const notion: Importer = {
       folders.set(bareName(path), title).set(withoutIds(bareName(path)), title)
     const paths = new NotePaths()
     const pages = new Map<string, Page>()
-    const children = new Map<string, Page[]>()
     for (const [id, entry] of chosen) {
       const title = titles.get(entry.path) ?? ''
-      const page = { entry, id, title, path: paths.add(notebookOf(entry.path, folders), title) }
-      pages.set(id, page)
-      const folder = withoutIds(folderOf(entry.path))
-      if (!children.get(folder)?.push(page)) children.set(folder, [page])
+      pages.set(id, { entry, id, title, path: paths.add(notebookOf(entry.path, folders), title) })
     }
+    const children = Map.groupBy(pages.values(), ({ entry }) => withoutIds(folderOf(entry.path)))
     const databases = new Set([...tables.values()].map(({ path }) => withoutIds(bareName(path))))
     for (const page of pages.values()) {
       const table = tables.get(page.id)

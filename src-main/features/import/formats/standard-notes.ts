@@ -15,6 +15,7 @@ import {
   rejectedEntry,
 } from '../importer.ts'
 import { convertHtml } from '../text/html-note.ts'
+import { escapeMarkup } from '../text/markup.ts'
 import { NotePaths, relativeLink } from '../text/note-paths.ts'
 import {
   asObject,
@@ -26,7 +27,7 @@ import {
   sniff,
 } from '../text/reading.ts'
 import { Missing } from '../text/rewriting.ts'
-import { escapeHtml, lexicalToHtml, type References } from './lexical.ts'
+import { lexicalToHtml, type References } from './lexical.ts'
 
 /** A backup is a `.txt` file. Only this many, the largest near the top, are looked into. */
 const candidatesMax = 32
@@ -171,9 +172,9 @@ function* convert(id: string, path: string, { items, notes, tags }: Backup): Gen
     const name = asText(content.title ?? content.name) || other
     unmentioned.delete(other)
     if (target !== undefined)
-      return `<a href="${escapeHtml(relativeLink(path, target))}">${escapeHtml(name)}</a>`
+      return `<a href="${escapeMarkup(relativeLink(path, target))}">${escapeMarkup(name)}</a>`
     if (!items.has(other)) missing[kind === 'file' ? 'files' : 'notes'].add(name)
-    return escapeHtml(kind === 'file' ? `(missing attachment: ${name})` : name)
+    return escapeMarkup(kind === 'file' ? `(missing attachment: ${name})` : name)
   }
   let text = yield* markdownOf(contentOf(note), path, references)
   const linked = [...unmentioned].map((other) => `<li>${references('note', other)}</li>`).join('')

@@ -1,9 +1,9 @@
 /** Writes that put notes into other notebooks, with the repair of the links that this would break. */
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
-import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
+import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import type { NoteReader } from '../../../core/link-index/note-reader.ts'
-import type { ApiError } from '../../../core/requests/errors.ts'
+import type { Result } from '../../../core/requests/errors.ts'
 import type { NotebookLimit } from '../../../core/requests/notebook-limit.ts'
 import type { NoteRenames } from './note-renames.ts'
 import type { TypedTitles } from './typed-titles.ts'
@@ -38,9 +38,9 @@ export function movesAmong(
 export async function withLinksRepaired(
   { renames }: Ports,
   moves: readonly Move[],
-  write: () => Promise<Outcome<unknown, ApiError>>,
+  write: () => Result<unknown>,
   notebooks?: NotebookLimit,
-): Promise<Outcome<null, ApiError>> {
+): Result<null> {
   const written = await (moves.length === 0 ? write() : renames.change(moves, { write, notebooks }))
   return written.ok ? ok(null) : written
 }

@@ -22,10 +22,10 @@ import { type FieldSetting, withField } from '../../../../src-shared/notes/repli
 import type { Origin } from '../../../../src-shared/notes/replicated/note.ts'
 import { isSameName } from '../../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import type { IndexedNotes } from '../../../core/link-index/indexed-notes.ts'
 import type { LinkIndex } from '../../../core/link-index/link-index.ts'
-import type { Slices } from '../../../core/link-index/link-queries.ts'
 import type { NameRequest, Renaming } from '../../../core/link-index/name-changes.ts'
-import type { NoteReader, ReadNote } from '../../../core/link-index/note-reader.ts'
+import type { ReadNote } from '../../../core/link-index/note-reader.ts'
 import type { PathChange, RenamePlan, Repair } from '../../../core/notes/renaming/rename-job.ts'
 import { settingEdit } from '../../../core/notes/writes/metadata-edit.ts'
 
@@ -53,10 +53,7 @@ export interface Precedents {
 /** Called after each note. */
 export type OnProgress = (done: number, total: number) => void
 
-export interface PlanPorts {
-  readonly index: LinkIndex
-  readonly notes: NoteReader
-  readonly slices: Slices
+export interface PlanPorts extends IndexedNotes {
   now(): string
   isFile(link: MarkdownLink, origin: Origin | null): boolean
 }

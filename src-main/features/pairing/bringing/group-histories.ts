@@ -2,7 +2,9 @@
  * Reads the histories of the new group's notes, and fetches them from other members where needed. They tell which
  * local changes the group already has. Timestamps cannot tell that for a device that was restored from a backup.
  */
+
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
+import { sleep } from '../../../../src-shared/basics/time-slices.ts'
 import { contradictsMarks, type MarkedLog } from '../../../core/cluster/forks/log-marks.ts'
 import { type NoteSide, sideOf } from '../../../core/notes/diverged/note-side.ts'
 import type { NewGroup } from './groups.ts'
@@ -38,7 +40,7 @@ export class GroupHistories {
     if (side === null || (side.history.isComplete && side.hasStepsAfter(0))) return side
     // A join that goes on after a restart has no connection yet.
     while (!fetcher.isAnyPeerOnline && clock.now() < this.#deadline)
-      await new Promise<void>((resolve) => clock.after(connectingPollMs, resolve))
+      await sleep(clock, connectingPollMs)
     const leftMs = this.#deadline - clock.now()
     if (leftMs <= 0) return side
     await new Promise((resolve, reject) => {

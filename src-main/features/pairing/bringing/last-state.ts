@@ -1,9 +1,7 @@
 /** Captures all that a device holds of its old group, for recovering that group or joining another [E10]. */
+
 import type { ClusterId, DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
-import type { NamedFile } from '../../../../src-shared/files/file.ts'
-import type { Replacement } from '../../../../src-shared/files/replacing.ts'
-import type { Addition } from '../../../core/attachments/carried/addition.ts'
-import type { FileChange } from '../../../core/attachments/changes/change.ts'
+import type { PendingItems } from '../../../core/attachments/pending/pending-changes.ts'
 import type { RenameEntry } from '../../../core/notes/renaming/rename-job.ts'
 import { openDocument } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
@@ -20,7 +18,7 @@ import { framesInEffect } from '../../../storage/history-files/took-effect.ts'
 import type { OldGroup } from './groups.ts'
 
 /** The final state of a membership that is being replaced. All texts are in memory; `state` is a copy that the caller may change. */
-export interface LastState {
+export interface LastState extends PendingItems {
   readonly clusterId: ClusterId
   /** This device's id in the old group. */
   readonly selfId: DeviceId
@@ -29,14 +27,6 @@ export interface LastState {
   readonly pending: ReadonlyMap<NoteId, PendingNote>
   /** The renames of notebooks and tags that have not reached the group. Their moves are in `pending`. */
   readonly renames: readonly RenameEntry[]
-  /** Attachments whose names the group had not committed, and that no other device knew of. */
-  readonly pendingFiles: readonly NamedFile[]
-  /** Uncommitted attachments that other devices may hold too. */
-  readonly carriedFiles: readonly Addition[]
-  /** Uncommitted new contents of existing attachments. */
-  readonly replacements: readonly Replacement[]
-  /** Uncommitted renames, trashings and restorings of attachments. */
-  readonly fileChanges: readonly FileChange[]
   /** The last index known to be committed. */
   readonly committedIndex: number
   /** The end of the old log; all zeros if the log is lost. */

@@ -45,7 +45,7 @@ export class LostDevices {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#stopChecks?.()
-    await this.#writing.run(async () => undefined)
+    await this.#writing.settled()
   }
 
   has(id: DeviceId): boolean {

@@ -1,5 +1,7 @@
 /** A part of a Word file as a tree that can be changed and written again. */
+
 import sax from 'sax'
+import { escapeMarkup } from '../../text/markup.ts'
 
 export interface XmlElement {
   name: string
@@ -71,13 +73,11 @@ export function parseXml(xml: string): XmlElement {
   return root
 }
 
-const escapeXml = (text: string): string =>
-  text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)
-
 export function writeXml(node: XmlElement | string): string {
-  if (!isElement(node)) return escapeXml(node)
+  if (!isElement(node)) return escapeMarkup(node)
   let tag = node.name
-  for (const [key, value] of Object.entries(node.attributes)) tag += ` ${key}="${escapeXml(value)}"`
+  for (const [key, value] of Object.entries(node.attributes))
+    tag += ` ${key}="${escapeMarkup(value)}"`
   if (node.children.length === 0) return `<${tag}/>`
   return `<${tag}>${node.children.map(writeXml).join('')}</${node.name}>`
 }
