@@ -132,10 +132,7 @@ export class DeviceEvents {
 
   #hasListeners(name: DeviceEvent['name']): boolean {
     if (!this.#hasBegun) return false
-    for (const names of this.#listeners.values()) {
-      if (names === null || names.includes(name)) return true
-    }
-    return false
+    return this.#listeners.values().some((names) => names === null || names.includes(name))
   }
 
   #emitStatus(): void {

@@ -47,27 +47,45 @@ import type { KeptCopiesPorts } from './deleted-data/kept-copies.ts'
 import { DeviceEvents } from './device-events.ts'
 import { GroupApi } from './group-api.ts'
 import { Notices } from './notices.ts'
-import { type BatteryPorts, PictureReading } from './picture-reading.ts'
+import { PictureReading } from './picture-reading.ts'
 import type { CreateCollection } from './restoring/new-collection.ts'
 import { StoredSettings } from './stored-settings.ts'
 
+/** The options of `openDevice` that are passed on to the parts. */
+export interface OptionalPorts {
+  /** Without it, no phone can be added or served. */
+  readonly startPhoneListener?: StartListener | undefined
+  /** Without it, a backup can be restored only while this collection is empty. */
+  readonly createCollection?: CreateCollection | undefined
+  /** For a system that sends no event about its battery. Asked while pictures are read; it must not reject. */
+  readonly isOnBattery?: (() => Promise<boolean>) | undefined
+  /** Replaces the stored table, for guests that connect without the listener. */
+  readonly guestTable?: GuestTable | undefined
+  /** The limits of the process that reads imports, and the size of a batch. */
+  readonly importing?: ImportOptions
+  /** Replaces how the names of web servers are resolved, and which addresses are public. */
+  readonly web?: Pick<WebOptions, 'scopeOf' | 'resolve'> | undefined
+  /** A lower cost for new passphrases. */
+  readonly workFactor?: number | undefined
+}
+
 export interface DevicePorts
-  extends Pick<
-    MembershipsPorts,
-    | 'disk'
-    | 'clock'
-    | 'random'
-    | 'log'
-    | 'offload'
-    | 'startProcess'
-    | 'channel'
-    | 'vault'
-    | 'tickMs'
-    | 'limits'
-    | 'measureSpace'
-  > {
+  extends OptionalPorts,
+    Pick<
+      MembershipsPorts,
+      | 'disk'
+      | 'clock'
+      | 'random'
+      | 'log'
+      | 'offload'
+      | 'startProcess'
+      | 'channel'
+      | 'vault'
+      | 'tickMs'
+      | 'limits'
+      | 'measureSpace'
+    > {
   readonly dataDir: string
-  readonly isOnBattery?: BatteryPorts['isOnBattery']
   /** Has a port, but is not listening yet. */
   readonly listener: PeerListener
   /** The user has named no peer port. */
@@ -84,16 +102,9 @@ export interface DevicePorts
   readonly caution: Text | null
   readonly folder: DataDisk & Pick<EncryptionPorts, 'onTurned' | 'isRecovered'>
   readonly startsLocked: boolean
-  /** The cost of a passphrase, if not the default. */
-  readonly workFactor?: number | undefined
-  readonly guestTable?: GuestTable | undefined
   readonly storedPhones: StoredPhones
-  readonly startPhoneListener?: StartListener | undefined
   /** The address that the user has named for the peer listener. */
   readonly peerHost: string | null
-  readonly importing?: ImportOptions | undefined
-  readonly web?: Partial<WebOptions> | undefined
-  readonly createCollection?: CreateCollection | undefined
   mcpLaunch(): McpLaunch
   collectionName(): string | null
   otherCollections(): readonly string[]
@@ -141,7 +152,7 @@ export class DeviceParts {
     this.settings = settings
     this.events = new DeviceEvents({
       clock,
-      status: () => this.status(),
+      status: () => this.currentStatus(),
       presence: () => this.windows.presence(),
       summary: (id) => this.memberships.current.view.displaySummary(id),
     })
@@ -355,6 +366,7 @@ export class DeviceParts {
     return this.memberships.opening === null ? this.memberships.current.selfId : this.ports.id
   }
 
+  /** "HOST:PORT" of the peer listener. */
   get peerAddress(): string {
     return this.ports.listener.addresses[0] ?? ''
   }
@@ -372,7 +384,7 @@ export class DeviceParts {
     this.events.files()
   }
 
-  status(): Status {
+  protected currentStatus(): Status {
     const status = this.memberships.current.reports.status({
       name: this.settings.current.name,
       version: appVersion,

@@ -1,6 +1,5 @@
-/** Starts and stops the parts of a device in order, and exposes those that the entry points may use. */
+/** Starts and stops the parts of a device in order. */
 
-import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
 import type { WindowId } from '../../../src-shared/ipc/contract.ts'
@@ -24,61 +23,17 @@ const nameWaitMs = 60_000
  * The device's interface for the desktop app, the server and the command line, on top of its current membership. Its members are the
  * features that outlive a membership; the operations reach the others through `member()`.
  */
-export class Device {
-  readonly #ports: DevicePorts
-  readonly #parts: DeviceParts
+export class Device extends DeviceParts {
   #restorer: Restorer | null = null
   #replacer: Replacer | null = null
-  readonly notes: DeviceParts['notes']
-  readonly backup: DeviceParts['backup']
-  readonly mirror: DeviceParts['mirror']
-  readonly transfer: DeviceParts['transfer']
-  readonly files: DeviceParts['files']
-  readonly clips: DeviceParts['clips']
-  readonly windows: DeviceParts['windows']
-  readonly drafts: DeviceParts['drafts']
-  readonly windowStorage: DeviceParts['windowStorage']
-  readonly pairing: DeviceParts['pairing']
-  readonly group: DeviceParts['group']
-  readonly lost: DeviceParts['lost']
-  readonly activity: DeviceParts['activity']
-  readonly assistants: DeviceParts['assistants']
-  readonly guests: DeviceParts['guests']
-  readonly phones: DeviceParts['phones']
-  readonly pictures: DeviceParts['pictures']
-  readonly copies: DeviceParts['copies']
-  readonly encryption: DeviceParts['encryption']
-  readonly lock: DeviceParts['lock']
 
   constructor(ports: DevicePorts) {
-    const parts = new DeviceParts(ports, membershipEvents)
-    this.#ports = ports
-    this.#parts = parts
-    this.notes = parts.notes
-    this.backup = parts.backup
-    this.mirror = parts.mirror
-    this.transfer = parts.transfer
-    this.files = parts.files
-    this.clips = parts.clips
-    this.windows = parts.windows
-    this.drafts = parts.drafts
-    this.windowStorage = parts.windowStorage
-    this.pairing = parts.pairing
-    this.group = parts.group
-    this.lost = parts.lost
-    this.activity = parts.activity
-    this.assistants = parts.assistants
-    this.guests = parts.guests
-    this.phones = parts.phones
-    this.pictures = parts.pictures
-    this.copies = parts.copies
-    this.encryption = parts.encryption
-    this.lock = parts.lock
+    super(ports, membershipEvents)
   }
 
   /** Opens and starts the stored membership. `isKeyLost`: `identity` has a substitute key that no member knows. */
   async open(identity: Identity, isKeyLost = false): Promise<Outcome<null, RecoverError>> {
-    const { memberships, notices, contents, events, settings, discovery } = this.#parts
+    const { memberships, notices, contents, events, settings, discovery } = this
     await this.lock.start()
     notices.loss.reportInterrupted(await contents.removeInterrupted())
     const opened = isKeyLost
@@ -90,73 +45,64 @@ export class Device {
     this.assistants.start()
     this.activity.follow(memberships.current)
     if (memberships.current.files.loss !== null) this.activity.record({ kind: 'edits-lost' })
-    startLinks(this.#parts, memberships.current)
+    startLinks(this, memberships.current)
     settings.save({})
     await this.pairing.start()
     await this.lost.start()
     discovery.start()
     this.phones.start()
     void this.pictures.followBattery()
-    if (this.#ports.requestedName !== null) void this.#applyName(this.#ports.requestedName)
+    if (this.ports.requestedName !== null) void this.#applyName(this.ports.requestedName)
     return ok(null)
-  }
-
-  get id(): DeviceId {
-    return this.#parts.id
   }
 
   /** Null: attachments of every size are fetched. Resolves when the choice is saved. */
   async limitAttachments(bytesMax: number | null): Promise<void> {
-    this.#parts.settings.save({ attachmentBytesMax: bytesMax ?? undefined })
-    await this.#parts.settings.settled()
+    this.settings.save({ attachmentBytesMax: bytesMax ?? undefined })
+    await this.settings.settled()
   }
 
   /** Resolves when the notes are open. Null: they are already. */
   whenOpen(): Promise<void> | null {
-    return this.#parts.memberships.opening
-  }
-
-  /** "HOST:PORT" of the peer listener. */
-  get peerAddress(): string {
-    return this.#parts.peerAddress
+    return this.memberships.opening
   }
 
   get log(): Log {
-    return this.#ports.log
+    return this.ports.log
   }
 
   /** The texts that were added while the device could not be reached. */
   async *inboxTexts(): AsyncIterable<InboxText> {
-    const { stored, keys } = this.#ports.folder
+    const { stored, keys } = this.ports.folder
     yield* inboxTexts(stored, keys?.dataKey ?? null)
   }
 
   get mcpLaunch(): McpLaunch {
-    return this.#ports.mcpLaunch()
+    return this.ports.mcpLaunch()
   }
 
   /** The id of this install, which stays the same when it changes groups. */
   get install(): string {
-    return this.#parts.settings.current.install
+    return this.settings.current.install
   }
 
   /** Where the local API listened last; 0: nowhere yet. */
   get apiPort(): number {
-    return this.#parts.settings.current.apiPort
+    return this.settings.current.apiPort
   }
 
   /** Resolves when the port is saved for the next start. */
   async apiListens(port: number): Promise<void> {
-    if (port === this.#parts.settings.current.apiPort) return
-    this.#parts.settings.save({ apiPort: port })
-    await this.#parts.settings.settled()
+    if (port === this.settings.current.apiPort) return
+    this.settings.save({ apiPort: port })
+    await this.settings.settled()
   }
 
   /** Transfers leadership, flushes everything and unlocks the directory. */
   async close(): Promise<void> {
-    if (this.#parts.isClosed) return
-    this.#parts.isClosed = true
-    const { discovery, memberships, events, settings } = this.#parts
+    if (this.isClosed) return
+    this.isClosed = true
+    const { discovery, memberships, events, settings } = this
     this.lock.close()
     this.pictures.close()
     this.pairing.stop()
@@ -176,23 +122,22 @@ export class Device {
     events.close()
     await settings.settled()
     await this.encryption.settled()
-    await this.#ports.release()
+    await this.ports.release()
   }
 
   sleeping(): void {
-    if (this.#parts.memberships.opening === null)
-      void this.#parts.memberships.current.lifecycle.sleeping()
+    if (this.memberships.opening === null) void this.memberships.current.lifecycle.sleeping()
   }
 
   /** Call before any response: ends the process if another one took the directory while this one was suspended. */
   checkOwner(): void {
-    this.#ports.clock.now() // the clock checks the lock (`checkedClock`)
+    this.ports.clock.now() // the clock checks the lock (`checkedClock`)
   }
 
   woke(): void {
-    if (this.#parts.memberships.opening !== null) return // there are no connections yet
-    this.#parts.memberships.current.lifecycle.woke()
-    this.#parts.discovery.renew()
+    if (this.memberships.opening !== null) return // there are no connections yet
+    this.memberships.current.lifecycle.woke()
+    this.discovery.renew()
   }
 
   /**
@@ -203,17 +148,17 @@ export class Device {
     listener: (event: DeviceEvent) => void,
     names: readonly DeviceEvent['name'][] | null = null,
   ): () => void {
-    return this.#parts.events.subscribe(listener, names)
+    return this.events.subscribe(listener, names)
   }
 
   /** The current membership; waits while it is being opened or replaced. */
   member(): Promise<Membership> {
-    return this.#parts.memberships.settled()
+    return this.memberships.settled()
   }
 
   async restorer(): Promise<Restorer> {
     const { Restorer } = await import('./restoring/restorer.ts')
-    this.#restorer ??= new Restorer(this.#parts)
+    this.#restorer ??= new Restorer(this)
     return this.#restorer
   }
 
@@ -221,7 +166,7 @@ export class Device {
     const { Replacer } = await import('../../features/replace/replacer.ts')
     const { recordLimits } = await import('../../features/assistants/record-store.ts')
     this.#replacer ??= new Replacer({
-      random: this.#ports.random,
+      random: this.ports.random,
       limits: recordLimits,
       member: () => this.member(),
       review: () => this.assistants.review(),
@@ -230,13 +175,13 @@ export class Device {
   }
 
   async status(): Promise<Status> {
-    await this.#parts.memberships.settled()
-    return this.#parts.status()
+    await this.memberships.settled()
+    return this.currentStatus()
   }
 
   dismiss(notice: NoticeName): void {
-    this.#parts.notices.dismiss(notice)
-    this.#parts.events.status()
+    this.notices.dismiss(notice)
+    this.events.status()
   }
 
   /** Closes the window's notes and cancels its uploads, its clips, its pairing and its search. */
@@ -252,12 +197,12 @@ export class Device {
 
   /** Waits for a leader, because device names are replicated. */
   async #applyName(name: string): Promise<void> {
-    const member = this.#parts.memberships.current
+    const member = this.memberships.current
     const isReady = () =>
       member.self.leaderId !== null && member.machine.state.members.has(member.selfId)
     if (!(await member.conditions.until(isReady, nameWaitMs))) return
     const renamed = await this.group.rename(member.selfId, name)
     if (!renamed.ok)
-      this.#ports.log.warn(`app: cannot rename this device yet: ${renamed.error.kind}`)
+      this.ports.log.warn(`app: cannot rename this device yet: ${renamed.error.kind}`)
   }
 }

@@ -18,11 +18,7 @@ import { newerFile } from '../../core/data-dir/recover-errors.ts'
 import { removeStaleFiles } from '../../core/data-dir/stale-files.ts'
 import { type StartProcess, startNodeProcess } from '../../core/subprocess/parent.ts'
 import type { RestoreOptions } from '../../features/backup/restore.ts'
-import type { WebOptions } from '../../features/files/web/web-request.ts'
-import type { GuestTable } from '../../features/guests/guest-table.ts'
-import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { StoredPhones } from '../../features/guests/phones/phones-file.ts'
-import type { ImportOptions } from '../../features/import/apply/import.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
 import {
   createIdentity,
@@ -58,6 +54,7 @@ import type { FolderKey } from '../encryption/folder-key.ts'
 import type { MemberLimits } from '../membership/membership-options.ts'
 import { threads } from '../threads/threads.ts'
 import { Device } from './device.ts'
+import type { OptionalPorts } from './device-parts.ts'
 import {
   type DeviceOpenError,
   fromIdentityError,
@@ -66,7 +63,6 @@ import {
   unusable,
 } from './open-errors.ts'
 import { choosePort, createListener, type ListenAddress } from './peer-port.ts'
-import type { CreateCollection } from './restoring/new-collection.ts'
 
 export type { Device, RestoreOptions }
 
@@ -76,7 +72,7 @@ export async function backupsMeantBy(path: string): Promise<readonly BackupInfo[
   return (await loadRestore()).backupsMeantBy(path)
 }
 
-export interface DeviceOptions {
+export interface DeviceOptions extends OptionalPorts {
   readonly dataDir: string
   /** A name that the user has just chosen. Absent: the stored name, else `defaultName`. */
   readonly name?: string | undefined
@@ -110,8 +106,6 @@ export interface DeviceOptions {
    * fail. Not called at the first start in a directory or with a lost key.
    */
   readonly early?: (device: Device) => void
-  /** Without it, no phone can be added or served. */
-  readonly startPhoneListener?: StartListener | undefined
   /** What an assistant's client puts before `mcp` to run this install. */
   readonly mcpProgram?: () => readonly string[] | null
   /** Null: the collection has no name. It may change while the device runs. */
@@ -120,12 +114,6 @@ export interface DeviceOptions {
   readonly collectionKey?: () => string | null
   /** The data folders of this user's other collections. */
   readonly otherCollections?: () => readonly string[]
-  /** Without it, a backup can be restored only while this collection is empty. */
-  readonly createCollection?: CreateCollection | undefined
-  /** For a system that sends no event about its battery. Asked while pictures are read; it must not reject. */
-  readonly isOnBattery?: (() => Promise<boolean>) | undefined
-  /** Replaces the stored table, for guests that connect without the listener. */
-  readonly guestTable?: GuestTable | undefined
   /** Replacements for the real host ports. The directory is still locked. */
   readonly disk?: HostDisk
   readonly measureSpace?: MeasureSpace
@@ -135,12 +123,6 @@ export interface DeviceOptions {
   readonly channel?: ChannelOf
   /** Starts the processes that read imports and PDFs. */
   readonly startProcess?: StartProcess
-  /** The limits of the process that reads imports, and the size of a batch. */
-  readonly importing?: ImportOptions
-  /** Replaces how the names of web servers are resolved, and which addresses are public. */
-  readonly web?: Pick<WebOptions, 'scopeOf' | 'resolve'> | undefined
-  /** A lower cost for new passphrases. */
-  readonly workFactor?: number
   /** A shorter Raft tick. */
   readonly tickMs?: number | undefined
   /** Lower thresholds for snapshots and cleanup. */

@@ -6,7 +6,7 @@ import type { StoredSettings } from './stored-settings.ts'
 /** How long reading may go on after the computer was unplugged, where the system sends no event. */
 export const batteryPollMs = 15_000
 
-export interface BatteryPorts {
+interface BatteryPorts {
   readonly clock: Clock
   /** Never rejects. Absent: the shell calls `setOnBattery`, or nothing is known. */
   readonly isOnBattery?: (() => Promise<boolean>) | undefined
