@@ -12,7 +12,7 @@ import {
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
-import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { type Disk, DiskFailed, nullIfDiskFailed } from '../disk/disk.ts'
 import { isTransient } from '../disk/durable.ts'
 import type { StoredNote } from './note-file.ts'
 import { readUnscanned, scan } from './scan.ts'
@@ -178,9 +178,7 @@ export class NoteStore {
         ? this.#clock.after(withinMs, hurry)
         : null
     // Notes that cannot be written now are rebuilt at the next start. A final failure was already reported.
-    await this.flush().catch((failure: unknown) => {
-      if (!(failure instanceof DiskFailed)) throw failure
-    })
+    await this.flush().catch(nullIfDiskFailed)
     stopClock?.()
     this.#timer?.cancel()
   }

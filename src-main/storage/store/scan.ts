@@ -1,8 +1,8 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { withLoadedNames } from '../../logic/edits/stored-names.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { readWhole } from '../disk/durable.ts'
 import { inParallel } from '../disk/in-parallel.ts'
-import { DurableFile, RecordUnreadable } from './durable-file.ts'
 import {
   type Fingerprint,
   noteIdOf,
@@ -10,6 +10,7 @@ import {
   quarantineDir,
   type StoredNote,
 } from './note-file.ts'
+import { decodeRecord } from './record-file.ts'
 
 export interface DamagedFile {
   readonly noteId: NoteId
@@ -56,15 +57,18 @@ export async function readNote(
   { noteId, file }: { noteId: NoteId; file: string },
 ): Promise<StoredNote | string> {
   try {
-    const stored = await new DurableFile<StoredNote>('note', { disk, name: file }).read()
+    const record = decodeRecord(await readWhole(disk, file))
+    if (!record.ok) {
+      if (record.error.kind === 'damaged') return 'Its checksum is wrong.'
+      return `It was written by a later version of the app (format ${record.error.version}).`
+    }
+    const stored = record.value as StoredNote
     // A sound file under another note's name was moved, or written to the wrong place.
     if (stored.note.id !== noteId) return 'It is the file of another note.'
     return stored
   } catch (cause) {
     if (cause instanceof DiskFailed) return `The disk cannot read it (${cause.message}).`
-    if (!(cause instanceof RecordUnreadable)) throw cause
-    if (cause.error.kind === 'damaged') return 'Its checksum is wrong.'
-    return `It was written by a later version of the app (format ${cause.error.version}).`
+    throw cause
   }
 }
 

@@ -4,7 +4,7 @@ import { Lock } from '../../../src-shared/basics/lock.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { freeze } from '../../logic/replicated/state.ts'
 import { noOffload, type Offload } from '../../logic/scheduling/offload.ts'
-import { type Disk, DiskFailed } from '../disk/disk.ts'
+import { type Disk, nullIfDiskFailed } from '../disk/disk.ts'
 import {
   makeDurableDir,
   removeForGood,
@@ -128,9 +128,7 @@ export class StateFile implements Adapter<AppliedState> {
 
   /** A file that cannot be read ends there. */
   async #readFrames(onFrame: Parameters<typeof readFrames>[2]): Promise<void> {
-    await readFrames(this.#options.disk, this.#name, onFrame).catch((cause: unknown) => {
-      if (!(cause instanceof DiskFailed)) throw cause
-    })
+    await readFrames(this.#options.disk, this.#name, onFrame).catch(nullIfDiskFailed)
   }
 
   /** Stores the state as it is at the call. Rejects with `DiskFailed`; the file then holds an earlier state, or this one. */

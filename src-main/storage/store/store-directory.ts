@@ -10,10 +10,11 @@ import {
   removeIfThere,
   syncDirOrFail,
   temporarySuffix,
+  writeAtomicallyInCleanDir,
 } from '../disk/durable.ts'
 import { inParallel } from '../disk/in-parallel.ts'
-import { DurableFile } from './durable-file.ts'
 import { type Fingerprint, noteNameOf, quarantineDir, type StoredNote } from './note-file.ts'
+import { encodeRecord } from './record-file.ts'
 import { asLoadedNote, type DamagedFile, readNote, type Scan } from './scan.ts'
 
 /** Files that are written at a time. */
@@ -120,12 +121,15 @@ export class StoreDirectory {
     this.#damaged = []
   }
 
+  /**
+   * The file is synced before the rename, so a reader finds the complete old or new one. The caller syncs the directory once for many
+   * files. It also removes what a failed write leaves behind: to look for that before each write is slow.
+   */
   async #writeNote(note: Note): Promise<Fingerprint> {
     const { index, chain } = note
-    const location = { disk: this.#disk, name: this.#fileOf(note.id) }
     const offload = offloadFor(this.#offload, note.body.length)
-    const file = new DurableFile<object>('note', location, offload)
-    await file.write({ note: withStoredNames(note), index })
+    const bytes = await offload.run(encodeRecord, { note: withStoredNames(note), index })
+    await writeAtomicallyInCleanDir(this.#disk, this.#fileOf(note.id), bytes)
     return { index, chain }
   }
 

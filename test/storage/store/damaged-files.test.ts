@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { retryMs } from '../../../src-main/storage/store/note-store.ts'
-import { versions } from '../../../src-main/storage/store/record-file.ts'
+import { recordVersion } from '../../../src-main/storage/store/record-file.ts'
 import { settleMs } from '../../../src-main/storage/store/waiting-notes.ts'
 import { WatchedDisk } from '../../support/watched-disk.ts'
 import { begun, count, dir, fileOf, loaded, note, noteId, opened, settled } from './examples.ts'
@@ -99,10 +99,10 @@ test('a note’s file of a later version is quarantined', async () => {
   const first = begun(disk)
   first.store.reflect(note(1, 1))
   await first.store.close()
-  expect(await ofVersion(disk.get(fileOf(1)), versions.note)).toEqual(
+  expect(await ofVersion(disk.get(fileOf(1)), recordVersion)).toEqual(
     Buffer.from(disk.get(fileOf(1))),
   )
-  disk.put(fileOf(1), await ofVersion(disk.get(fileOf(1)), versions.note + 1))
+  disk.put(fileOf(1), await ofVersion(disk.get(fileOf(1)), recordVersion + 1))
   expect((await loaded(disk)).damaged[0]?.reason).toContain('later version of the app (format 2)')
 })
 
