@@ -1,7 +1,7 @@
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire'
 import type { ConfState, Entry, Snapshot } from '../../src-main/consensus/raft/entry.ts'
+import { entryTypes } from '../../src-main/consensus/raft/entry.ts'
 import { type Message, messageTypes } from '../../src-main/consensus/raft/message.ts'
-import { entryTypes } from '../../src-main/consensus/raft/wire/names.ts'
 
 const typeNames: readonly string[] = entryTypes
 

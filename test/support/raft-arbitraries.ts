@@ -4,18 +4,16 @@ import {
   type ConfChangeSingle,
   type ConfChangeV2,
   type ConfState,
+  confChangeTransitions,
+  confChangeTypes,
   type Entry,
+  entryTypes,
   type HardState,
   nobody,
   type Snapshot,
   type SnapshotMetadata,
 } from '../../src-main/consensus/raft/entry.ts'
 import { type Message, messageTypes } from '../../src-main/consensus/raft/message.ts'
-import {
-  confChangeTransitions,
-  confChangeTypes,
-  entryTypes,
-} from '../../src-main/consensus/raft/wire/names.ts'
 
 /**
  * Every width that a number on the wire can have, its edges more often than chance would give them.

@@ -1,16 +1,14 @@
 import type {
+  ConfChange,
+  ConfChangeSingle,
+  ConfChangeV2,
   ConfState,
+  Entry,
   HardState,
   Snapshot,
   SnapshotMetadata,
 } from '../../src-main/consensus/raft/entry.ts'
-import type {
-  AnyConfChange,
-  AnyConfChangeSingle,
-  AnyConfChangeV2,
-} from '../../src-main/consensus/raft/wire/conf-change.ts'
-import type { AnyEntry } from '../../src-main/consensus/raft/wire/entry.ts'
-import type { AnyMessage } from '../../src-main/consensus/raft/wire/message.ts'
+import type { Message } from '../../src-main/consensus/raft/message.ts'
 
 /**
  * A value as the vector files show it: the reference's field names, numbers as decimal text, bytes
@@ -22,8 +20,8 @@ export interface VectorJson {
 }
 type VectorValue = string | number | boolean | VectorJson | readonly VectorValue[]
 
-export function entry({ type, term, index, data }: AnyEntry): VectorJson {
-  return { Type: name(type), Term: `${term}`, Index: `${index}`, ...optional('Data', data) }
+export function entry({ type, term, index, data }: Entry): VectorJson {
+  return { Type: type, Term: `${term}`, Index: `${index}`, ...optional('Data', data) }
 }
 
 export function hardState({ term, vote, commit }: HardState): VectorJson {
@@ -48,30 +46,30 @@ export function snapshot({ data, metadata: meta }: Snapshot): VectorJson {
   return { ...optional('Data', data), Metadata: metadata(meta) }
 }
 
-export function confChange({ id, type, nodeId, context }: AnyConfChange): VectorJson {
+export function confChange({ id, type, nodeId, context }: ConfChange): VectorJson {
   return {
     ID: `${id}`,
-    Type: name(type),
+    Type: type,
     NodeID: `${nodeId}`,
     ...optional('Context', context),
   }
 }
 
-export function confChangeSingle({ type, nodeId }: AnyConfChangeSingle): VectorJson {
-  return { Type: name(type), NodeID: `${nodeId}` }
+export function confChangeSingle({ type, nodeId }: ConfChangeSingle): VectorJson {
+  return { Type: type, NodeID: `${nodeId}` }
 }
 
-export function confChangeV2({ transition, changes, context }: AnyConfChangeV2): VectorJson {
+export function confChangeV2({ transition, changes, context }: ConfChangeV2): VectorJson {
   return {
-    Transition: name(transition),
+    Transition: transition,
     ...list('Changes', changes.map(confChangeSingle)),
     ...optional('Context', context),
   }
 }
 
-export function message(each: AnyMessage): VectorJson {
+export function message(each: Message): VectorJson {
   return {
-    Type: name(each.type),
+    Type: each.type,
     To: `${each.to}`,
     From: `${each.from}`,
     Term: `${each.term}`,
@@ -89,7 +87,7 @@ export function message(each: AnyMessage): VectorJson {
 }
 
 /** An old member puts an empty snapshot into every message. */
-export function withoutEmptySnapshot(each: AnyMessage): AnyMessage {
+export function withoutEmptySnapshot(each: Message): Message {
   return each.snapshot?.metadata.index === 0 ? { ...each, snapshot: null } : each
 }
 
@@ -158,10 +156,6 @@ const defaults: Readonly<Record<string, VectorJson>> = {
     RejectHint: '0',
     Vote: '0',
   },
-}
-
-function name(type: string): string | number {
-  return /^-?[0-9]+$/.test(type) ? Number(type) : type
 }
 
 function optional(field: string, bytes: Uint8Array | null): VectorJson {

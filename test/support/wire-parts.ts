@@ -7,22 +7,19 @@ import type {
   Snapshot,
 } from '../../src-main/consensus/raft/entry.ts'
 import {
-  type AnyConfChangeSingle,
   readConfChangeSingle,
   singleSize,
   writeSingle,
 } from '../../src-main/consensus/raft/wire/conf-change.ts'
 import {
   confStateSize,
-  noConfState,
   readConfState,
   writeConfState,
 } from '../../src-main/consensus/raft/wire/conf-state.ts'
 import { readEntry } from '../../src-main/consensus/raft/wire/entry.ts'
 import type { WireError } from '../../src-main/consensus/raft/wire/errors.ts'
-import { decode, type Reader } from '../../src-main/consensus/raft/wire/reader.ts'
+import { decode } from '../../src-main/consensus/raft/wire/reader.ts'
 import {
-  noSnapshot,
   readSnapshot,
   snapshotSize,
   writeSnapshot,
@@ -30,15 +27,14 @@ import {
 import { Writer } from '../../src-main/consensus/raft/wire/writer.ts'
 import type { Outcome } from '../../src-shared/basics/outcome.ts'
 
-export function encodeConfChangeSingle(change: AnyConfChangeSingle): Uint8Array {
+export function encodeConfChangeSingle(change: ConfChangeSingle): Uint8Array {
   const writer = new Writer(singleSize(change))
   writeSingle(writer, change)
   return writer.finish()
 }
 
 export function decodeConfChangeSingle(bytes: Uint8Array): Outcome<ConfChangeSingle, WireError> {
-  const decoded = decode(bytes, readConfChangeSingle, { unknownTypes: 'refuse' })
-  return decoded as Outcome<ConfChangeSingle, WireError>
+  return decode(bytes, readConfChangeSingle)
 }
 
 export function encodeConfState(state: ConfState): Uint8Array {
@@ -48,12 +44,7 @@ export function encodeConfState(state: ConfState): Uint8Array {
 }
 
 export function decodeConfState(bytes: Uint8Array): Outcome<ConfState, WireError> {
-  const read = (reader: Reader) => {
-    const parts = noConfState()
-    readConfState(reader, parts)
-    return parts
-  }
-  return decode(bytes, read, { unknownTypes: 'refuse' })
+  return decode(bytes, readConfState)
 }
 
 export function encodeSnapshot(snapshot: Snapshot): Uint8Array {
@@ -63,14 +54,9 @@ export function encodeSnapshot(snapshot: Snapshot): Uint8Array {
 }
 
 export function decodeSnapshot(bytes: Uint8Array): Outcome<Snapshot, WireError> {
-  const read = (reader: Reader) => {
-    const parts = noSnapshot()
-    readSnapshot(reader, parts)
-    return parts
-  }
-  return decode(bytes, read, { unknownTypes: 'refuse' })
+  return decode(bytes, readSnapshot)
 }
 
 export function decodeEntry(bytes: Uint8Array): Outcome<Entry, WireError> {
-  return decode(bytes, readEntry, { unknownTypes: 'refuse' }) as Outcome<Entry, WireError>
+  return decode(bytes, readEntry)
 }

@@ -1,15 +1,13 @@
 import {
+  decodeConfChange,
+  decodeConfChangeV2,
   encodeConfChange,
   encodeConfChangeV2,
-  readConfChange,
-  readConfChangeSingle,
-  readConfChangeV2,
 } from '../../src-main/consensus/raft/wire/conf-change.ts'
-import { encodeEntry, readEntry } from '../../src-main/consensus/raft/wire/entry.ts'
+import { encodeEntry } from '../../src-main/consensus/raft/wire/entry.ts'
 import { describeWireError, type WireError } from '../../src-main/consensus/raft/wire/errors.ts'
 import { decodeHardState, encodeHardState } from '../../src-main/consensus/raft/wire/hard-state.ts'
-import { encodeMessage, readMessage } from '../../src-main/consensus/raft/wire/message.ts'
-import { decode, type Reader } from '../../src-main/consensus/raft/wire/reader.ts'
+import { decodeMessage, encodeMessage } from '../../src-main/consensus/raft/wire/message.ts'
 import {
   decodeSnapshotMetadata,
   encodeSnapshotMetadata,
@@ -17,7 +15,9 @@ import {
 import { fail, type Outcome, ok } from '../../src-shared/basics/outcome.ts'
 import * as json from './wire-json.ts'
 import {
+  decodeConfChangeSingle,
   decodeConfState,
+  decodeEntry,
   decodeSnapshot,
   encodeConfChangeSingle,
   encodeConfState,
@@ -107,6 +107,10 @@ function judgeDecoding(row: DecodeRow, codec: Codec): string | null {
 function isVerdict(type: string, verdict: Verdict, reading: Outcome<Reading, WireError>): boolean {
   if ('error' in verdict) return !reading.ok
   if (json.hasTooLarge(verdict.decoded)) return judgeWireError(reading) === null
+  // Both reference decoders keep a type that has no name. Ours refuses it.
+  const { Type: number } = verdict.decoded
+  if (typeof number === 'number')
+    return !reading.ok && reading.error.kind === 'unknown-type' && reading.error.number === number
   return reading.ok && json.isSame(json.complete(type, verdict.decoded), reading.value.shown)
 }
 
@@ -175,39 +179,17 @@ function codecOf<T>(
   }
 }
 
-/** Types that have no name are kept here: both reference decoders keep them too. */
-function keepingUnknownTypes<T>(
-  read: (reader: Reader) => T,
-): (bytes: Uint8Array) => Outcome<T, WireError> {
-  return (bytes) => decode(bytes, read, { unknownTypes: 'keep' })
-}
-
 const codecs: ReadonlyMap<string, Codec> = new Map([
-  ['Entry', codecOf(keepingUnknownTypes(readEntry), encodeEntry, json.entry)],
+  ['Entry', codecOf(decodeEntry, encodeEntry, json.entry)],
   ['HardState', codecOf(decodeHardState, encodeHardState, json.hardState)],
   ['ConfState', codecOf(decodeConfState, encodeConfState, json.confState)],
   ['SnapshotMetadata', codecOf(decodeSnapshotMetadata, encodeSnapshotMetadata, json.metadata)],
   ['Snapshot', codecOf(decodeSnapshot, encodeSnapshot, json.snapshot)],
-  ['ConfChange', codecOf(keepingUnknownTypes(readConfChange), encodeConfChange, json.confChange)],
+  ['ConfChange', codecOf(decodeConfChange, encodeConfChange, json.confChange)],
   [
     'ConfChangeSingle',
-    codecOf(
-      keepingUnknownTypes(readConfChangeSingle),
-      encodeConfChangeSingle,
-      json.confChangeSingle,
-    ),
+    codecOf(decodeConfChangeSingle, encodeConfChangeSingle, json.confChangeSingle),
   ],
-  [
-    'ConfChangeV2',
-    codecOf(keepingUnknownTypes(readConfChangeV2), encodeConfChangeV2, json.confChangeV2),
-  ],
-  [
-    'Message',
-    codecOf(
-      keepingUnknownTypes(readMessage),
-      encodeMessage,
-      json.message,
-      json.withoutEmptySnapshot,
-    ),
-  ],
+  ['ConfChangeV2', codecOf(decodeConfChangeV2, encodeConfChangeV2, json.confChangeV2)],
+  ['Message', codecOf(decodeMessage, encodeMessage, json.message, json.withoutEmptySnapshot)],
 ])

@@ -6,7 +6,9 @@ export const nobody: NodeId = 0n
 export const appendThread: NodeId = 2n ** 64n - 1n
 export const applyThread: NodeId = 2n ** 64n - 2n
 
-export type EntryType = 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2'
+/** In the order of their numbers on the wire. */
+export const entryTypes = ['EntryNormal', 'EntryConfChange', 'EntryConfChangeV2'] as const
+export type EntryType = (typeof entryTypes)[number]
 
 /**
  * One slot of the log (paper §5.3). `data` null is "no bytes field at all", unlike an empty one.
@@ -47,13 +49,22 @@ export interface Snapshot {
   readonly metadata: SnapshotMetadata
 }
 
-export type ConfChangeType =
-  'ConfChangeAddNode' | 'ConfChangeRemoveNode' | 'ConfChangeUpdateNode' | 'ConfChangeAddLearnerNode'
+/** In the order of their numbers on the wire. */
+export const confChangeTypes = [
+  'ConfChangeAddNode',
+  'ConfChangeRemoveNode',
+  'ConfChangeUpdateNode',
+  'ConfChangeAddLearnerNode',
+] as const
+export type ConfChangeType = (typeof confChangeTypes)[number]
 
-export type ConfChangeTransition =
-  | 'ConfChangeTransitionAuto'
-  | 'ConfChangeTransitionJointImplicit'
-  | 'ConfChangeTransitionJointExplicit'
+/** In the order of their numbers on the wire. */
+export const confChangeTransitions = [
+  'ConfChangeTransitionAuto',
+  'ConfChangeTransitionJointImplicit',
+  'ConfChangeTransitionJointExplicit',
+] as const
+export type ConfChangeTransition = (typeof confChangeTransitions)[number]
 
 export interface ConfChange {
   readonly kind: 'v1'

@@ -68,8 +68,8 @@ export function replayRecord(replay: Replay, head: RecordHead, payload: Uint8Arr
 }
 
 function replayEntry(replay: Replay, payload: Uint8Array): string | null {
-  const reader = new Reader(payload, { unknownTypes: 'refuse' })
-  const entry = readEntry(reader) as Entry
+  const reader = new Reader(payload)
+  const entry = readEntry(reader)
   if (reader.error !== null) return 'an entry that cannot be read'
   const last = lastIndexOf(replay)
   if (entry.index > last + 1) return `entry ${entry.index} follows entry ${last}`

@@ -1,72 +1,56 @@
 import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
-import { type ConfChange, type ConfChangeSingle, type ConfChangeV2, nobody } from '../entry.ts'
-import type { WireError } from './errors.ts'
 import {
-  type AnyConfChangeTransition,
-  type AnyConfChangeType,
+  type ConfChange,
+  type ConfChangeSingle,
+  type ConfChangeTransition,
+  type ConfChangeType,
+  type ConfChangeV2,
   confChangeTransitions,
-  confChangeTypeNumber,
   confChangeTypes,
-  transitionNumber,
-} from './names.ts'
+  nobody,
+} from '../entry.ts'
+import type { WireError } from './errors.ts'
 import { decode, type Reader } from './reader.ts'
 import { idSize, lengthDelimitedSize, typeSize, Writer } from './writer.ts'
-
-export type AnyConfChange = Omit<ConfChange, 'type'> & { readonly type: AnyConfChangeType }
-export type AnyConfChangeSingle = Omit<ConfChangeSingle, 'type'> & {
-  readonly type: AnyConfChangeType
-}
-export type AnyConfChangeV2 = Omit<ConfChangeV2, 'transition' | 'changes'> & {
-  readonly transition: AnyConfChangeTransition
-  readonly changes: readonly AnyConfChangeSingle[]
-}
 
 const lastField = 4
 const lastSingleField = 2
 const lastV2Field = 3
 
-export function encodeConfChange({ id, type, nodeId, context }: AnyConfChange): Uint8Array {
-  const number = confChangeTypeNumber(type)
-  const head = 3 + idSize(id) + typeSize(number) + idSize(nodeId)
+export function encodeConfChange({ id, type, nodeId, context }: ConfChange): Uint8Array {
+  const head = 3 + idSize(id) + typeSize + idSize(nodeId)
   const writer = new Writer(context === null ? head : head + lengthDelimitedSize(context.length))
   writer.bytes(0x22, context)
   writer.id(0x18, nodeId)
-  writer.type(0x10, number)
+  writer.type(0x10, confChangeTypes, type)
   writer.id(0x08, id)
   return writer.finish()
 }
 
 export function decodeConfChange(bytes: Uint8Array): Outcome<ConfChange, WireError> {
-  const decoded = decode(bytes, readConfChange, { unknownTypes: 'refuse' })
-  return decoded as Outcome<ConfChange, WireError>
+  return decode(bytes, readConfChange)
 }
 
-export function encodeConfChangeV2(change: AnyConfChangeV2): Uint8Array {
+export function encodeConfChangeV2(change: ConfChangeV2): Uint8Array {
   const { transition, changes, context } = change
-  const number = transitionNumber(transition)
-  let size = 1 + typeSize(number)
+  let size = 1 + typeSize
   for (const each of changes) size += lengthDelimitedSize(singleSize(each))
   if (context !== null) size += lengthDelimitedSize(context.length)
   const writer = new Writer(size)
   writer.bytes(0x1a, context)
-  for (const each of changes.toReversed()) {
-    const end = writer.position
-    writeSingle(writer, each)
-    writer.writeNestedHeader(0x12, end)
-  }
-  writer.type(0x08, number)
+  for (const each of changes.toReversed()) writer.nested(0x12, each, writeSingle)
+  writer.type(0x08, confChangeTransitions, transition)
   return writer.finish()
 }
 
 /** Empty input decodes to the empty change, which leaves a joint configuration. */
 export function decodeConfChangeV2(bytes: Uint8Array): Outcome<ConfChangeV2, WireError> {
-  const decoded = decode(bytes, readConfChangeV2, { unknownTypes: 'refuse' })
-  return decoded as Outcome<ConfChangeV2, WireError>
+  return decode(bytes, readConfChangeV2)
 }
 
-export function readConfChange(reader: Reader): AnyConfChange {
+function readConfChange(reader: Reader): ConfChange {
   let id = 0n
-  let type: AnyConfChangeType = 'ConfChangeAddNode'
+  let type: ConfChangeType = 'ConfChangeAddNode'
   let nodeId = nobody
   let context: Uint8Array | null = null
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
@@ -90,8 +74,8 @@ export function readConfChange(reader: Reader): AnyConfChange {
   return { kind: 'v1', id, type, nodeId, context }
 }
 
-export function readConfChangeSingle(reader: Reader): AnyConfChangeSingle {
-  let type: AnyConfChangeType = 'ConfChangeAddNode'
+export function readConfChangeSingle(reader: Reader): ConfChangeSingle {
+  let type: ConfChangeType = 'ConfChangeAddNode'
   let nodeId = nobody
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     switch (tag) {
@@ -108,21 +92,18 @@ export function readConfChangeSingle(reader: Reader): AnyConfChangeSingle {
   return { type, nodeId }
 }
 
-export function readConfChangeV2(reader: Reader): AnyConfChangeV2 {
-  let transition: AnyConfChangeTransition = 'ConfChangeTransitionAuto'
-  const changes: AnyConfChangeSingle[] = []
+function readConfChangeV2(reader: Reader): ConfChangeV2 {
+  let transition: ConfChangeTransition = 'ConfChangeTransitionAuto'
+  const changes: ConfChangeSingle[] = []
   let context: Uint8Array | null = null
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     switch (tag) {
       case 0x08:
         transition = reader.type(confChangeTransitions)
         break
-      case 0x12: {
-        const outer = reader.enter()
-        changes.push(readConfChangeSingle(reader))
-        reader.leave(outer)
+      case 0x12:
+        changes.push(reader.nested(readConfChangeSingle))
         break
-      }
       case 0x1a:
         context = reader.bytes()
         break
@@ -133,11 +114,11 @@ export function readConfChangeV2(reader: Reader): AnyConfChangeV2 {
   return { kind: 'v2', transition, changes, context }
 }
 
-export function singleSize({ type, nodeId }: AnyConfChangeSingle): number {
-  return 2 + typeSize(confChangeTypeNumber(type)) + idSize(nodeId)
+export function singleSize({ nodeId }: ConfChangeSingle): number {
+  return 2 + typeSize + idSize(nodeId)
 }
 
-export function writeSingle(writer: Writer, { type, nodeId }: AnyConfChangeSingle): void {
+export function writeSingle(writer: Writer, { type, nodeId }: ConfChangeSingle): void {
   writer.id(0x10, nodeId)
-  writer.type(0x08, confChangeTypeNumber(type))
+  writer.type(0x08, confChangeTypes, type)
 }

@@ -31,32 +31,22 @@ export function noConfState(): ConfStateParts {
 }
 
 /** Accepts packed and unpacked ids, and appends them to `into`. */
-export function readConfState(reader: Reader, into: ConfStateParts): void {
+export function readConfState(
+  reader: Reader,
+  into: ConfStateParts = noConfState(),
+): ConfStateParts {
+  const listsByField = [into.voters, into.learners, into.votersOutgoing, into.learnersNext]
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === 0x28) {
       into.autoLeave = reader.flag()
       continue
     }
-    const ids = idsOfField(tag >>> 3, into)
-    if (ids !== null && (tag & 7) === 0) ids.push(reader.id())
-    else if (ids !== null && (tag & 7) === 2) reader.packedIds(ids)
+    const ids = listsByField[(tag >>> 3) - 1]
+    if (ids !== undefined && (tag & 7) === 0) ids.push(reader.id())
+    else if (ids !== undefined && (tag & 7) === 2) reader.packedIds(ids)
     else reader.skip(tag, lastField)
   }
-}
-
-function idsOfField(field: number, parts: ConfStateParts): NodeId[] | null {
-  switch (field) {
-    case 1:
-      return parts.voters
-    case 2:
-      return parts.learners
-    case 3:
-      return parts.votersOutgoing
-    case 4:
-      return parts.learnersNext
-    default:
-      return null
-  }
+  return into
 }
 
 function idsSize(ids: readonly NodeId[]): number {

@@ -1,34 +1,30 @@
-import type { Entry } from '../entry.ts'
-import { type AnyEntryType, entryTypeNumber, entryTypes } from './names.ts'
+import { type Entry, type EntryType, entryTypes } from '../entry.ts'
 import type { Reader } from './reader.ts'
 import { lengthDelimitedSize, numberSize, typeSize, Writer } from './writer.ts'
-
-/** An entry whose type may be unknown to this version. */
-export type AnyEntry = Omit<Entry, 'type'> & { readonly type: AnyEntryType }
 
 const lastField = 4
 
 /** The size counted by the limits on messages and on applying. */
-export function encodedEntrySize({ type, term, index, data }: AnyEntry): number {
-  const head = 3 + typeSize(entryTypeNumber(type)) + numberSize(term) + numberSize(index)
+export function encodedEntrySize({ term, index, data }: Entry): number {
+  const head = 3 + typeSize + numberSize(term) + numberSize(index)
   return data === null ? head : head + lengthDelimitedSize(data.length)
 }
 
-export function encodeEntry(entry: AnyEntry): Uint8Array {
+export function encodeEntry(entry: Entry): Uint8Array {
   const writer = new Writer(encodedEntrySize(entry))
   writeEntry(writer, entry)
   return writer.finish()
 }
 
-export function writeEntry(writer: Writer, { type, term, index, data }: AnyEntry): void {
+export function writeEntry(writer: Writer, { type, term, index, data }: Entry): void {
   writer.bytes(0x22, data)
   writer.number(0x18, index)
   writer.number(0x10, term)
-  writer.type(0x08, entryTypeNumber(type))
+  writer.type(0x08, entryTypes, type)
 }
 
-export function readEntry(reader: Reader): AnyEntry {
-  let type: AnyEntryType = 'EntryNormal'
+export function readEntry(reader: Reader): Entry {
+  let type: EntryType = 'EntryNormal'
   let term = 0
   let index = 0
   let data: Uint8Array | null = null

@@ -15,7 +15,7 @@ export function encodeHardState({ term, vote, commit }: HardState): Uint8Array {
 }
 
 export function decodeHardState(bytes: Uint8Array): Outcome<HardState, WireError> {
-  return decode(bytes, readHardState, { unknownTypes: 'refuse' })
+  return decode(bytes, readHardState)
 }
 
 function readHardState(reader: Reader): HardState {

@@ -1,5 +1,5 @@
 import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
-import { type Entry, nobody } from '../entry.ts'
+import type { Entry } from '../entry.ts'
 import {
   type Message,
   type MessageFields,
@@ -7,39 +7,25 @@ import {
   messageTypes,
   newMessage,
 } from '../message.ts'
-import { type AnyEntry, encodedEntrySize, readEntry, writeEntry } from './entry.ts'
+import { encodedEntrySize, readEntry, writeEntry } from './entry.ts'
 import type { WireError } from './errors.ts'
-import { type AnyMessageType, messageTypeNumber } from './names.ts'
 import { decode, type Reader } from './reader.ts'
-import {
-  noSnapshot,
-  readSnapshot,
-  type SnapshotParts,
-  snapshotSize,
-  writeSnapshot,
-} from './snapshot.ts'
+import { readSnapshot, type SnapshotParts, snapshotSize, writeSnapshot } from './snapshot.ts'
 import { idSize, lengthDelimitedSize, numberSize, typeSize, Writer } from './writer.ts'
-
-/** A message whose type may be unknown to this version. */
-export type AnyMessage = Omit<MessageFields, 'entries' | 'responses'> & {
-  readonly type: AnyMessageType
-  readonly entries: readonly AnyEntry[]
-  readonly responses: readonly AnyMessage[]
-}
 
 const lastField = 14
 
-export function encodeMessage(message: AnyMessage): Uint8Array {
+export function encodeMessage(message: Message): Uint8Array {
   const writer = new Writer(encodedMessageSize(message))
   writeMessage(writer, message)
   return writer.finish()
 }
 
 export function decodeMessage(bytes: Uint8Array): Outcome<Message, WireError> {
-  return decode(bytes, readMessage, { unknownTypes: 'refuse' }) as Outcome<Message, WireError>
+  return decode(bytes, readMessage)
 }
 
-export function encodedMessageSize(message: AnyMessage): number {
+export function encodedMessageSize(message: Message): number {
   const { entries, snapshot, context, responses } = message
   let size = 11 + scalarsSize(message)
   for (const entry of entries) size += lengthDelimitedSize(encodedEntrySize(entry))
@@ -49,9 +35,9 @@ export function encodedMessageSize(message: AnyMessage): number {
   return size
 }
 
-function scalarsSize(message: AnyMessage): number {
+function scalarsSize(message: Message): number {
   return (
-    typeSize(messageTypeNumber(message.type)) +
+    typeSize +
     idSize(message.to) +
     idSize(message.from) +
     numberSize(message.term) +
@@ -63,130 +49,81 @@ function scalarsSize(message: AnyMessage): number {
   )
 }
 
-function writeMessage(writer: Writer, message: AnyMessage): void {
-  for (let position = message.responses.length - 1; position >= 0; position--) {
-    writeNested(writer, 0x72, message.responses[position], writeMessage)
-  }
+function writeMessage(writer: Writer, message: Message): void {
+  for (const response of message.responses.toReversed()) writer.nested(0x72, response, writeMessage)
   writer.id(0x68, message.vote)
   writer.bytes(0x62, message.context)
   writer.number(0x58, message.rejectHint)
   writer.flag(0x50, message.reject)
-  if (message.snapshot !== null) writeNested(writer, 0x4a, message.snapshot, writeSnapshot)
+  if (message.snapshot !== null) writer.nested(0x4a, message.snapshot, writeSnapshot)
   writer.number(0x40, message.commit)
-  for (let position = message.entries.length - 1; position >= 0; position--) {
-    writeNested(writer, 0x3a, message.entries[position], writeEntry)
-  }
+  for (const entry of message.entries.toReversed()) writer.nested(0x3a, entry, writeEntry)
   writer.number(0x30, message.index)
   writer.number(0x28, message.logTerm)
   writer.number(0x20, message.term)
   writer.id(0x18, message.from)
   writer.id(0x10, message.to)
-  writer.type(0x08, messageTypeNumber(message.type))
-}
-
-function writeNested<T>(
-  writer: Writer,
-  tag: number,
-  part: T | undefined,
-  write: (writer: Writer, part: T) => void,
-): void {
-  if (part === undefined) return
-  const end = writer.position
-  write(writer, part)
-  writer.writeNestedHeader(tag, end)
+  writer.type(0x08, messageTypes, message.type)
 }
 
 /** Fields may come in any order. For a repeated scalar the last value wins; repeated snapshots are merged. */
-export function readMessage(reader: Reader): AnyMessage {
-  let type: AnyMessageType = 'MsgHup'
-  let to = nobody
-  let from = nobody
-  let vote = nobody
-  let term = 0
-  let logTerm = 0
-  let index = 0
-  let commit = 0
-  let rejectHint = 0
-  let reject = false
-  let context: Uint8Array | null = null
-  let snapshot: SnapshotParts | null = null
-  const entries: AnyEntry[] = []
-  const responses: AnyMessage[] = []
+function readMessage(reader: Reader): Message {
+  let type: MessageType = 'MsgHup'
+  let snapshot: SnapshotParts | undefined
+  const entries: Entry[] = []
+  const responses: Message[] = []
+  const fields: { -readonly [Name in keyof MessageFields]?: MessageFields[Name] } = {
+    entries,
+    responses,
+  }
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     switch (tag) {
       case 0x08:
         type = reader.type(messageTypes)
         break
       case 0x10:
-        to = reader.id()
+        fields.to = reader.id()
         break
       case 0x18:
-        from = reader.id()
+        fields.from = reader.id()
         break
       case 0x20:
-        term = reader.number('term')
+        fields.term = reader.number('term')
         break
       case 0x28:
-        logTerm = reader.number('logTerm')
+        fields.logTerm = reader.number('logTerm')
         break
       case 0x30:
-        index = reader.number('index')
+        fields.index = reader.number('index')
         break
       case 0x3a:
-        entries.push(readNested(reader, readEntry))
+        entries.push(reader.nested(readEntry))
         break
       case 0x40:
-        commit = reader.number('commit')
+        fields.commit = reader.number('commit')
         break
       case 0x4a:
-        snapshot = readNested(reader, (nested) => readSnapshotInto(nested, snapshot))
+        snapshot = reader.nested(() => readSnapshot(reader, snapshot))
+        fields.snapshot = snapshot
         break
       case 0x50:
-        reject = reader.flag()
+        fields.reject = reader.flag()
         break
       case 0x58:
-        rejectHint = reader.number('rejectHint')
+        fields.rejectHint = reader.number('rejectHint')
         break
       case 0x62:
-        context = reader.bytes()
+        fields.context = reader.bytes()
         break
       case 0x68:
-        vote = reader.id()
+        fields.vote = reader.id()
         break
       case 0x72:
-        responses.push(readNested(reader, readMessage))
+        responses.push(reader.nested(readMessage))
         break
       default:
         reader.skip(tag, lastField)
     }
   }
-  // `newMessage` keeps one object shape. The reader refuses unknown types unless the caller asked to keep them.
-  return newMessage(type as MessageType, {
-    to,
-    from,
-    term,
-    logTerm,
-    index,
-    entries: entries as Entry[],
-    commit,
-    snapshot,
-    reject,
-    rejectHint,
-    context,
-    vote,
-    responses: responses as Message[],
-  })
-}
-
-function readNested<T>(reader: Reader, read: (reader: Reader) => T): T {
-  const outer = reader.enter()
-  const part = read(reader)
-  reader.leave(outer)
-  return part
-}
-
-function readSnapshotInto(reader: Reader, begun: SnapshotParts | null): SnapshotParts {
-  const parts = begun ?? noSnapshot()
-  readSnapshot(reader, parts)
-  return parts
+  return newMessage(type, fields)
 }

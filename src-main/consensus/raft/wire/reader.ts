@@ -18,18 +18,9 @@ const wireGroupStart = 3
 const wireGroupEnd = 4
 const wireFixed32 = 5
 
-export interface DecodeOptions {
-  /** 'keep' yields the decimal text of a type's number where there is no name for it. */
-  readonly unknownTypes: 'refuse' | 'keep'
-}
-
 /** Decodes a copy of `bytes`, because the result holds views of its input and the network may reuse the original. */
-export function decode<T>(
-  bytes: Uint8Array,
-  read: (reader: Reader) => T,
-  options: DecodeOptions,
-): Outcome<T, WireError> {
-  const reader = new Reader(new Uint8Array(bytes), options)
+export function decode<T>(bytes: Uint8Array, read: (reader: Reader) => T): Outcome<T, WireError> {
+  const reader = new Reader(new Uint8Array(bytes))
   const value = read(reader)
   return reader.error === null ? ok(value) : fail(reader.error)
 }
@@ -40,16 +31,14 @@ export function decode<T>(
  */
 export class Reader {
   readonly #bytes: Uint8Array
-  readonly #keepsUnknown: boolean
   #at = 0
   #end: number
   #depth = 0
   #error: WireError | null = null
 
-  constructor(bytes: Uint8Array, { unknownTypes }: DecodeOptions) {
+  constructor(bytes: Uint8Array) {
     this.#bytes = bytes
     this.#end = bytes.length
-    this.#keepsUnknown = unknownTypes === 'keep'
   }
 
   get error(): WireError | null {
@@ -93,14 +82,14 @@ export class Reader {
   }
 
   /** Reads an enum as its name in `names`. The value is truncated to a signed 32-bit integer. */
-  type<Name extends string>(names: readonly Name[]): Name | `${number}` {
+  type<Name extends string>(names: readonly [Name, ...Name[]]): Name {
     const at = this.#at
     const value = this.#varint()
     const number = value <= 0x7fff_ffff ? value : Number(BigInt.asIntN(32, this.#wide(at)))
     const name = names[number]
     if (name !== undefined) return name
-    if (!this.#keepsUnknown) this.#fail({ kind: 'unknown-type', at, number })
-    return `${number}`
+    this.#fail({ kind: 'unknown-type', at, number })
+    return names[0]
   }
 
   bytes(): Uint8Array {
@@ -112,23 +101,21 @@ export class Reader {
 
   /** A repeated id in packed form: any number of them in one field. */
   packedIds(into: bigint[]): void {
-    const outer = this.enter()
-    while (this.#at < this.#end && this.#error === null) into.push(this.id())
-    this.leave(outer)
+    this.nested(() => {
+      while (this.#at < this.#end && this.#error === null) into.push(this.id())
+    })
   }
 
-  /** Limits the reader to a nested message. Pass the result to `leave`. */
-  enter(): number {
+  /** Limits the reader to a nested message while `read` runs. */
+  nested<T>(read: (reader: Reader) => T): T {
     const length = this.#length()
     const outer = this.#end
     if (++this.#depth > nestingMax) this.#fail({ kind: 'too-deep', at: this.#at })
     this.#end = this.#at + length
-    return outer
-  }
-
-  leave(outer: number): void {
+    const part = read(this)
     this.#depth--
     this.#end = outer
+    return part
   }
 
   /** Skips an unknown field. A known field number (up to `lastField`) gets here only with a wrong wire type. */

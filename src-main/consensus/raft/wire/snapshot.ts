@@ -33,12 +33,7 @@ export function encodeSnapshotMetadata(metadata: SnapshotMetadata): Uint8Array {
 }
 
 export function decodeSnapshotMetadata(bytes: Uint8Array): Outcome<SnapshotMetadata, WireError> {
-  const read = (reader: Reader) => {
-    const parts = noMetadata()
-    readMetadata(reader, parts)
-    return parts
-  }
-  return decode(bytes, read, { unknownTypes: 'refuse' })
+  return decode(bytes, readMetadata)
 }
 
 export function snapshotSize({ data, metadata }: Snapshot): number {
@@ -47,32 +42,28 @@ export function snapshotSize({ data, metadata }: Snapshot): number {
 }
 
 export function writeSnapshot(writer: Writer, { data, metadata }: Snapshot): void {
-  const end = writer.position
-  writeMetadata(writer, metadata)
-  writer.writeNestedHeader(0x12, end)
+  writer.nested(0x12, metadata, writeMetadata)
   writer.bytes(0x0a, data)
 }
 
-export function noSnapshot(): SnapshotParts {
+function noSnapshot(): SnapshotParts {
   return { data: null, metadata: noMetadata() }
 }
 
-export function readSnapshot(reader: Reader, into: SnapshotParts): void {
+export function readSnapshot(reader: Reader, into: SnapshotParts = noSnapshot()): SnapshotParts {
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     switch (tag) {
       case 0x0a:
         into.data = reader.bytes()
         break
-      case 0x12: {
-        const outer = reader.enter()
-        readMetadata(reader, into.metadata)
-        reader.leave(outer)
+      case 0x12:
+        reader.nested(() => readMetadata(reader, into.metadata))
         break
-      }
       default:
         reader.skip(tag, lastSnapshotField)
     }
   }
+  return into
 }
 
 function metadataSize({ confState, index, term }: SnapshotMetadata): number {
@@ -82,24 +73,19 @@ function metadataSize({ confState, index, term }: SnapshotMetadata): number {
 function writeMetadata(writer: Writer, { confState, index, term }: SnapshotMetadata): void {
   writer.number(0x18, term)
   writer.number(0x10, index)
-  const end = writer.position
-  writeConfState(writer, confState)
-  writer.writeNestedHeader(0x0a, end)
+  writer.nested(0x0a, confState, writeConfState)
 }
 
 function noMetadata(): MetadataParts {
   return { confState: noConfState(), index: 0, term: 0 }
 }
 
-function readMetadata(reader: Reader, into: MetadataParts): void {
+function readMetadata(reader: Reader, into: MetadataParts = noMetadata()): MetadataParts {
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     switch (tag) {
-      case 0x0a: {
-        const outer = reader.enter()
-        readConfState(reader, into.confState)
-        reader.leave(outer)
+      case 0x0a:
+        reader.nested(() => readConfState(reader, into.confState))
         break
-      }
       case 0x10:
         into.index = reader.number('index')
         break
@@ -110,4 +96,5 @@ function readMetadata(reader: Reader, into: MetadataParts): void {
         reader.skip(tag, lastMetadataField)
     }
   }
+  return into
 }

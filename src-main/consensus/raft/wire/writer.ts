@@ -21,10 +21,8 @@ export function idSize(id: bigint): number {
   return id < 1n << 63n ? 9 : 10
 }
 
-/** Encoded size of an enum value. A negative value is sign-extended to 64 bits. */
-export function typeSize(number: number): number {
-  return number < 0 ? 10 : numberSize(number)
-}
+/** No enum has more than 128 names, so each value takes one byte. */
+export const typeSize = 1
 
 /** A tag of one byte, the length, and the bytes themselves. */
 export function lengthDelimitedSize(length: number): number {
@@ -42,11 +40,6 @@ export class Writer {
   constructor(size: number) {
     this.#bytes = new Uint8Array(size)
     this.#at = size
-  }
-
-  /** Record this before writing a nested message, and pass it to `writeNestedHeader`. */
-  get position(): number {
-    return this.#at
   }
 
   finish(): Uint8Array {
@@ -69,9 +62,11 @@ export class Writer {
     for (let position = ids.length - 1; position >= 0; position--) this.id(tag, ids[position] ?? 0n)
   }
 
-  type(tag: number, number: number): void {
-    if (number < 0) this.id(tag, BigInt.asUintN(64, BigInt(number)))
-    else this.number(tag, number)
+  /** Writes an enum as the position of its name in `names`. */
+  type<Name extends string>(tag: number, names: readonly Name[], name: Name): void {
+    const number = names.indexOf(name)
+    assert(number >= 0, 'a type has a number on the wire')
+    this.number(tag, number)
   }
 
   flag(tag: number, value: boolean): void {
@@ -87,8 +82,9 @@ export class Writer {
     this.number(tag, bytes.length)
   }
 
-  /** Writes the tag and length of the nested message between the current position and `end`. */
-  writeNestedHeader(tag: number, end: number): void {
+  nested<T>(tag: number, part: T, write: (writer: Writer, part: T) => void): void {
+    const end = this.#at
+    write(this, part)
     this.number(tag, end - this.#at)
   }
 

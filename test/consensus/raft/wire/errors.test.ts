@@ -6,14 +6,14 @@ import {
   decodeConfChange,
   decodeConfChangeV2,
 } from '../../../../src-main/consensus/raft/wire/conf-change.ts'
-import { encodeEntry, readEntry } from '../../../../src-main/consensus/raft/wire/entry.ts'
+import { encodeEntry } from '../../../../src-main/consensus/raft/wire/entry.ts'
 import { describeWireError } from '../../../../src-main/consensus/raft/wire/errors.ts'
 import {
   decodeHardState,
   encodeHardState,
 } from '../../../../src-main/consensus/raft/wire/hard-state.ts'
 import { decodeMessage, encodeMessage } from '../../../../src-main/consensus/raft/wire/message.ts'
-import { decode, nestingMax } from '../../../../src-main/consensus/raft/wire/reader.ts'
+import { nestingMax } from '../../../../src-main/consensus/raft/wire/reader.ts'
 import { decodeSnapshotMetadata } from '../../../../src-main/consensus/raft/wire/snapshot.ts'
 import { InvariantBroken } from '../../../../src-shared/basics/assert.ts'
 import { decodeConfState, decodeEntry } from '../../../support/wire-parts.ts'
@@ -126,7 +126,7 @@ test('a flag is true for any number but zero', () => {
   expect(decodeMessage(hex('508000'))).toMatchObject({ value: { reject: false } })
 })
 
-test('an unknown type is rejected unless it is to be kept, and then round-trips', () => {
+test('an unknown type is rejected', () => {
   for (const [bytes, number] of [
     ['0803', 3],
     ['0863', 99],
@@ -134,10 +134,6 @@ test('an unknown type is rejected unless it is to be kept, and then round-trips'
   ] as const) {
     const error = { kind: 'unknown-type', at: 1, number }
     expect(decodeEntry(hex(bytes))).toEqual({ ok: false, error })
-    const retained = decode(hex(`${bytes} 1000 1800`), readEntry, { unknownTypes: 'keep' })
-    if (!retained.ok) throw new Error(describeWireError(retained.error))
-    expect(retained.value.type).toBe(String(number))
-    expect(Buffer.from(encodeEntry(retained.value)).toString('hex')).toBe(`${bytes}10001800`)
   }
   for (const rejected of [
     decodeMessage(hex('0818')),
