@@ -22,20 +22,12 @@ export const ticksWaitingMax = 128
 export const proposalsWaitingMax = 4_096
 
 export type NodeError =
-  | StepError
-  | { readonly kind: 'stopped' }
-  | { readonly kind: 'cancelled' }
-  | { readonly kind: 'too-many-waiting' }
-
-interface WaitingProposal {
-  go(): void
-  stop(): void
-}
+  StepError | { readonly kind: 'stopped' } | { readonly kind: 'too-many-waiting' }
 
 export class Node {
   readonly #raw: RawNode
   readonly #log: Log
-  readonly #waiting = new Set<WaitingProposal>()
+  readonly #waiting: ((outcome: Outcome<void, NodeError>) => void)[] = []
   #ticks = 0
   #isTurnScheduled = false
   #leader: NodeId = nobody
@@ -64,24 +56,13 @@ export class Node {
     return this.#do(() => this.#raw.campaign())
   }
 
-  /**
-   * Proposes data for the log. While no leader is known it waits; it fails when the proposal was dropped, when `signal`
-   * aborts and when the node stops. Success means "handed over", not "committed": proposals can be lost without notice.
-   */
-  async propose(data: Uint8Array, signal?: AbortSignal): Promise<Outcome<void, NodeError>> {
-    const waited = await this.#untilLeaderKnown(signal)
-    return waited.ok ? this.#do(() => this.#raw.propose(data)) : waited
-  }
-
-  async proposeConfChange(
-    change: ConfChange | ConfChangeV2,
-    signal?: AbortSignal,
-  ): Promise<Outcome<void, NodeError>> {
-    const waited = await this.#untilLeaderKnown(signal)
+  /** While no leader is known it waits. Success means "handed over", not "committed": proposals can be lost without notice. */
+  async proposeConfChange(change: ConfChangeV2): Promise<Outcome<void, NodeError>> {
+    const waited = await this.#untilLeaderKnown()
     return waited.ok ? this.#do(() => this.#raw.proposeConfChange(change)) : waited
   }
 
-  /** Like `propose`, but fails with `proposal-dropped` instead of waiting for a leader. */
+  /** Proposes data for the log. Fails with `proposal-dropped` instead of waiting for a leader. */
   proposeNow(data: Uint8Array): Outcome<void, NodeError> {
     if (!this.#mayPropose) return fail({ kind: 'proposal-dropped' })
     return this.#do(() => this.#raw.propose(data))
@@ -97,13 +78,6 @@ export class Node {
   /** Readys in order, for one reader. Ends when the node stops. */
   ready(): AsyncIterable<Ready> {
     return { [Symbol.asyncIterator]: () => ({ next: () => this.#next() }) }
-  }
-
-  /** Reports that the last Ready was processed (synchronous storage writes only). */
-  advance(): void {
-    if (this.#isStopped) return
-    this.#raw.advance()
-    this.#scheduleTurn()
   }
 
   /** `index` is the entry's index. A change that a snapshot includes is not applied twice. Returns the configuration at `index`. */
@@ -165,7 +139,7 @@ export class Node {
   stop(): void {
     if (this.#isStopped) return
     this.#isStopped = true
-    for (const proposal of [...this.#waiting]) proposal.stop()
+    for (const settle of this.#waiting.splice(0)) settle(fail({ kind: 'stopped' }))
     this.#reader?.({ done: true, value: undefined })
     this.#reader = null
   }
@@ -228,30 +202,18 @@ export class Node {
       this.#log.info(`raft.node: ${this.#name()} changed leader from ${before} to ${after} ${at}`)
     }
     this.#leader = leader
-    if (leader !== nobody) for (const proposal of [...this.#waiting]) proposal.go()
+    if (leader !== nobody) for (const settle of this.#waiting.splice(0)) settle(ok(undefined))
   }
 
-  #untilLeaderKnown(signal: AbortSignal | undefined): Promise<Outcome<void, NodeError>> {
+  #untilLeaderKnown(): Promise<Outcome<void, NodeError>> {
     return new Promise((resolve) => {
       if (this.#isStopped) return resolve(fail({ kind: 'stopped' }))
-      if (signal?.aborted) return resolve(fail({ kind: 'cancelled' }))
       if (!this.#mayPropose) return resolve(fail({ kind: 'proposal-dropped' }))
       if (this.#leader !== nobody) return resolve(ok(undefined))
-      if (this.#waiting.size >= proposalsWaitingMax) {
+      if (this.#waiting.length >= proposalsWaitingMax) {
         return resolve(fail({ kind: 'too-many-waiting' }))
       }
-      const settle = (outcome: Outcome<void, NodeError>): void => {
-        this.#waiting.delete(waiting)
-        signal?.removeEventListener('abort', cancel)
-        resolve(outcome)
-      }
-      const cancel = (): void => settle(fail({ kind: 'cancelled' }))
-      const waiting: WaitingProposal = {
-        go: () => settle(ok(undefined)),
-        stop: () => settle(fail({ kind: 'stopped' })),
-      }
-      this.#waiting.add(waiting)
-      signal?.addEventListener('abort', cancel)
+      this.#waiting.push(resolve)
     })
   }
 

@@ -3,7 +3,11 @@
  * tested here.
  */
 import { expect, test } from 'vitest'
-import type { ConfChangeType, ConfState } from '../../../src-main/consensus/raft/entry.ts'
+import type {
+  ConfChangeType,
+  ConfChangeV2,
+  ConfState,
+} from '../../../src-main/consensus/raft/entry.ts'
 import { MemoryStorage } from '../../../src-main/consensus/raft/log/memory-storage.ts'
 import { newMessage } from '../../../src-main/consensus/raft/message.ts'
 import { RawNode } from '../../../src-main/consensus/raft/raw-node.ts'
@@ -16,6 +20,12 @@ import {
 import type { Log } from '../../../src-main/consensus/replica/ports.ts'
 
 const bytes = new Uint8Array([1])
+const addition: ConfChangeV2 = {
+  kind: 'v2',
+  transition: 'ConfChangeTransitionAuto',
+  changes: [{ type: 'ConfChangeAddLearnerNode', nodeId: 3n }],
+  context: null,
+}
 
 function nodeOf(voters: readonly bigint[]) {
   const confState: ConfState = {
@@ -43,11 +53,11 @@ function nodeOf(voters: readonly bigint[]) {
     logger: log,
     random: { below: () => 0 },
   })
-  return { node: new Node(raw, log), storage, lines }
+  return { node: new Node(raw, log), raw, storage, lines }
 }
 
 /** Works off Readys as a driver with synchronous storage would. */
-function drive({ node, storage }: ReturnType<typeof nodeOf>): {
+function drive({ node, raw, storage }: ReturnType<typeof nodeOf>): {
   readys: Ready[]
   done: Promise<void>
 } {
@@ -57,7 +67,7 @@ function drive({ node, storage }: ReturnType<typeof nodeOf>): {
       readys.push(ready)
       if (ready.hardState !== null) storage.setHardState(ready.hardState)
       storage.append(ready.entries)
-      node.advance()
+      raw.advance()
     }
   }
   return { readys, done: run() }
@@ -65,11 +75,11 @@ function drive({ node, storage }: ReturnType<typeof nodeOf>): {
 
 const turn = (): Promise<void> => new Promise((go) => setImmediate(go))
 
-test('[B61] a proposal waits while there is no leader, and goes on when one is elected', async () => {
+test('[B61] a change of members waits while there is no leader, and goes on when one is elected', async () => {
   const alone = nodeOf([1n])
   const { readys } = drive(alone)
   let hasResolved = false
-  const proposed = alone.node.propose(bytes).then((outcome) => {
+  const proposed = alone.node.proposeConfChange(addition).then((outcome) => {
     hasResolved = true
     return outcome
   })
@@ -78,30 +88,17 @@ test('[B61] a proposal waits while there is no leader, and goes on when one is e
   alone.node.campaign()
   expect(await proposed).toEqual({ ok: true, value: undefined })
   await turn()
-  expect(readys.flatMap(({ entries }) => entries).some(({ data }) => data?.[0] === 1)).toBe(true)
+  expect(
+    readys.flatMap(({ entries }) => entries).some(({ type }) => type === 'EntryConfChangeV2'),
+  ).toBe(true)
 })
 
-test('[B61] a proposal that waits fails when it is canceled, and when the node stops', async () => {
+test('[B61] a proposal that waits fails when the node stops', async () => {
   const { node } = nodeOf([1n, 2n])
-  const cancel = new AbortController()
-  const change = {
-    kind: 'v2',
-    transition: 'ConfChangeTransitionAuto',
-    changes: [],
-    context: null,
-  } as const
-  const canceled = [
-    node.propose(bytes, cancel.signal),
-    node.proposeConfChange(change, cancel.signal),
-  ]
-  const stopped = node.proposeConfChange(change)
-  cancel.abort()
-  const rejected = { ok: false, error: { kind: 'cancelled' } }
-  expect(await Promise.all(canceled)).toEqual([rejected, rejected])
+  const stopped = node.proposeConfChange(addition)
   node.stop()
   expect(await stopped).toEqual({ ok: false, error: { kind: 'stopped' } })
-  expect(await node.propose(bytes)).toEqual({ ok: false, error: { kind: 'stopped' } })
-  expect(await node.propose(bytes, AbortSignal.abort())).toMatchObject({ ok: false })
+  expect(await node.proposeConfChange(addition)).toEqual({ ok: false, error: { kind: 'stopped' } })
 })
 
 test('a non-waiting proposal is dropped while there is no leader', () => {
@@ -111,15 +108,11 @@ test('a non-waiting proposal is dropped while there is no leader', () => {
 
 test('the number of waiting proposals is bounded', async () => {
   const { node } = nodeOf([1n, 2n])
-  const cancel = new AbortController()
-  const given = node.propose(bytes, cancel.signal)
-  const waiting = Array.from({ length: proposalsWaitingMax - 1 }, () => node.propose(bytes))
+  const waiting = Array.from({ length: proposalsWaitingMax }, () =>
+    node.proposeConfChange(addition),
+  )
   const tooMany = { ok: false, error: { kind: 'too-many-waiting' } }
-  expect(await node.propose(bytes)).toEqual(tooMany)
-  cancel.abort()
-  expect((await given).ok).toBe(false)
-  waiting.push(node.propose(bytes)) // in the place of the one that was given up
-  expect(await node.propose(bytes)).toEqual(tooMany)
+  expect(await node.proposeConfChange(addition)).toEqual(tooMany)
   node.stop()
   for (const outcome of await Promise.all(waiting)) expect(outcome.ok).toBe(false)
 })
@@ -182,7 +175,7 @@ test('[B61] a node that was removed from the configuration accepts no proposals'
   expect(alone.node.proposeNow(bytes).ok, 'a learner has things to say').toBe(true)
   alone.node.applyConfChange(change('ConfChangeRemoveNode', 1n))
   expect(alone.node.proposeNow(bytes)).toEqual({ ok: false, error: { kind: 'proposal-dropped' } })
-  expect(await alone.node.propose(bytes)).toEqual({
+  expect(await alone.node.proposeConfChange(addition)).toEqual({
     ok: false,
     error: { kind: 'proposal-dropped' },
   })
@@ -196,7 +189,10 @@ test('[B61] a removed node does not wait for a leader to propose to', async () =
     changes: [{ type: 'ConfChangeRemoveNode', nodeId: 1n }],
     context: null,
   })
-  expect(await node.propose(bytes)).toEqual({ ok: false, error: { kind: 'proposal-dropped' } })
+  expect(await node.proposeConfChange(addition)).toEqual({
+    ok: false,
+    error: { kind: 'proposal-dropped' },
+  })
 })
 
 test('all input of one event loop turn comes out as one Ready', async () => {
