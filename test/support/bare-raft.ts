@@ -27,8 +27,7 @@ function bareRaft(config: Partial<Config> = {}): Raft {
     maxInflightMsgs: 256,
     ...config,
   })
-  if (!settings.ok) throw new Error(settings.error.claim)
-  return newRaft(settings.value)
+  return newRaft(settings)
 }
 
 /** The same in the given role, reached through raft's own transitions only. */

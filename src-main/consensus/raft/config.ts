@@ -1,4 +1,4 @@
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { assert } from '../../../src-shared/basics/assert.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
 import { type NodeId, nobody } from './entry.ts'
 import type { Storage } from './log/storage.ts'
@@ -57,16 +57,10 @@ export interface Config {
 /** A validated config with all defaults filled in. */
 export type FullConfig = Required<Config>
 
-export interface ConfigError {
-  readonly field: keyof Config
-  /** The violated requirement. */
-  readonly claim: string
-}
-
 const noLimit = Number.POSITIVE_INFINITY
 
-/** Fills in the defaults, and validates the config. The error names the first violated rule. */
-export function settingsOf(config: Config): Outcome<FullConfig, ConfigError> {
+/** Fills in the defaults, and throws if the config is invalid. */
+export function settingsOf(config: Config): FullConfig {
   const maxCommitted = config.maxCommittedSizePerReady || config.maxSizePerMsg
   const settings: FullConfig = {
     ...config,
@@ -84,40 +78,8 @@ export function settingsOf(config: Config): Outcome<FullConfig, ConfigError> {
     stepDownOnRemoval: config.stepDownOnRemoval ?? false,
     isObserver: config.isObserver ?? false,
   }
-  const error = validateConfig(settings)
-  return error === null ? ok(settings) : fail(error)
-}
-
-function validateConfig(settings: FullConfig): ConfigError | null {
-  const { id, heartbeatTick, electionTick, maxInflightMsgs, maxInflightBytes } = settings
-  if (id === nobody) return configError('id', 'a member has an id other than 0')
-  if (isStorageThread(id))
-    return configError('id', 'a member has another id than the storage threads')
-  if (!Number.isInteger(heartbeatTick) || heartbeatTick <= 0) {
-    return configError('heartbeatTick', 'the heartbeat tick is a whole number above 0')
-  }
-  if (!Number.isInteger(electionTick) || electionTick <= heartbeatTick) {
-    return configError(
-      'electionTick',
-      'the election tick is a whole number above the heartbeat tick',
-    )
-  }
-  if (settings.storage === undefined || settings.storage === null) {
-    return configError('storage', 'there is a storage')
-  }
-  if (!(maxInflightMsgs > 0)) {
-    return configError('maxInflightMsgs', 'one append at least may be in flight')
-  }
-  if (!(maxInflightBytes >= settings.maxSizePerMsg)) {
-    return configError('maxInflightBytes', 'the bytes in flight hold one append at least')
-  }
-  if (settings.readOnlyOption === 'lease-based' && !settings.checkQuorum) {
-    return configError(
-      'readOnlyOption',
-      'lease-based reads need checkQuorum: it is what grants the lease',
-    )
-  }
-  return validateSizes(settings)
+  checkConfig(settings)
+  return settings
 }
 
 const counted = [
@@ -127,11 +89,23 @@ const counted = [
   'maxUncommittedEntriesSize',
 ] as const satisfies readonly (keyof Config)[]
 
-function validateSizes(settings: FullConfig): ConfigError | null {
-  const wrong = counted.find((field) => !(settings[field] >= 0))
-  return wrong === undefined ? null : configError(wrong, `${wrong} is a number not below 0`)
-}
-
-function configError(field: keyof Config, claim: string): ConfigError {
-  return { field, claim }
+function checkConfig(settings: FullConfig): void {
+  const { id, heartbeatTick, electionTick, maxInflightMsgs, maxInflightBytes } = settings
+  assert(id !== nobody && !isStorageThread(id), 'id is neither 0 nor that of a storage thread')
+  assert(
+    Number.isInteger(heartbeatTick) && heartbeatTick > 0,
+    'heartbeatTick is a whole number above 0',
+  )
+  assert(
+    Number.isInteger(electionTick) && electionTick > heartbeatTick,
+    'electionTick is a whole number above the heartbeat tick',
+  )
+  assert(settings.storage !== undefined && settings.storage !== null, 'storage is given')
+  assert(maxInflightMsgs > 0, 'maxInflightMsgs is above 0')
+  assert(maxInflightBytes >= settings.maxSizePerMsg, 'maxInflightBytes is one append at least')
+  assert(
+    settings.readOnlyOption !== 'lease-based' || settings.checkQuorum,
+    'readOnlyOption is lease-based only with checkQuorum, which grants the lease',
+  )
+  for (const field of counted) assert(settings[field] >= 0, `${field} is a number not below 0`)
 }

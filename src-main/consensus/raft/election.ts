@@ -1,13 +1,13 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
+import { fromUtf8, toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { becomeCandidate, becomePreCandidate } from './become.ts'
 import { nobody } from './entry.ts'
 import type { Message, MessageOf } from './message.ts'
 import { describeLog, hex, isPromotable, leaderOf, type Raft, send, votersOf } from './raft.ts'
 
+const transferMark = 'CampaignTransfer'
 /** Marks the vote requests of a leadership transfer, so that voters answer despite the leader's lease. */
-export const transferContext: Uint8Array = Uint8Array.from('CampaignTransfer', (letter) =>
-  letter.charCodeAt(0),
-)
+export const transferContext: Uint8Array = toUtf8(transferMark)
 
 export type Campaign = 'pre-election' | 'election' | 'transfer'
 
@@ -96,7 +96,7 @@ export function rejectVote(raft: Raft, message: VoteRequest): void {
  */
 export function isUnderLease(raft: Raft, message: Message): message is VoteRequest {
   if (message.type !== 'MsgVote' && message.type !== 'MsgPreVote') return false
-  if (isTransfer(message.context)) return false
+  if (message.context !== null && fromUtf8(message.context) === transferMark) return false
   const { settings, electionTick, electionElapsed } = raft
   return settings.checkQuorum && leaderOf(raft) !== nobody && electionElapsed < electionTick
 }
@@ -118,14 +118,6 @@ function describeVote(
   return (
     `${describeLog(raft)}, vote: ${hex(raft.vote)}] ${verdict} ${type} ${whom} ${hex(from)} ` +
     `[logterm: ${logTerm}, index: ${index}]`
-  )
-}
-
-function isTransfer(context: Uint8Array | null): boolean {
-  return (
-    context !== null &&
-    context.length === transferContext.length &&
-    context.every((byte, at) => byte === transferContext[at])
   )
 }
 

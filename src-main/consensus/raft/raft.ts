@@ -4,7 +4,7 @@ import { type HardState, type NodeId, nobody } from './entry.ts'
 import type { RaftLog } from './log/raft-log.ts'
 import type { Logger } from './logger.ts'
 import { type Message, type MessageFields, type MessageType, newMessage } from './message.ts'
-import { allVoters } from './quorum/joint.ts'
+import { allVoters, isVoter } from './quorum/joint.ts'
 import type { ReadRequest, ReadState } from './read-only.ts'
 import type { Role } from './role.ts'
 import type { Configuration } from './tracker/configuration.ts'
@@ -93,7 +93,7 @@ export function hardStateOf(raft: Raft): HardState {
 
 export function isMember({ configuration }: Raft, id: NodeId): boolean {
   const { voters, learners } = configuration
-  return voters.incoming.includes(id) || voters.outgoing.includes(id) || learners.includes(id)
+  return isVoter(voters, id) || learners.includes(id)
 }
 
 export function isLearner(raft: Raft): boolean {
@@ -102,9 +102,7 @@ export function isLearner(raft: Raft): boolean {
 
 /** Whether this member may become leader: it is a voter and has no pending snapshot. */
 export function isPromotable(raft: Raft): boolean {
-  if (raft.log.snapshotPending) return false
-  const { incoming, outgoing } = raft.configuration.voters
-  return incoming.includes(raft.id) || outgoing.includes(raft.id)
+  return !raft.log.snapshotPending && isVoter(raft.configuration.voters, raft.id)
 }
 
 export function votersOf(raft: Raft): readonly NodeId[] {

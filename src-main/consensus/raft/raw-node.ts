@@ -47,11 +47,9 @@ export class RawNode {
   /** Storage responses for the outstanding Ready. `advance` steps them. */
   #responses: readonly Message[] = []
 
-  /** Throws if the config is invalid. `settingsOf` checks it without throwing. */
+  /** Throws if the config is invalid. */
   constructor(config: Config) {
-    const settings = settingsOf(config)
-    if (!settings.ok) assert(false, settings.error.claim)
-    this.#raft = newRaft(settings.value)
+    this.#raft = newRaft(settingsOf(config))
     this.#reported = { softState: softStateOf(this.#raft), hardState: hardStateOf(this.#raft) }
   }
 

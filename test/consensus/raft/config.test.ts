@@ -36,11 +36,7 @@ test.each<[keyof Config, Partial<Config>]>([
   ['maxUncommittedEntriesSize', { maxUncommittedEntriesSize: -1 }],
   ['applied', { applied: Number.NaN }],
 ])('[B25] rejects a wrong %s: %o', (field, wrong) => {
-  const config = { ...least, ...wrong }
-  const settings = settingsOf(config)
-  if (settings.ok) throw new Error('it was taken')
-  expect(settings.error.field).toBe(field)
-  expect(() => new RawNode(config)).toThrow(settings.error.claim)
+  expect(() => new RawNode({ ...least, ...wrong })).toThrow(`${field} is `)
 })
 
 test('[B25] accepts values at the limits', () => {
@@ -52,7 +48,7 @@ test('[B25] accepts values at the limits', () => {
     { maxSizePerMsg: 0 },
     { maxSizePerMsg: Number.POSITIVE_INFINITY },
   ]
-  for (const edge of edges) expect(settingsOf({ ...least, ...edge })).toMatchObject({ ok: true })
+  for (const edge of edges) expect(settingsOf({ ...least, ...edge })).toMatchObject(edge)
 })
 
 test('[B25] omitted limits default to none or to the message size', () => {
@@ -60,15 +56,13 @@ test('[B25] omitted limits default to none or to the message size', () => {
   const zero = { maxInflightBytes: 0, maxUncommittedEntriesSize: 0, maxCommittedSizePerReady: 0 }
   for (const config of [least, { ...least, ...zero }]) {
     expect(settingsOf(config)).toMatchObject({
-      value: {
-        maxInflightBytes: none,
-        maxUncommittedEntriesSize: none,
-        maxCommittedSizePerReady: 100,
-        readOnlyOption: 'safe',
-        checkQuorum: false,
-        preVote: false,
-        asyncStorageWrites: false,
-      },
+      maxInflightBytes: none,
+      maxUncommittedEntriesSize: none,
+      maxCommittedSizePerReady: 100,
+      readOnlyOption: 'safe',
+      checkQuorum: false,
+      preVote: false,
+      asyncStorageWrites: false,
     })
   }
 })

@@ -20,8 +20,7 @@ function raftInTerm(term: number): Raft {
     maxSizePerMsg: 0,
     maxInflightMsgs: 1,
   })
-  if (!settings.ok) throw new Error(settings.error.claim)
-  const raft = newRaft(settings.value)
+  const raft = newRaft(settings)
   raft.term = term
   return raft
 }

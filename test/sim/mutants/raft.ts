@@ -57,8 +57,8 @@ const votes: readonly Mutant[] = [
   {
     name: 'a learner campaigns',
     file: 'src-main/consensus/raft/raft.ts',
-    from: 'return incoming.includes(raft.id) || outgoing.includes(raft.id)\n}',
-    to: 'return isMember(raft, raft.id)\n}',
+    from: '&& isVoter(raft.configuration.voters, raft.id)\n}',
+    to: '&& isMember(raft, raft.id)\n}',
     tests: ['test/consensus/raft/membership.test.ts'],
   },
   {

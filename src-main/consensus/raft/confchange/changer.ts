@@ -1,5 +1,5 @@
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import type { ConfChangeSingle, NodeId } from '../entry.ts'
+import type { ConfChangeSingle } from '../entry.ts'
 import { isJoint, type Membership } from '../tracker/configuration.ts'
 import type { ConfChangeError } from './errors.ts'
 import { brokenClaim } from './invariants.ts'
@@ -26,7 +26,7 @@ export function changeSimply(basis: ChangeBasis, changes: readonly ConfChangeSin
   const working = workingCopyOf(basis)
   for (const change of changes) applyChange(working, change)
   if (working.incoming.size === 0) return fail({ kind: 'no-voters-left' })
-  if (differences(configuration.voters.incoming, working.incoming) > 1) {
+  if (working.incoming.symmetricDifference(new Set(configuration.voters.incoming)).size > 1) {
     return fail({ kind: 'several-voters' })
   }
   return checkMembership(finish(working, configuration.autoLeave))
@@ -76,13 +76,7 @@ function forgetOutgoing(working: WorkingConfiguration): void {
   working.outgoing.clear()
 }
 
-function checkMembership(membership: Membership): Changed {
+export function checkMembership(membership: Membership): Changed {
   const claim = brokenClaim(membership)
   return claim === null ? ok(membership) : fail({ kind: 'inconsistent', claim })
-}
-
-/** Size of the symmetric difference. */
-function differences(before: readonly NodeId[], after: ReadonlySet<NodeId>): number {
-  const common = before.filter((id) => after.has(id)).length
-  return before.length - common + (after.size - common)
 }

@@ -1,11 +1,11 @@
+import { isSameList } from '../../../../src-shared/basics/collections.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { ConfState, NodeId } from '../entry.ts'
 import { ascending } from '../quorum/joint.ts'
-import { type Configuration, emptyMembership, type Membership } from '../tracker/configuration.ts'
+import { type Configuration, emptyMembership } from '../tracker/configuration.ts'
 import type { InflightsLimit } from '../tracker/inflights.ts'
 import { newProgress, type Progress } from '../tracker/progress.ts'
-import type { Changed } from './changer.ts'
-import { brokenClaim } from './invariants.ts'
+import { type Changed, checkMembership } from './changer.ts'
 
 export interface RestoreBasis {
   readonly lastIndex: number
@@ -24,9 +24,7 @@ export function restore({ lastIndex, limit }: RestoreBasis, state: ConfState): C
     const isLearner = learners.includes(id)
     progress.set(id, newProgress({ next: Math.max(lastIndex, 1), isLearner, limit }))
   }
-  const membership: Membership = { configuration, progress }
-  const claim = brokenClaim(membership)
-  return claim === null ? ok(membership) : fail({ kind: 'inconsistent', claim })
+  return checkMembership({ configuration, progress })
 }
 
 /** What a snapshot records of a configuration, every list ascending. */
@@ -43,10 +41,10 @@ export function confStateOf(configuration: Configuration): ConfState {
 /** Ignores the order of ids. */
 export function isSameConfState(one: ConfState, other: ConfState): boolean {
   return (
-    isSameList(one.voters, other.voters) &&
-    isSameList(one.learners, other.learners) &&
-    isSameList(one.votersOutgoing, other.votersOutgoing) &&
-    isSameList(one.learnersNext, other.learnersNext) &&
+    hasSameIds(one.voters, other.voters) &&
+    hasSameIds(one.learners, other.learners) &&
+    hasSameIds(one.votersOutgoing, other.votersOutgoing) &&
+    hasSameIds(one.learnersNext, other.learnersNext) &&
     one.autoLeave === other.autoLeave
   )
 }
@@ -62,12 +60,6 @@ function configurationOf(state: ConfState): Configuration {
   }
 }
 
-function isSameList(one: readonly NodeId[], other: readonly NodeId[]): boolean {
-  if (one.length !== other.length) return false
-  const sorted = inOrder(other)
-  return inOrder(one).every((id, position) => id === sorted[position])
-}
-
-function inOrder(ids: readonly NodeId[]): readonly NodeId[] {
-  return [...ids].sort((one, other) => (one < other ? -1 : one > other ? 1 : 0))
+function hasSameIds(one: readonly NodeId[], other: readonly NodeId[]): boolean {
+  return isSameList(one.toSorted(), other.toSorted())
 }

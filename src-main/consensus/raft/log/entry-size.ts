@@ -3,16 +3,12 @@ import { encodedEntrySize } from '../wire/entry.ts'
 
 /** Encoded bytes, as counted by the limits on message size and on applying. */
 export function encodedSize(entries: readonly Entry[]): number {
-  let size = 0
-  for (const entry of entries) size += encodedEntrySize(entry)
-  return size
+  return entries.reduce((size, entry) => size + encodedEntrySize(entry), 0)
 }
 
 /** Payload bytes, as counted by the limits on uncommitted and in-flight entries. */
 export function payloadSize(entries: readonly Entry[]): number {
-  let size = 0
-  for (const entry of entries) size += entry.data?.length ?? 0
-  return size
+  return entries.reduce((size, { data }) => size + (data?.length ?? 0), 0)
 }
 
 /** The array range [from, to). */

@@ -1,4 +1,5 @@
 import { assert } from '../../../../src-shared/basics/assert.ts'
+import { firstWhere } from '../../../../src-shared/basics/collections.ts'
 
 /** Limits on the appends in flight to one peer. */
 export interface InflightsLimit {
@@ -8,19 +9,15 @@ export interface InflightsLimit {
   readonly bytes: number
 }
 
-const firstCapacity = 4
+interface Append {
+  readonly lastIndex: number
+  readonly bytes: number
+}
 
-/**
- * The appends that were sent to a peer and not yet acknowledged, oldest first: the index of the
- * last entry of each, and its bytes. A ring that grows as it fills, since most peers never need the
- * whole window.
- */
+/** The appends that were sent to a peer and not yet acknowledged, oldest first. */
 export class Inflights {
   readonly #limit: InflightsLimit
-  #indexes: number[] = []
-  #sizes: number[] = []
-  #start = 0
-  #count = 0
+  #appends: Append[] = []
   #bytes = 0
 
   constructor(limit: InflightsLimit) {
@@ -28,7 +25,7 @@ export class Inflights {
   }
 
   get count(): number {
-    return this.#count
+    return this.#appends.length
   }
 
   get bytes(): number {
@@ -36,17 +33,13 @@ export class Inflights {
   }
 
   isFull(): boolean {
-    return this.#count >= this.#limit.messages || this.#bytes >= this.#limit.bytes
+    return this.count >= this.#limit.messages || this.#bytes >= this.#limit.bytes
   }
 
   /** `lastIndex` is that of the message's last entry, and greater than any before. */
   add(lastIndex: number, bytes: number): void {
     assert(!this.isFull(), 'nothing is added to a full window of messages in flight')
-    if (this.#count === this.#indexes.length) this.#grow()
-    const at = (this.#start + this.#count) % this.#indexes.length
-    this.#indexes[at] = lastIndex
-    this.#sizes[at] = bytes
-    this.#count++
+    this.#appends.push({ lastIndex, bytes })
     this.#bytes += bytes
   }
 
@@ -55,43 +48,20 @@ export class Inflights {
    * and harmless.
    */
   freeUpTo(index: number): void {
-    while (this.#count > 0 && (this.#indexes[this.#start] ?? 0) <= index) {
-      this.#bytes -= this.#sizes[this.#start] ?? 0
-      this.#start = (this.#start + 1) % this.#indexes.length
-      this.#count--
-    }
+    const end = firstWhere(this.#appends, ({ lastIndex }) => lastIndex > index)
+    for (const { bytes } of this.#appends.splice(0, end)) this.#bytes -= bytes
   }
 
   clear(): void {
-    this.#start = 0
-    this.#count = 0
+    this.#appends = []
     this.#bytes = 0
   }
 
   /** A deep copy. */
   copy(): Inflights {
     const copy = new Inflights(this.#limit)
-    for (let position = 0; position < this.#count; position++) {
-      const at = (this.#start + position) % this.#indexes.length
-      copy.#indexes.push(this.#indexes[at] ?? 0)
-      copy.#sizes.push(this.#sizes[at] ?? 0)
-    }
-    copy.#count = this.#count
+    copy.#appends = [...this.#appends]
     copy.#bytes = this.#bytes
     return copy
-  }
-
-  #grow(): void {
-    const capacity = Math.min(Math.max(firstCapacity, this.#count * 2), this.#limit.messages)
-    const indexes: number[] = []
-    const sizes: number[] = []
-    for (let position = 0; position < capacity; position++) {
-      const at = (this.#start + position) % Math.max(1, this.#count)
-      indexes.push(position < this.#count ? (this.#indexes[at] ?? 0) : 0)
-      sizes.push(position < this.#count ? (this.#sizes[at] ?? 0) : 0)
-    }
-    this.#indexes = indexes
-    this.#sizes = sizes
-    this.#start = 0
   }
 }
