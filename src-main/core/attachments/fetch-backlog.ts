@@ -65,8 +65,7 @@ export class FetchBacklog {
     const high = Math.max(spare, this.#spare)
     this.#spare = spare
     if (low === high || low >= fileBytesMax) return false
-    for (const bytes of this.#needed.values()) if (bytes > low && bytes <= high) return true
-    return false
+    return this.#needed.values().some((bytes) => bytes > low && bytes <= high)
   }
 
   /** Whether it is worth downloading the content now. */

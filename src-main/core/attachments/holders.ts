@@ -205,10 +205,8 @@ export class Holders {
     const report = this.#reports.get(id)
     if (report === undefined) return false
     if (report.index >= this.#lastChangeIndex) return report.wanted > 0
-    for (const record of this.#ports.records()) {
-      if (record.state === 'active' && !this.has(id, record)) return true
-    }
-    return false
+    const records = Iterator.from(this.#ports.records())
+    return records.some((record) => record.state === 'active' && !this.has(id, record))
   }
 
   /** Whether the last check found nothing missing here, and neither names nor contents have changed since. */

@@ -167,5 +167,5 @@ export class Skipping {
 }
 
 function areSame(some: ReadonlySet<string>, others: ReadonlySet<string>): boolean {
-  return some.size === others.size && [...some].every((hash) => others.has(hash))
+  return some.size === others.size && some.isSubsetOf(others)
 }

@@ -1,10 +1,12 @@
 /** [DD1] Finds and deletes the copies that Quire has put aside. Nothing reads them again, except what `former-groups.ts` needs. */
+
 import { createHash } from 'node:crypto'
+import { folderOf } from '../../../src-shared/basics/paths.ts'
 import type { CopyKind } from '../../../src-shared/ipc/deleted-data.ts'
 import { identityFile } from '../../network/identity/identity.ts'
 import { damagedDir } from '../../storage/contents/content-file.ts'
 import type { Disk, DiskEntry } from '../../storage/disk/disk.ts'
-import { directoryOf, removeIfThere, syncFound } from '../../storage/disk/durable.ts'
+import { removeIfThere, syncFound } from '../../storage/disk/durable.ts'
 import { damagedDirIn } from '../../storage/history-files/history-file.ts'
 import { quarantineDir as notesQuarantine } from '../../storage/store/note-file.ts'
 import { quarantineDir as logQuarantine } from '../../storage/wal/repair.ts'
@@ -47,7 +49,7 @@ const keptInArchive: readonly string[] = [identityFile, parentFile.path]
 export async function findCopies(disk: Disk): Promise<readonly Copy[]> {
   const copies = await findArchives(disk)
   for (const [kind, path, pattern] of looseFiles) {
-    const files = await entriesIn(disk, directoryOf(path), (name) => pattern.test(name))
+    const files = await entriesIn(disk, folderOf(path), (name) => pattern.test(name))
     copies.push(copyOf(kind, path, files))
   }
   for (const file of await entriesIn(disk, draftsDir, (name) => draftName.test(name)))
@@ -75,7 +77,7 @@ export async function deleteCopy(
     if (isStopped()) return false
     await removeIfThere(disk, name)
   }
-  for (const dir of new Set(files.map(({ name }) => directoryOf(name)))) await syncFound(disk, dir)
+  for (const dir of new Set(files.map(({ name }) => folderOf(name)))) await syncFound(disk, dir)
   return true
 }
 

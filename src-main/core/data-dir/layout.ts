@@ -131,7 +131,7 @@ export async function takeOver(disk: HostDisk, name: string, isErasing = false):
     isErasing,
   }
   // Both memberships are closed, so a disk that has filled just now must not stop the switch.
-  await withRoom(disk, () => writeIntent(disk, intent))
+  await withRoom(disk, () => writeJsonFile(disk, intentFile, intent))
   await exchange(disk, intent)
   return archiveDir(archiveName)
 }
@@ -142,10 +142,6 @@ async function freeArchiveName(disk: Disk, name: string): Promise<string> {
     const archiveName = number === 1 ? name : `${name}-${number}`
     if ((await disk.names(archiveDir(archiveName))).length === 0) return archiveName
   }
-}
-
-function writeIntent(disk: Disk, intent: Intent): Promise<void> {
-  return writeJsonFile(disk, intentFile, intent)
 }
 
 /** Creates the directory durably, so that a power cut cannot lose it together with the files moved into it. */
@@ -182,7 +178,7 @@ async function exchange(disk: HostDisk, intent: Intent): Promise<void> {
     // Clear the lists: a later start that finishes the wipe must not move the directories of a new join.
     const cleared = { ...intent, outgoing: [], incoming: [] }
     if (outgoing.length + incoming.length > 0)
-      await withRoom(disk, () => writeIntent(disk, cleared))
+      await withRoom(disk, () => writeJsonFile(disk, intentFile, cleared))
     await wipe(disk)
   }
   await removeJsonFile(disk, intentFile)

@@ -1,4 +1,4 @@
-import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import { type Disk, DiskFailed, nullIfDiskFailed } from '../../storage/disk/disk.ts'
 import { removeIfThere, writeAll } from '../../storage/disk/durable.ts'
 import type { Segment } from './segment.ts'
 import { decodeSegment, encodeSegment } from './segment-codec.ts'
@@ -25,15 +25,15 @@ export class SegmentFiles {
     this.#dir = dir
   }
 
-  /** The intact segments, oldest first. Changes nothing on disk. */
+  /** The intact segments, oldest first. What cannot be read is derived again. Changes nothing on disk. */
   async *read(): AsyncIterable<Segment> {
     let buffer = new Uint8Array(0)
-    for (const { name, size } of await this.#list().catch(orElse([]))) {
+    for (const { name, size } of (await this.#list().catch(nullIfDiskFailed)) ?? []) {
       if (!fileName.test(name) || size > segmentFileBytesMax) continue
       if (buffer.length < size) buffer = new Uint8Array(size + (size >> 2))
       const bytes = await this.#disk
         .read(`${this.#dir}/${name}`, 0, size, buffer)
-        .catch(orElse(null))
+        .catch(nullIfDiskFailed)
       const segment = bytes === null ? null : decodeSegment(bytes)
       this.#files.set(name, segment)
       if (segment !== null) yield segment
@@ -83,9 +83,4 @@ export class SegmentFiles {
 function asDiskFailure(cause: unknown): DiskFailed {
   if (cause instanceof DiskFailed) return cause
   throw cause
-}
-
-/** What cannot be read is derived again. */
-function orElse<T>(value: T): (cause: unknown) => T {
-  return (cause) => asDiskFailure(cause) && value
 }

@@ -1,4 +1,5 @@
 /** The inverted index of one segment: each distinct word with the slots of the notes that contain it. */
+import { pushTo } from '../../../src-shared/basics/collections.ts'
 import { isAscii, type SoughtWord } from '../../logic/text/signature.ts'
 import { VarintReader, VarintWriter, varintLength } from './varints.ts'
 import { WordFilter } from './word-filter.ts'
@@ -219,9 +220,7 @@ export class WordTableBuilder {
 
   /** A word's slots must be added in ascending order. */
   add(word: string, slot: number): void {
-    const slots = this.#slots.get(word)
-    if (slots === undefined) this.#slots.set(word, [slot])
-    else slots.push(slot)
+    pushTo(this.#slots, word, slot)
   }
 
   /** Yields after each word, so that the caller can pause. */

@@ -21,13 +21,10 @@ export class Linkers {
 
   /** `before` and `after` are the note's packed links. */
   update(id: NoteId, before: readonly string[], after: readonly string[]): void {
-    const isHeld = new Map<string, boolean>()
-    for (const key of keysIn(after)) isHeld.set(key, false)
-    for (const key of keysIn(before)) {
-      if (isHeld.has(key)) isHeld.set(key, true)
-      else this.#remove(key, id)
-    }
-    for (const [key, isKnown] of isHeld) if (!isKnown) this.#add(key, id)
+    const oldKeys = new Set(keysIn(before))
+    const newKeys = new Set(keysIn(after))
+    for (const key of oldKeys) if (!newKeys.has(key)) this.#remove(key, id)
+    for (const key of newKeys) if (!oldKeys.has(key)) this.#add(key, id)
   }
 
   #add(key: string, id: NoteId): void {
@@ -37,7 +34,6 @@ export class Linkers {
     else held.push(id)
   }
 
-  /** Several links may have one key, so the note may be removed already. */
   #remove(key: string, id: NoteId): void {
     const held = this.#byKey.get(key)
     if (Array.isArray(held) && held.includes(id)) held.splice(held.indexOf(id), 1)

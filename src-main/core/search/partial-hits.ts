@@ -1,6 +1,6 @@
 /** For a search without results: the notes that have most of its rare words. */
+
 import type { Clock } from '../../../src-shared/basics/clock.ts'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { PartialHit } from '../../../src-shared/ipc/contract.ts'
 import { type Condition, isFound } from '../../../src-shared/notes/query.ts'
 import { isInScope, type Scope } from '../../../src-shared/notes/scope.ts'
@@ -8,6 +8,7 @@ import type { Candidates, Row } from './candidates.ts'
 import { Matcher } from './matching.ts'
 import { countOf, type NoteBitset } from './note-bitset.ts'
 import { RankedWord, rarityOf } from './ranked-words.ts'
+import { rowsAt } from './ranking.ts'
 import { scoreOf } from './score.ts'
 import { excerptOf } from './search-excerpts.ts'
 
@@ -111,14 +112,9 @@ async function firstMatches(
   matcher: Matcher,
   { within, budgetMs }: PartialRequest,
 ): Promise<readonly Row[]> {
-  function* rows(): Iterable<Row> {
-    for (const at of positions) {
-      const row = candidates.row(candidates.order.ids[at] as NoteId, at)
-      if (row !== null && isInScope(row, within)) yield row
-    }
-  }
+  const rows = rowsAt(candidates, positions).filter((row) => isInScope(row, within))
   const found: Row[] = []
-  await matcher.run(rows(), {
+  await matcher.run(rows, {
     wanted: () => readNotesMax - found.length,
     found: (row) => found.push(row),
     budgetMs,

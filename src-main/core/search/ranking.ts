@@ -40,7 +40,7 @@ export async function rankingOf(
   }
 }
 
-function* rowsAt(candidates: Candidates, positions: Iterable<number>): Iterable<Row> {
+export function* rowsAt(candidates: Candidates, positions: Iterable<number>): Generator<Row> {
   for (const at of positions) {
     const row = candidates.row(candidates.order.ids[at] as NoteId, at)
     if (row !== null) yield row

@@ -93,7 +93,7 @@ export class SearchIndex {
     const from = after === null ? 0 : positionAfter(candidates.order, after)
     const rows = candidates.rows(await matcher.lookup.passing(conditions), from)
     const ages: Age[] = []
-    await matcher.run(filterRows(rows, accepts), {
+    await matcher.run(Iterator.from(rows).filter(accepts), {
       wanted: () => limit - ages.length,
       found: ({ id, position }) =>
         ages.push({ id, updatedAt: candidates.order.times[position] as string }),
@@ -148,10 +148,6 @@ export class SearchIndex {
       if (!this.#isClosed) await search(candidates, { query, limit: 50, sort }, clock)
     }
   }
-}
-
-function* filterRows(rows: Iterable<Row>, accepts: (row: Row) => boolean): Iterable<Row> {
-  for (const row of rows) if (accepts(row)) yield row
 }
 
 /** Of the first note that is listed behind `age`. */

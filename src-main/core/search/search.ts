@@ -97,7 +97,8 @@ async function findHits(
   }
   const searching = { candidates, matcher, conditions, regex }
   const ordered = ranking?.rows ?? (await inListOrder(searching, request))
-  const isComplete = await matcher.run(searchedIn(ordered, within), matching)
+  const searched = Iterator.from(ordered).filter((row) => isSearched(row, within))
+  const isComplete = await matcher.run(searched, matching)
   const read = (rows: readonly Row[]) => (needsTexts(searching) ? candidates.withTexts(rows) : rows)
   const all = ranking ? inOrder(await ranking.sort(found, read), request) : found
   const page = Array.from(all).slice(0, limit)
@@ -203,10 +204,6 @@ function rarestFirst(lookup: Lookup, terms: readonly SearchTerm[]): readonly Reg
     .map((term) => ({ pattern: term.pattern, length: term.text.length, notes: notesWith(term) }))
     .sort((a, b) => a.notes - b.notes || b.length - a.length)
     .map(({ pattern }) => pattern)
-}
-
-function* searchedIn(rows: Iterable<Row>, within: Scope): Iterable<Row> {
-  for (const row of rows) if (isSearched(row, within)) yield row
 }
 
 /** The notes that their signatures do not rule out, in an order that needs no score. Reads no text. */

@@ -4,19 +4,18 @@ import type { ChangeNote, CreateNote } from '../../../src-shared/notes/replicate
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { isInsidePair, replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import type { PendingNote } from './pending.ts'
-import { withCommands } from './queue.ts'
+import { changeOf, withCommands } from './queue.ts'
 
 /** The queue of a new note. Text that does not fit in the create command is appended by change commands. */
 export function pendingCreation(create: CreateNote): PendingNote {
   const [body = '', ...rest] = splitIntoChunks(create.body)
-  const { noteId, client, seq, at } = create
   let length = body.length
   const appends = rest.map((chunk): ChangeNote => {
     const changes = replacing(length, length, length, chunk)
     length += chunk.length
-    return { kind: 'note.change', noteId, client, seq, at, base: 0, changes }
+    return changeOf(create, changes)
   })
-  const empty = { noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
+  const empty = { noteId: create.noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
   return withCommands(empty, [{ ...create, body }, ...appends])
 }
 

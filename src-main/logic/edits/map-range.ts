@@ -2,6 +2,7 @@
 
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { type Changes, insertedLength } from '../../../src-shared/notes/replicated/splice.ts'
+import { changedRanges } from './mapping.ts'
 
 /** The mapped range includes insertions at its edges, but not replacements of adjacent text. */
 export function mapRange(range: Span, changes: Changes): Span {
@@ -12,12 +13,7 @@ export function mapRange(range: Span, changes: Changes): Span {
 export function isAltered(range: Span, steps: readonly Changes[]): boolean {
   let now = range
   for (const changes of steps) {
-    let from = 0
-    for (const section of changes) {
-      const to = from + (typeof section === 'number' ? section : section[0])
-      if (typeof section !== 'number' && from < now.to && to > now.from) return true
-      from = to
-    }
+    if (changedRanges(changes).some(({ from, to }) => from < now.to && to > now.from)) return true
     now = mapRange(now, changes)
   }
   return false

@@ -1,6 +1,7 @@
 /** Transforms two concurrent changes of one text, so that each applies after the other. */
 
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { isLineStart } from '../../../src-shared/merging/diff.ts'
 import {
   type Changes,
@@ -9,6 +10,7 @@ import {
   normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
+import { editsOf } from '../../../src-shared/rebasing/edit-pairs.ts'
 import { insertsFirst } from '../../../src-shared/rebasing/line-order.ts'
 import { mergeLiveData } from '../../../src-shared/rebasing/live-data.ts'
 import { map } from './text.ts'
@@ -97,14 +99,10 @@ function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
 }
 
 /** The ranges of whole lines that are deleted, or replaced by whole lines, in order. */
-function lineRemovals(text: string, changes: Changes): { from: number; to: number }[] {
-  let to = 0
-  return changes.flatMap((section) => {
-    const from = to
-    to += typeof section === 'number' ? section : section[0]
-    if (typeof section === 'number' || from === to) return []
-    const leavesLines = section.length === 1 || section.at(-1) === ''
-    return leavesLines && isLineStart(text, from) && isLineStart(text, to) ? { from, to } : []
+function lineRemovals(text: string, changes: Changes): Edit[] {
+  return editsOf(changes).filter(({ from, to, insert }) => {
+    const leavesLines = insert === '' || insert.endsWith('\n')
+    return from < to && leavesLines && isLineStart(text, from) && isLineStart(text, to)
   })
 }
 

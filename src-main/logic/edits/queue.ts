@@ -75,6 +75,15 @@ export function nextSeq(pending: PendingNote, lastSeq: number): number {
 
 export type Header = Pick<ChangeNote, 'noteId' | 'client' | 'seq' | 'at'>
 
+/** A change that takes only its header from another command. */
+export function changeOf(
+  { noteId, client, seq, at }: Header,
+  changes: Changes,
+  base = 0,
+): ChangeNote {
+  return { kind: 'note.change', noteId, client, seq, at, base, changes }
+}
+
 /** Adds a text edit. It is composed into the last command if that is unsent text and the edit has no conflict record. */
 export function addChanges(
   pending: PendingNote,
@@ -149,9 +158,7 @@ export function addCommand(pending: PendingNote, command: NoteCommand): PendingN
  * queue only before such a request.
  */
 export function addRepeatedVersion(pending: PendingNote, request: SetField): PendingNote {
-  const { noteId, client, seq, at } = request
-  const changes = normalize([pendingTextLength(pending)])
-  const repeat: ChangeNote = { kind: 'note.change', noteId, client, seq, at, base: 0, changes }
+  const repeat = changeOf(request, normalize([pendingTextLength(pending)]))
   return withCommands(pending, [...pending.commands, repeat, request])
 }
 

@@ -1,6 +1,6 @@
 /** Queues the result of a conflict's review: the user's choice and the matching text change. */
 
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
+import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import type {
   ChangeNote,
   NoteCommand,
@@ -22,6 +22,7 @@ import {
   type EditError,
   isPurged,
   nextHeader,
+  reject,
   withSteps,
 } from './document.ts'
 import { addCommand, emptyCommand, mapOver, withCommands } from './queue.ts'
@@ -36,14 +37,14 @@ export function resolve(
   { receipt: conflictIndex, as, changes }: ReviewResult,
   at: string,
 ): Outcome<Document, EditError> {
-  if (isPurged(document)) return fail({ kind: 'refused', reason: 'the note was deleted' })
+  if (isPurged(document)) return reject('the note was deleted')
   const { note, pending, text } = document
   const isOpen = note?.conflicts.some(({ index }) => index === conflictIndex) === true
   if (
     !isOpen ||
     pending.commands.some((command) => resolvedConflictOf(command) === conflictIndex)
   ) {
-    return fail({ kind: 'refused', reason: reviewedAlready })
+    return reject(reviewedAlready)
   }
   const header = { ...nextHeader(document), at }
   if (changes === null || isIdle(changes)) {
@@ -56,7 +57,7 @@ export function resolve(
     return ok({ ...document, pending: after })
   }
   const error = misfit(changes, text)
-  if (error !== null) return fail({ kind: 'refused', reason: error })
+  if (error !== null) return reject(error)
   // A separate command: it is undone if another device resolves the conflict record first, and typed text must survive that.
   const resolves = { receipt: conflictIndex, as }
   const command: ChangeNote = { kind: 'note.change', ...header, base: 0, changes, resolves }

@@ -3,25 +3,22 @@
 import { dataKindField } from '../../../src-shared/basics/data-kind.ts'
 import { guessDataKind } from '../../../src-shared/merging/data-notes/readable.ts'
 import type { NoteCommand, ResolveConflict } from '../../../src-shared/notes/replicated/command.ts'
-import { type FieldMap, withField } from '../../../src-shared/notes/replicated/field-map.ts'
-import type { Note, Origin } from '../../../src-shared/notes/replicated/note.ts'
+import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { editedTags, sortedTags } from '../replicated/apply.ts'
 import { outlineOfQueue } from './long-queues.ts'
 import type { PendingNote } from './pending.ts'
 import { isMove, usesNames } from './preconditions.ts'
 
-export interface ShownNote {
-  readonly title: string | null
+export interface ShownNote
+  extends Pick<
+    Note,
+    'title' | 'tags' | 'fields' | 'trashed' | 'origin' | 'createdAt' | 'updatedAt'
+  > {
   readonly text: string
-  readonly tags: readonly string[]
-  readonly fields: FieldMap
-  readonly trashed: boolean
-  readonly origin: Origin | null
   /** A purge is pending, so this device treats the note as deleted. */
   readonly purged: boolean
-  readonly createdAt: string
-  readonly updatedAt: string
 }
 
 /**

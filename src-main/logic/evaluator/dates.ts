@@ -1,4 +1,5 @@
 /** Dates in local time, and durations. */
+import { formatMoment } from '../../../src-shared/time/format-moment.ts'
 import { unreadable } from '../../../src-shared/views/faults.ts'
 import type { DateValue, Duration } from './values.ts'
 
@@ -65,6 +66,11 @@ export function looksLikeDate(text: string): boolean {
 
 export function dateText({ ms, hasTime }: DateValue): string {
   return new Date(ms).toISOString().slice(0, hasTime ? 19 : 10)
+}
+
+/** Formats a date with the tokens of Moment. */
+export function formatDate(date: DateValue, format: string): string {
+  return formatMoment({ ms: date.ms, epoch: () => toEpoch(date) }, format)
 }
 
 /** Name, letter, months and milliseconds. */

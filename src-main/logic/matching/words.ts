@@ -18,9 +18,7 @@ export function countWords(text: string): WordCounts {
 }
 
 export function totalOf(counts: WordCounts): number {
-  let sum = 0
-  for (const count of counts.values()) sum += count
-  return sum
+  return counts.values().reduce((sum, count) => sum + count, 0)
 }
 
 /** The number of words that `one` has and `other` lacks. */

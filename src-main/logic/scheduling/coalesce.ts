@@ -5,7 +5,6 @@ export class Coalesced {
   readonly #clock: Clock
   readonly #gapMs: number
   readonly #job: () => void
-  #isRequested = false
   #lastAt = Number.NEGATIVE_INFINITY
   #cancel: (() => void) | null = null
   #closed = false
@@ -17,11 +16,10 @@ export class Coalesced {
   }
 
   request(): void {
-    if (this.#isRequested || this.#closed) return
-    this.#isRequested = true
+    if (this.#cancel !== null || this.#closed) return
     const wait = Math.max(0, this.#lastAt + this.#gapMs - this.#clock.now())
     this.#cancel = this.#clock.after(wait, () => {
-      this.#isRequested = false
+      this.#cancel = null
       this.#lastAt = this.#clock.now()
       this.#job()
     })

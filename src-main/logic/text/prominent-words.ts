@@ -1,4 +1,5 @@
 /** What a text is about, as far as its headings and its repeated words tell. */
+import { countsOf } from '../../../src-shared/basics/collections.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { signatureOf, wordsIn } from './signature.ts'
 
@@ -24,9 +25,7 @@ export function headingLinesOf(text: string): string[] {
 
 /** The words of the headings, and those that the plain text repeats most, as a signature spells them. */
 export function prominentWordsOf(source: string, plain: string): string[] {
-  const counts = new Map<string, number>()
-  for (const word of wordsIn(plain)) counts.set(word, (counts.get(word) ?? 0) + 1)
-  const repeated = [...counts]
+  const repeated = [...countsOf(wordsIn(plain))]
     .filter(([word, count]) => count >= repeatsMin && word.length > 1)
     .sort((a, b) => b[1] - a[1])
     .slice(0, repeatedWordsMax)

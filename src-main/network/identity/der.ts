@@ -31,10 +31,7 @@ export function bitString(bytes: Uint8Array): Uint8Array {
 
 /** RFC 7468: base64 in lines of 64 between a pair of labels. */
 export function pem(label: string, bytes: Uint8Array): string {
-  const lines =
-    Buffer.from(bytes)
-      .toString('base64')
-      .match(/.{1,64}/g) ?? []
+  const lines = bytes.toBase64().match(/.{1,64}/g) ?? []
   return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`
 }
 

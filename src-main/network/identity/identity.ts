@@ -95,7 +95,7 @@ export async function isFirstRelease(disk: Disk): Promise<boolean> {
 export async function readFirstIdentity(
   disk: Disk,
 ): Promise<Outcome<Omit<Identity, 'credential'>, IdentityError>> {
-  return parseIdentity((await readWhole(disk)) ?? new Uint8Array(0), first)
+  return parseIdentity((await readWholeIfThere(disk, identityFile)) ?? new Uint8Array(0), first)
 }
 
 async function checkIdentityFile(disk: Disk): Promise<IdentityError | null> {
@@ -143,16 +143,12 @@ export async function createIdentity(
   vault: Vault,
   fields: Omit<Identity, 'bootCounter'>,
 ): Promise<Identity> {
-  if ((await readWhole(disk)) !== null) {
+  if ((await readWholeIfThere(disk, identityFile)) !== null) {
     throw new DiskFailed('broken', identityFile, 'there is an identity already')
   }
   const identity = { ...fields, bootCounter: 1 }
   await replaceIdentity(disk, vault, identity)
   return identity
-}
-
-function readWhole(disk: Disk): Promise<Uint8Array | null> {
-  return readWholeIfThere(disk, identityFile)
 }
 
 /** Atomic: a crash leaves the old file or the new one. */
@@ -165,7 +161,7 @@ export async function replaceIdentity(disk: Disk, vault: Vault, identity: Identi
 }
 
 async function readStored(disk: Disk): Promise<Outcome<StoredIdentity | null, IdentityError>> {
-  const bytes = await readWhole(disk)
+  const bytes = await readWholeIfThere(disk, identityFile)
   return bytes === null ? ok(null) : parseIdentity(bytes)
 }
 

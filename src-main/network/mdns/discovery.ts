@@ -2,12 +2,13 @@
  * Finds other devices on the local network. Multicast responses can be forged, so they are only hints: a name to show and an
  * address to dial; the handshake identifies the peer. The table of found devices is bounded, and its entries expire.
  */
+
 import { z } from 'zod'
 import { assert } from '../../../src-shared/basics/assert.ts'
 import type { Clock } from '../../../src-shared/basics/clock.ts'
-import { pushTo } from '../../../src-shared/basics/collections.ts'
 import type { ClusterId } from '../../../src-shared/basics/ids.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
+import { withinBytes } from '../../../src-shared/basics/utf8.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import { cleanName } from '../identity/name.ts'
 import { clusterIdSchema, lenient } from '../identity/schemas.ts'
@@ -131,8 +132,7 @@ export class Discovery {
 
   /** Recently seen devices in order of discovery. A device seen from several addresses is listed once. */
   list(): readonly FoundDevice[] {
-    const byRef = new Map<string, Entry[]>()
-    for (const entry of this.#entries.values()) pushTo(byRef, entry.found.ref, entry)
+    const byRef = Map.groupBy(this.#entries.values(), ({ found }) => found.ref)
     return [...byRef.values()].map((entries) => this.#mergeEntries(entries))
   }
 
@@ -334,10 +334,7 @@ const localSendersMax = 16
 
 /** A TXT string holds at most 255 bytes, and the name is the only long field. */
 function shortName(name: string): string {
-  let short = cleanName(name)
-  while (new TextEncoder().encode(short).length > nameBytesMax)
-    short = [...short].slice(0, -1).join('')
-  return short
+  return withinBytes(cleanName(name), nameBytesMax)
 }
 
 const nameBytesMax = 96

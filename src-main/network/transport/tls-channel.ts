@@ -108,7 +108,7 @@ function connectSecurely(
       socket.off('secureConnect', onConnect)
       socket.off('error', onError)
       socket.off('close', onClose)
-      if (!outcome.ok) socket.on('error', ignoreNoise).destroy()
+      if (!outcome.ok) socket.on('error', () => undefined).destroy() // already reported
       settle(outcome)
     }
     const onConnect = () => {
@@ -135,8 +135,4 @@ function readingInto(onData: (bytes: Uint8Array) => void) {
     return true
   }
   return { onread: { buffer: new Uint8Array(recordBytesMax), callback } }
-}
-
-function ignoreNoise(): void {
-  // The failure was already reported.
 }

@@ -1,3 +1,4 @@
+import { folderOf } from '../../../src-shared/basics/paths.ts'
 import { type Disk, DiskFailed, type TransientFailure } from './disk.ts'
 
 /** Continues after short writes. A disk that accepts no bytes counts as full. */
@@ -117,7 +118,7 @@ function fallbackIf<T>(isExpected: (cause: unknown) => boolean, value: T): (caus
 /** Atomic: a crash leaves the old file or the new one. Durable when it resolves. */
 export async function replaceFile(disk: Disk, name: string, bytes: Uint8Array): Promise<void> {
   await writeAtomically(disk, name, bytes)
-  await syncDirOrFail(disk, directoryOf(name))
+  await syncDirOrFail(disk, folderOf(name))
 }
 
 /** Like `replaceFile`, but the caller syncs the directory, once for many files. Until then a crash may restore the old file. */
@@ -142,11 +143,7 @@ export async function writeAtomicallyInCleanDir(
 /** Makes a directory whose own name is durable when this resolves. */
 export async function makeDurableDir(disk: Disk, dir: string): Promise<void> {
   await disk.makeDir(dir)
-  await syncDirOrFail(disk, directoryOf(dir))
-}
-
-export function directoryOf(name: string): string {
-  return name.slice(0, Math.max(0, name.lastIndexOf('/')))
+  await syncDirOrFail(disk, folderOf(dir))
 }
 
 /** Limit for files that are read and replaced as a whole. */
@@ -176,7 +173,7 @@ export function readWholeIfThere(disk: Disk, name: string): Promise<Buffer | nul
 export async function removeForGood(disk: Disk, name: string): Promise<void> {
   if ((await readIfThere(disk, name, 0, 0)) === null) return
   await removeIfThere(disk, name)
-  await syncDirOrFail(disk, directoryOf(name))
+  await syncDirOrFail(disk, folderOf(name))
 }
 
 /** A file with this suffix is unfinished, and any start may delete it. */

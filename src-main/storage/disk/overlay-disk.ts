@@ -1,6 +1,6 @@
-import { fileNameOf } from '../../../src-shared/basics/paths.ts'
+import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { type Disk, type DiskEntry, DiskFailed } from './disk.ts'
-import { directoryOf, readWholeIfThere } from './durable.ts'
+import { readWholeIfThere } from './durable.ts'
 
 interface HeldFile {
   /** Has room to grow, which is all zeros. */
@@ -62,10 +62,9 @@ export class OverlayDisk implements Disk {
 
   async list(dir: string): Promise<readonly DiskEntry[]> {
     const sizes = new Map((await this.#underlying.list(dir)).map(({ name, size }) => [name, size]))
-    for (const path of this.#dirs)
-      if (directoryOf(path) === dir) sizes.set(`${fileNameOf(path)}/`, 0)
+    for (const path of this.#dirs) if (folderOf(path) === dir) sizes.set(`${fileNameOf(path)}/`, 0)
     for (const [path, file] of this.#files) {
-      if (directoryOf(path) !== dir) continue
+      if (folderOf(path) !== dir) continue
       if (file === null) sizes.delete(fileNameOf(path))
       else sizes.set(fileNameOf(path), file.size)
     }
@@ -73,7 +72,7 @@ export class OverlayDisk implements Disk {
   }
 
   async makeDir(dir: string): Promise<void> {
-    for (let path = dir; path !== ''; path = directoryOf(path)) this.#dirs.add(path)
+    for (let path = dir; path !== ''; path = folderOf(path)) this.#dirs.add(path)
   }
 
   async syncDir(): Promise<void> {}
@@ -92,8 +91,8 @@ export class OverlayDisk implements Disk {
   }
 
   async #requireDirOf(name: string): Promise<void> {
-    const dir = directoryOf(name)
-    if (dir === '' || (await this.names(directoryOf(dir))).includes(`${fileNameOf(dir)}/`)) return
+    const dir = folderOf(name)
+    if (dir === '' || (await this.names(folderOf(dir))).includes(`${fileNameOf(dir)}/`)) return
     throw new DiskFailed('missing', name, 'there is no such directory')
   }
 }

@@ -234,12 +234,8 @@ export class History {
   async lacking(countMax: number): Promise<readonly NoteId[]> {
     await this.flush()
     const complete = await this.#files.complete()
-    const lacking: NoteId[] = []
-    for (const id of this.#known.keys()) {
-      if (lacking.length === countMax) break
-      if (!complete.has(id) || this.#behind.has(id)) lacking.push(id)
-    }
-    return lacking
+    const isLacking = (id: NoteId): boolean => !complete.has(id) || this.#behind.has(id)
+    return this.#known.keys().filter(isLacking).take(countMax).toArray()
   }
 
   flush(): Promise<void> {

@@ -277,8 +277,7 @@ export function* textsBefore(history: NoteHistory): Iterable<string> {
 
 /** Whether an earlier version had this text. */
 export function hadText(history: NoteHistory, text: string): boolean {
-  for (const older of textsBefore(history)) if (older === text) return true
-  return false
+  return Iterator.from(textsBefore(history)).some((older) => older === text)
 }
 
 /** The changes that lead from one revision to a later one; null where one of them is not known here. */

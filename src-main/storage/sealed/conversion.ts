@@ -1,9 +1,9 @@
 /** Turns a closed data folder into a sealed one, or back. After a crash, the same call goes on [LK6]. */
+import { folderOf } from '../../../src-shared/basics/paths.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
 import { type Disk, DiskFailed } from '../disk/disk.ts'
 import { diskUnder } from '../disk/disk-under.ts'
 import {
-  directoryOf,
   makeDurableDir,
   readSmallFile,
   removeForGood,
@@ -50,7 +50,7 @@ export async function sealFolder(conversion: Conversion, open: OpenKeys): Promis
   await storeKeys(disk, open.keys)
   await makeDurableDir(disk, sealedDir)
   const move = { ...conversion, from: disk, to: openSealed(conversion, open) }
-  const dir = directoryOf(stub.name)
+  const dir = folderOf(stub.name)
   const original = await readSmallFile(disk, stub.name)
   if (original !== null && !isStub(conversion, original)) {
     await makeDurableDir(move.to, dir)
@@ -74,7 +74,7 @@ export async function unsealFolder(conversion: Conversion, open: OpenKeys): Prom
   await storeKeys(disk, withState(sealed, 'unsealing').keys)
   const from = openSealed(conversion, open)
   await moveDir({ ...conversion, isOwn: () => true, from, to: disk }, '')
-  const dir = directoryOf(stub.name)
+  const dir = folderOf(stub.name)
   const original = await readSmallFile(from, stub.name)
   const present = await readSmallFile(disk, stub.name)
   await makeDurableDir(disk, dir)

@@ -1,3 +1,4 @@
+import { firstWhere } from '../../../src-shared/basics/collections.ts'
 import type { Filler, Frame } from './frame.ts'
 
 /** A frame, or stored bytes in which none can be found. */
@@ -45,15 +46,9 @@ export class FrameIndex {
   /** Those that hold content in [from, to), which is not empty and lies within the size. */
   partsOf(from: number, to: number): readonly Part[] {
     const current = this.#current
-    let low = 0
-    let high = current.length - 1
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      if ((current[middle] as Piece).from <= from) low = middle
-      else high = middle - 1
-    }
+    const first = Math.max(0, firstWhere(current, (piece) => piece.from > from) - 1)
     const parts: Part[] = []
-    for (let at = low; (current[at]?.from ?? to) < to; at++)
+    for (let at = first; (current[at]?.from ?? to) < to; at++)
       parts.push({ piece: current[at] as Piece, to: Math.min(current[at + 1]?.from ?? to, to) })
     return parts
   }

@@ -12,6 +12,7 @@ import {
 } from '../disk/durable.ts'
 import { type Chain, readSnapshotFile } from './chain.ts'
 import { snapshotName } from './snapshot-set.ts'
+import { renamed } from './snapshot-store.ts'
 
 /** A snapshot from another member cannot be used. The local data is not affected. */
 class SnapshotUnusable extends Error {
@@ -99,9 +100,7 @@ export class FileReceiver implements SnapshotReceiver {
       throw new SnapshotUnusable('the received snapshot is not the announced one')
     }
     if (found.parent !== null) throw new SnapshotUnusable('only a part of a snapshot arrived')
-    const name = snapshotName(metadata)
-    const parts = found.parts.map((part) => ({ ...part, file: name }))
-    return [{ ...found, name, parts }]
+    return [renamed(found, snapshotName(metadata))]
   }
 }
 

@@ -188,7 +188,7 @@ export class SnapshotStore {
   }
 }
 
-function renamed(file: SnapshotFile, name: string): SnapshotFile {
+export function renamed(file: SnapshotFile, name: string): SnapshotFile {
   return { ...file, name, parts: file.parts.map((part) => ({ ...part, file: name })) }
 }
 

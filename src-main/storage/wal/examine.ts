@@ -1,4 +1,4 @@
-import { type Disk, type DiskEntry, DiskFailed } from '../disk/disk.ts'
+import { type Disk, type DiskEntry, DiskFailed, nullIfDiskFailed } from '../disk/disk.ts'
 import { temporarySuffix } from '../disk/durable.ts'
 import { type JournalError, journalError, readError } from '../framing/errors.ts'
 import { readSnapshotFile } from '../snapshot/chain.ts'
@@ -13,13 +13,9 @@ import { parseSegmentName } from './segment.ts'
 
 type JournalVerdict = 'sound' | 'repairable' | 'damaged'
 
-export interface JournalFinding {
+export interface JournalFinding extends Omit<JournalError, 'kind' | 'advice'> {
   /** note: for information only. repairable: the next start repairs it without loss. */
   readonly severity: 'note' | 'repairable' | 'damaged'
-  readonly file: string
-  readonly offset: number | null
-  readonly entryIndex: number | null
-  readonly message: string
   readonly advice: string | null
 }
 
@@ -120,10 +116,5 @@ function summaryOf({ log, chains, segments }: JournalScan): string {
 }
 
 async function listOrNothing(disk: Disk, dir: string): Promise<readonly DiskEntry[]> {
-  try {
-    return await disk.list(dir)
-  } catch (cause) {
-    if (cause instanceof DiskFailed) return [] // the scan has reported it
-    throw cause
-  }
+  return (await disk.list(dir).catch(nullIfDiskFailed)) ?? [] // the scan has reported a failure
 }

@@ -5,7 +5,7 @@ import { writeParent } from '../../../src-main/core/data-dir/parent-file.ts'
 import { createIdentity, soloIdentity } from '../../../src-main/network/identity/identity.ts'
 import { fileVault } from '../../../src-main/network/identity/vault.ts'
 import { diskUnder } from '../../../src-main/storage/disk/disk-under.ts'
-import { directoryOf } from '../../../src-main/storage/disk/durable.ts'
+import { folderOf } from '../../../src-shared/basics/paths.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 
@@ -41,7 +41,7 @@ const others = [
 ]
 
 async function put(disk: LyingDisk, name: string): Promise<void> {
-  await disk.makeDir(directoryOf(name))
+  await disk.makeDir(folderOf(name))
   await disk.write(name, 0, Buffer.from(`The PIN is 4711 in ${name}`))
 }
 

@@ -16,7 +16,7 @@ export const joiningMutants: readonly Mutant[] = [
   {
     name: 'memberships are exchanged before the intention is on disk',
     file: layout,
-    from: '  await withRoom(disk, () => writeIntent(disk, intent))\n  await exchange',
+    from: '  await withRoom(disk, () => writeJsonFile(disk, intentFile, intent))\n  await exchange',
     to: '  await exchange',
     tests: ['test/core/data-dir/layout.test.ts'],
   },

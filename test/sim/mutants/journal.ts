@@ -12,7 +12,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     name: 'a new name is not synced with its directory',
     file: 'src-main/storage/disk/durable.ts',
-    from: '  await writeAtomically(disk, name, bytes)\n  await syncDirOrFail(disk, directoryOf(name))\n',
+    from: '  await writeAtomically(disk, name, bytes)\n  await syncDirOrFail(disk, folderOf(name))\n',
     to: '  await writeAtomically(disk, name, bytes)\n',
   },
   {

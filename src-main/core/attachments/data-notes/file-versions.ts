@@ -128,7 +128,6 @@ function storedVersion({ readText }: VersionPorts, file: NamedFile): FileVersion
 }
 
 function textBefore(history: NoteHistory, skipped: number): string | null {
-  let count = 0
-  for (const text of textsBefore(history)) if (count++ === skipped) return text
-  return null
+  const [text = null] = Iterator.from(textsBefore(history)).drop(skipped)
+  return text
 }

@@ -5,6 +5,7 @@
 
 import { type Changes, lengthAfter } from '../../../../src-shared/notes/replicated/splice.ts'
 import type { Document } from '../../../logic/edits/document.ts'
+import { changedRanges } from '../../../logic/edits/mapping.ts'
 import { mapPosition } from '../../../logic/edits/text.ts'
 import { stepsSince } from '../../../logic/edits/window-steps.ts'
 import type { OpenNote } from '../documents/open-note.ts'
@@ -35,19 +36,11 @@ export function interruptsLine(
   const lineEnd = text.indexOf('\n', cursor)
   const to = lineEnd < 0 ? text.length : lineEnd + 1
   const steps = stepsSince(next, document.version) ?? []
-  return steps.some(({ changes }) => touches(changes, from, to))
+  const changed = steps.flatMap(({ changes }) => changedRanges(changes))
+  return changed.some((range) => range.from <= to && range.to >= from)
 }
 
 function endOfLastChange(changes: Changes): number {
   const last = changes.at(-1)
   return lengthAfter(changes) - (typeof last === 'number' ? last : 0)
-}
-
-function touches(changes: Changes, from: number, to: number): boolean {
-  let at = 0
-  return changes.some((section) => {
-    const start = at
-    at += typeof section === 'number' ? section : section[0]
-    return typeof section !== 'number' && start <= to && at >= from
-  })
 }

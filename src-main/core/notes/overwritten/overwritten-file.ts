@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { Lock } from '../../../../src-shared/basics/lock.ts'
 import type { Log } from '../../../consensus/replica/ports.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import { makeDurableDir, removeForGood, temporarySuffix } from '../../../storage/disk/durable.ts'
@@ -22,8 +23,8 @@ export interface OverwrittenFilePorts {
 /** The stored list, oldest first. It is read on first use, and an empty list has no file. A call rejects if the disk fails. */
 export class OverwrittenFile {
   readonly #ports: OverwrittenFilePorts
+  readonly #lock = new Lock()
   #items: readonly OverwrittenNote[] | null = null
-  #queue: Promise<unknown> = Promise.resolve()
 
   constructor(ports: OverwrittenFilePorts) {
     this.#ports = ports
@@ -34,7 +35,7 @@ export class OverwrittenFile {
   }
 
   read(): Promise<readonly OverwrittenNote[]> {
-    return this.#inTurn(() => this.#load())
+    return this.#lock.run(() => this.#load())
   }
 
   /** Skips those that it has, as when a write of the log is retried. */
@@ -54,17 +55,17 @@ export class OverwrittenFile {
   /** Also removes what an interrupted write has left. */
   async erase(isDeleted: (item: OverwrittenNote) => boolean): Promise<void> {
     const { disk } = this.#ports
-    await this.#inTurn(() => removeForGood(disk, overwrittenFile.path + temporarySuffix))
+    await this.#lock.run(() => removeForGood(disk, overwrittenFile.path + temporarySuffix))
     await this.#update((items) => items.filter((item) => !isDeleted(item)))
   }
 
-  async settled(): Promise<void> {
-    await this.#queue
+  settled(): Promise<void> {
+    return this.#lock.settled()
   }
 
   #update(change: (items: readonly OverwrittenNote[]) => OverwrittenNote[]): Promise<void> {
     const { disk } = this.#ports
-    return this.#inTurn(async () => {
+    return this.#lock.run(async () => {
       const before = await this.#load()
       const items = change(before)
       if (items.length === before.length) return
@@ -82,11 +83,5 @@ export class OverwrittenFile {
     if (!read.ok) log.error(`app: ${overwrittenFile.path} cannot be read, and is ignored`)
     this.#items = read.ok ? (read.value?.items ?? []) : []
     return this.#items
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(work)
-    this.#queue = done.catch(() => undefined) // the caller gets the error
-    return done
   }
 }

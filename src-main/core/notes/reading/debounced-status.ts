@@ -64,8 +64,7 @@ export class DebouncedStatus {
   }
 
   get hasPending(): boolean {
-    for (const open of this.#ports.pending()) if (waitingSince(open) !== null) return true
-    return false
+    return Iterator.from(this.#ports.pending()).some((open) => waitingSince(open) !== null)
   }
 
   /** Whether a command of the note has been pending for a second, or cannot be committed now. */
@@ -76,9 +75,7 @@ export class DebouncedStatus {
 
   /** The number of notes for which `isWaiting` is true. */
   get waiting(): number {
-    let notes = 0
-    for (const open of this.#ports.pending()) if (this.isWaiting(open)) notes++
-    return notes
+    return [...this.#ports.pending()].filter((open) => this.isWaiting(open)).length
   }
 
   /**

@@ -22,7 +22,7 @@ import {
 import { trimConflictRecord } from '../conflict-records.ts'
 import { isFromFile } from '../file-creation.ts'
 import { mergeEdit } from '../merge-edit.ts'
-import { boundedDiff, conflictWithoutSides, emptyCommand } from '../queue.ts'
+import { boundedDiff, changeOf, conflictWithoutSides, emptyCommand } from '../queue.ts'
 import { isRemoval, removalFrom } from '../removal.ts'
 import { restorationsIn } from '../restorations/records.ts'
 import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
@@ -69,12 +69,7 @@ export function assignSlot(
  */
 export function withoutEffect(note: Note, command: NoteCommand): NoteCommand {
   if (command.kind !== 'note.change') return emptyCommand(command)
-  return changeOf(note, command, normalize([note.body.length]))
-}
-
-function changeOf(note: Note, command: NoteCommand, changes: Changes): ChangeNote {
-  const { noteId, client, seq, at } = command
-  return { kind: 'note.change', noteId, client, seq, at, base: note.rev, changes }
+  return changeOf(command, normalize([note.body.length]), note.rev)
 }
 
 /** Whether the command resolves a conflict that is resolved already. That is final, so all holders of the parcel agree. */
@@ -104,7 +99,7 @@ function convertLateCreation(note: Note, create: CreateNote): NoteCommand {
   if (extra) return extra
   const { text, spans } = mergeSecondCreation(note.body, note, create)
   const changes = boundedDiff(note.body, text)
-  const change = changeOf(note, create, changes)
+  const change = changeOf(create, changes, note.rev)
   if (spans.length === 0) return change
   const whole: Changes = [[0, ...create.body.split('\n')]]
   const conflict = trimConflictRecord({ base: 0, changes: whole, over: [1, note.rev] })
@@ -130,7 +125,7 @@ function mergeParcel(
   }
   const isContinued = earlier?.merged === note.body
   if (!isContinued && before === note.body) {
-    return { parcel, command: { ...changeOf(note, sealed, sealed.changes), ...own }, run: null }
+    return { parcel, command: { ...changeOf(sealed, sealed.changes, note.rev), ...own }, run: null }
   }
   const given = isContinued ? earlier : newRun(note, parcel, before)
   const { theirs } = given
@@ -145,7 +140,7 @@ function mergeParcel(
   const hasConflict = conflicts.length > 0
   const origin = begun.origin ?? (hasConflict ? originOf(note, begun, after) : null)
   const run = { ...begun, origin }
-  const change = { ...changeOf(note, sealed, boundedDiff(note.body, text)), ...own }
+  const change = { ...changeOf(sealed, boundedDiff(note.body, text), note.rev), ...own }
   const rest = list.parcels.slice(1, runEnd(list.parcels, 0))
   const isLast = rest.every(({ command }) => command.kind !== 'note.change')
   // Outside a bundle the first conflict is reported at once, in case this device stops. The run's last command replaces that record.

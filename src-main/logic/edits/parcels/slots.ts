@@ -2,6 +2,7 @@
  * A parcel's slot is the client and seq under which it enters the log. The group accepts each slot once [A1], and every holder
  * derives the same slot from the applied note, so a parcel is applied once however many devices propose it.
  */
+import { memoize } from '../../../../src-shared/basics/collections.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import { sha256Hex } from '../../../../src-shared/notes/replicated/sha256.ts'
@@ -46,11 +47,7 @@ export function createStatusReader(
   for (const each of [...stamps, ...note.recent, ...lasts]) {
     times.set(`${each.client}/${each.seq}`, each.at)
   }
-  const aliases = new Map<string, DeviceId>()
-  const alias = (name: string): DeviceId => {
-    if (!aliases.has(name)) aliases.set(name, aliasOf(name))
-    return aliases.get(name) as DeviceId
-  }
+  const alias = memoize(aliasOf)
   const isTaken = ({ client, seq }: Slot) => (note.seqs[client]?.seq ?? 0) >= seq
   return (parcel) => {
     const slot = slotOf(parcel, note, alias(parcel.command.client) in note.seqs, alias)

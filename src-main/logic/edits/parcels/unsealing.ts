@@ -1,11 +1,11 @@
 /** Turns parcels back into ordinary pending commands, for a group that cannot take them as they are. Each stays a version. */
 import type { DataKind } from '../../../../src-shared/basics/data-kind.ts'
 import { guessDataKind } from '../../../../src-shared/merging/data-notes/readable.ts'
-import type { ChangeNote, NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
+import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mergeVersions } from '../merge-versions.ts'
 import type { PendingNote } from '../pending.ts'
-import { boundedDiff, raisesRev, textAfter, unsealedOf } from '../queue.ts'
+import { boundedDiff, changeOf, raisesRev, textAfter, unsealedOf } from '../queue.ts'
 import type { Carried, Parcel } from './parcel.ts'
 import { unpackParcels } from './parcel-list.ts'
 import { mergeSecondCreation } from './replay.ts'
@@ -74,8 +74,4 @@ function mergeRun(run: readonly Parcel[], before: string, theirs: string, kind: 
   if (before === theirs || versions.length === 0) return new Map<NoteCommand, Changes>()
   const merged = mergeVersions(before, versions, theirs, { kind, rewrites: [] }).versions
   return new Map(versions.map(({ command }, at) => [command as NoteCommand, merged[at]?.result]))
-}
-
-function changeOf({ noteId, client, seq, at }: NoteCommand, changes: Changes): ChangeNote {
-  return { kind: 'note.change', noteId, client, seq, at, base: 0, changes }
 }

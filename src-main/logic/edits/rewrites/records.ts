@@ -2,7 +2,7 @@
  * Records the links and tags that renames have rewritten in a note, so that a merge can tell them from what a person wrote. The records
  * are note fields, which the state machine stores and replicates without understanding them.
  */
-import { pushTo } from '../../../../src-shared/basics/collections.ts'
+import { memoize, pushTo } from '../../../../src-shared/basics/collections.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
 import type { FieldMap, FieldSetting } from '../../../../src-shared/notes/replicated/field-map.ts'
@@ -129,7 +129,7 @@ function decodeRewrites(value: FieldMap[string]): readonly Rewrite[] {
 export class RewriteGraph {
   readonly #next = new Map<string, string[]>()
   readonly #families = new Map<string, string>()
-  readonly #marks = new Map<string, string>()
+  readonly #markOf = memoize(markOf)
 
   constructor(rewrites: readonly Rewrite[]) {
     const neighbors = new Map<string, string[]>()
@@ -167,12 +167,6 @@ export class RewriteGraph {
     if (family === undefined || family !== this.#families.get(after)) return false
     const leads = (from: string, to: string) => findReachable(this.#next, from).has(to)
     return leads(before, after) || !leads(after, before)
-  }
-
-  #markOf(source: string): string {
-    const mark = this.#marks.get(source) ?? markOf(source)
-    this.#marks.set(source, mark)
-    return mark
   }
 }
 

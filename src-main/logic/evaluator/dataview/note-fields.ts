@@ -1,5 +1,6 @@
 /** The fields of notes and tasks, as values. Each note and task is read once for each version. */
 
+import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 import { is, isList, type Link, linkPath, readLink, type Value, type VaultFile } from '../values.ts'
 import { bracketedFieldsIn, type InlineField } from './inline-fields.ts'
@@ -76,11 +77,8 @@ function mergeEntries(entries: readonly Entry[]): Map<string, Value> {
   const lists = new Map<string, Value[]>()
   for (const [key, value] of entries) {
     const simple = simpleName(key)
-    for (const name of simple === '' || keys.has(simple) ? [key] : [key, simple]) {
-      const list = lists.get(name) ?? []
-      lists.set(name, list)
-      list.push(value)
-    }
+    for (const name of simple === '' || keys.has(simple) ? [key] : [key, simple])
+      pushTo(lists, name, value)
   }
   return new Map(
     Array.from(lists, ([key, list]) => [key, list.length > 1 ? list : (list[0] ?? null)]),

@@ -63,13 +63,8 @@ const tasksByParent = new WeakMap<Annotations, Map<number | null, QueryRow[]>>()
 function childrenOf({ line }: QueriedTask, file: VaultFile): readonly QueryRow[] {
   let byParent = tasksByParent.get(file.annotations)
   if (byParent === undefined) {
-    byParent = new Map()
+    byParent = Map.groupBy(taskRowsOf(file), ({ task }) => task?.parent ?? null)
     tasksByParent.set(file.annotations, byParent)
-    for (const task of file.annotations.tasks ?? []) {
-      const siblings = byParent.get(task.parent) ?? []
-      byParent.set(task.parent, siblings)
-      siblings.push(rowOf(file, task))
-    }
   }
   return byParent.get(line) ?? []
 }

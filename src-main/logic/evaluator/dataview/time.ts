@@ -1,6 +1,5 @@
 /** Dates and durations as Dataview writes, measures and formats them. */
 import { parseMoment } from '../../../../src-shared/time/parse-moment.ts'
-import { formatDate } from '../date-format.ts'
 import {
   addDuration,
   byCalendar,
@@ -8,6 +7,7 @@ import {
   dayMs,
   dayOf,
   durationIn,
+  formatDate,
   fromEpoch,
   readDate,
 } from '../dates.ts'

@@ -1,8 +1,7 @@
 /** The table of all functions, by the type of value that they are called on. A new function is one row. */
 
 import { unreadable } from '../../../../src-shared/views/faults.ts'
-import { formatDate } from '../date-format.ts'
-import { dayOf, roughly, totalMs } from '../dates.ts'
+import { dayOf, formatDate, roughly, totalMs } from '../dates.ts'
 import type { Scope } from '../scope.ts'
 import { textOf } from '../text.ts'
 import {

@@ -1,13 +1,13 @@
 /** Reads the days that a filter names. */
 import { casual } from '../../../../src-shared/time/chrono.ts'
 import { parseMoment } from '../../../../src-shared/time/parse-moment.ts'
-import { formatDate } from '../date-format.ts'
 import {
   addDuration,
   dateAt,
   dateText,
   dayMs,
   dayOf,
+  formatDate,
   fromEpoch,
   readDate,
   toEpoch,

@@ -1,5 +1,5 @@
 /** What a `tasks` fence can sort and group by. */
-import { formatDate } from '../date-format.ts'
+import { formatDate } from '../dates.ts'
 import type { DateValue, Value } from '../values.ts'
 import {
   type DateName,
