@@ -347,6 +347,7 @@ const namedSeeds: [number, string][] = [
   [809600897, 'two devices that have both moved are told where the other is'],
   [809601021, 'where only rejected copies are left, one of them recovers'],
   [809611450, 'a device that is waited for may just become usable'],
+  [14100105, 'a process that waited for its directory gets it after another has died'],
 ]
 
 test.each(scaledList(namedSeeds))('seed %i: %s', async (seed) => {

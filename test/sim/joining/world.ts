@@ -169,6 +169,8 @@ export class JoiningWorld {
     }
     if (machine.incarnation !== incarnation) {
       if (machine.incarnation !== null) this.#replaced.add(machine.incarnation)
+      // It may have been passed over while it still waited for the directory.
+      this.#replaced.delete(incarnation)
       this.log(`${name} goes on in another process`)
       Object.assign(machine, { incarnation, host, device: null })
     }
@@ -385,12 +387,12 @@ export class JoiningWorld {
   }
 
   /** Lets time pass until there is an answer; null: there was none in time, or it threw. */
-  async ask<T>(pending: Promise<T> | undefined, ms: number): Promise<T | null> {
+  async ask<T>(pending: Promise<T> | T | undefined, ms: number): Promise<T | null> {
     let response = null as T | null
     let isOver = pending === undefined
-    pending
-      ?.then((given) => {
-        response = given
+    Promise.resolve(pending)
+      .then((given) => {
+        response = given ?? null
       })
       .catch((error: unknown) => this.log(`an ask threw: ${error}`))
       .finally(() => {
