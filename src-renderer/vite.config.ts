@@ -46,7 +46,7 @@ export default defineConfig({
       input: [`${here}index.html`, `${here}phone.html`],
       // React Flow's runtime has a directive for React's compiler, which is not used here.
       checks: { moduleLevelDirective: false },
-      output: { codeSplitting: { groups: [windowGroup()] } },
+      output: { codeSplitting: { groups: [windowGroup()] }, postBanner: compileHint },
     },
   },
 })
@@ -73,6 +73,11 @@ function windowGroup(): Rolldown.CodeSplittingGroup {
     return first.has(id) ? 'first' : needed.has(id) ? 'window' : null
   }
   return { name, debugName: 'window', includeDependenciesRecursively: false }
+}
+
+/** Chromium then compiles the whole file on another thread, and caches all of it. Otherwise the first render compiles as it goes. */
+function compileHint({ name }: Rolldown.RenderedChunk): string {
+  return name === 'window' || name === 'first' ? '//# allFunctionsCalledOnLoad' : ''
 }
 
 /**
