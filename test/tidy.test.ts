@@ -64,6 +64,7 @@ const layers = [
   ['network/identity'],
   ['network/transport', 'network/certificates'],
   ['network/mdns'],
+  ['core/ports'],
   ['core/state', 'core/requests', 'core/derived', 'core/subprocess'],
   ['core/search', 'core/cluster', 'core/erasing'],
   ['core/notes', 'core/data-dir'],
@@ -463,6 +464,7 @@ const rules: Readonly<Record<string, Rule>> = {
       'node:*',
     ],
   },
+  'src-main/core/ports': { modules: below('ports'), packages: [] },
   'src-main/core/requests': deviceModule('requests'),
   'src-main/core/derived': {
     modules: ['src-shared', 'src-main/logic', 'src-main/storage/disk'],

@@ -2,9 +2,11 @@
  * Syntax highlighting for fenced code. The parsers are other people's and run on the window's thread, where nothing can interrupt
  * them, so they get only what they are known to handle quickly.
  */
+
 import { LanguageDescription, ParseContext } from '@codemirror/language'
 import { languages } from '@codemirror/language-data'
 import { type Input, type ParseWrapper, parseMixed, type SyntaxNodeRef } from '@lezer/common'
+import type { Span } from '../../src-shared/markdown/span.ts'
 import { WrappedParse } from '../../src-shared/markdown/syntax/wrapped-parse.ts'
 
 /** A block with a longer line is not highlighted. UTF-16 units. */
@@ -22,9 +24,7 @@ export const coloredLanguages: readonly string[] = [
 ].flatMap((names) => names.split(', '))
 
 /** A block that stays plain until its language has loaded. */
-interface WaitingBlock {
-  readonly from: number
-  readonly to: number
+interface WaitingBlock extends Span {
   readonly loading: Promise<unknown>
 }
 

@@ -1,4 +1,5 @@
 /** Reads and rewrites links to pictures and files in a note's text. */
+
 import type { ChangeSpec } from '@codemirror/state'
 import { decodePercents } from '../../src-shared/markdown/destination.ts'
 import { decodeEntities } from '../../src-shared/markdown/entities.ts'
@@ -6,10 +7,9 @@ import { escapeForQuote } from '../../src-shared/markdown/front-matter-links.ts'
 import { eachHtmlLink, firstHtmlTag } from '../../src-shared/markdown/html.ts'
 import { linksOf, type MarkdownLink } from '../../src-shared/markdown/links.ts'
 import { splitLabelSize } from '../../src-shared/markdown/picture-size.ts'
+import type { Span } from '../../src-shared/markdown/span.ts'
 
-export interface FoundLink {
-  readonly from: number
-  readonly to: number
+export interface FoundLink extends Span {
   /** An address or a destination. That of a wiki link keeps its brackets, because it finds its file by other rules. */
   readonly link: string
   readonly alt: string

@@ -1,12 +1,12 @@
 /** Rebases an unconfirmed local step and a concurrent remote step over each other: by positions, or as data where that is needed. */
+
 import { ChangeSet, type Text } from '@codemirror/state'
 import type { DataKind } from '../../src-shared/basics/data-kind.ts'
+import type { Span } from '../../src-shared/markdown/span.ts'
 import { insertsFirst } from '../../src-shared/rebasing/line-order.ts'
 import { mergeLiveData } from '../../src-shared/rebasing/live-data.ts'
 
-interface Splice {
-  readonly from: number
-  readonly to: number
+interface Splice extends Span {
   readonly insert: Text
 }
 

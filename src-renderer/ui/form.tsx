@@ -32,3 +32,14 @@ export function Checkbox({ className, children, onChange, ...input }: CheckProps
 export function Radio(props: CheckProps) {
   return <Checkbox {...props} type="radio" />
 }
+
+type Option = readonly [value: string | number, label?: string]
+
+/** The options of a `select` or a `datalist`. Their values differ. */
+export function Options({ of }: { readonly of: readonly Option[] }) {
+  return of.map(([value, label]) => (
+    <option key={value} value={value}>
+      {label}
+    </option>
+  ))
+}

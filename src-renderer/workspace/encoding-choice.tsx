@@ -2,6 +2,7 @@ import { useId } from 'react'
 import { t } from '../../src-shared/i18n/translate.ts'
 import type { EncodingOffer } from '../../src-shared/ipc/imports.ts'
 import { escapeBidi } from '../ui/bidi.ts'
+import { Options } from '../ui/form.tsx'
 import './encoding-choice.css'
 
 interface EncodingChoiceProps {
@@ -23,11 +24,7 @@ export function EncodingChoice({ label, choices, value, onChange }: EncodingChoi
         <option value="" disabled>
           {t('Choose the one whose sample looks right…')}
         </option>
-        {choices.map((choice) => (
-          <option key={choice.name} value={choice.name}>
-            {optionText(choice)}
-          </option>
-        ))}
+        <Options of={choices.map((choice) => [choice.name, optionText(choice)])} />
       </select>
       {sample === '' ? null : <samp>{sample.split('\n').map(escapeBidi).join('\n')}</samp>}
     </div>

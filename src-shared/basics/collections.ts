@@ -13,12 +13,15 @@ export function pushTo<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
 }
 
 /** Binary search: `holds` must be false for a beginning of `items` and true for the rest. The length, if it never holds. */
-export function firstWhere<T>(items: readonly T[], holds: (item: T) => boolean): number {
+export function firstWhere<T>(
+  items: ArrayLike<T>,
+  holds: (item: T, at: number) => boolean,
+): number {
   let low = 0
   let high = items.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if (holds(items[middle] as T)) high = middle
+    if (holds(items[middle] as T, middle)) high = middle
     else low = middle + 1
   }
   return low

@@ -13,3 +13,9 @@ export function lineBreakOrCrOf(text: string): string {
 export function withLineFeeds(text: string): string {
   return text.replace(/\r\n?/g, '\n')
 }
+
+/** The position of the next LF, or else the end of the text. */
+export function lineEnd(text: string, at: number): number {
+  const end = text.indexOf('\n', at)
+  return end < 0 ? text.length : end
+}

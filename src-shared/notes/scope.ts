@@ -10,7 +10,7 @@ export type Scope =
   | { readonly kind: 'notebook'; readonly notebook: string }
   | { readonly kind: 'tag'; readonly tag: string }
 
-interface ScopeFields {
+export interface ScopeFields {
   readonly trashed: boolean
   readonly pinned: boolean
   readonly archived: boolean

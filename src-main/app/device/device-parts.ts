@@ -171,17 +171,13 @@ export class DeviceParts {
     })
     this.windowStorage = new WindowStorage(ports)
     this.assistants = new Assistants({
-      disk,
-      clock,
-      random,
+      ...ports,
       member: () => this.memberships.settled(),
       changed: () => this.activity.assistantsChanged(),
       warn: (error) => log.warn(`assistants: ${String(error)}`),
     })
     this.activity = new Activity({
-      disk,
-      clock,
-      log,
+      ...ports,
       mirror: () => this.mirror.status,
       assistants: () => this.assistants.events(),
       linkIn: (notes, mark) => this.memberships.current.links.keeper.linkIn(notes, mark),
@@ -303,9 +299,7 @@ export class DeviceParts {
       turnPresence: (presence) => settings.save({ presence }),
     })
     this.drafts = new StoredDrafts({
-      disk,
-      clock,
-      log,
+      ...ports,
       member,
       changed: (event) => this.events.emit({ name: 'drafts', event }),
     })

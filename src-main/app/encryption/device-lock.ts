@@ -1,6 +1,6 @@
 /** Whether an encrypted device answers for its notes. The key stays in memory, so a locked device syncs and votes as before. */
+
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
@@ -9,8 +9,9 @@ import {
   idleMinutesMax,
   type LockStatus,
 } from '../../../src-shared/ipc/encryption.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
-import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
 import { type JsonFile, readJsonFileOrNull, writeJsonFile } from '../../storage/disk/json-file.ts'
 import { type Encryption, notEncrypted } from './encryption.ts'
 import { wrongSecret } from './folder-key.ts'
@@ -30,9 +31,7 @@ const defaults: AutoLock = { idleMinutes: null, isWithScreen: true }
 export const idleCheckMs = 5_000
 const minuteMs = 60_000
 
-export interface DeviceLockPorts {
-  readonly disk: Disk
-  readonly clock: Clock
+export interface DeviceLockPorts extends HostPorts<'disk' | 'clock'> {
   readonly encryption: Pick<Encryption, 'isEncrypted' | 'isSecret'>
   readonly startsLocked: boolean
   changed(status: LockStatus): void

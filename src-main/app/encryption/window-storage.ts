@@ -2,12 +2,12 @@
  * What the desktop app's pages keep in local storage, while the collection is encrypted. Chromium would write it to its profile in
  * plain text [LK7]. Only the shell uses this, also while the device is locked.
  */
+
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import { windowStorageName } from '../../core/data-dir/layout.ts'
-import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
+import { DiskFailed } from '../../storage/disk/disk.ts'
 import {
   type JsonFile,
   readJsonFileOrNull,
@@ -27,11 +27,7 @@ const file: JsonFile<WindowData> = { path: windowStorageName, version: 1, schema
 /** Changes within this time share a write, as in Chromium. A shorter one would store the editor's mark of a hang at each start. */
 export const writeDelayMs = 5_000
 
-interface Ports {
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly log: Log
-}
+type Ports = HostPorts<'disk' | 'clock' | 'log'>
 
 /** A failing disk is never fatal here: the settings then last until the app quits. */
 export class WindowStorage {

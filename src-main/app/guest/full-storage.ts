@@ -2,13 +2,13 @@
  * Lets a guest with a full storage send its saved edits [V26]. To send, it must seal them and apply the host's log, and both are writes.
  * These may wait in memory if they follow from the stored files alone: from a start on, and while it takes no edit.
  */
-import type { Clock } from '../../../src-shared/basics/clock.ts'
+
 import { carriersOf } from '../../core/notes/carrying/carrier-rules.ts'
 import { diskRetryMs } from '../../core/notes/documents/disk-retry.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import { authoredCommands } from '../../logic/edits/parcels/handover.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { DeferringDisk } from '../../storage/disk/deferring-disk.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
 import type { Guest } from './guest.ts'
 import { otherDir, type StoredGuest } from './guest-file.ts'
 
@@ -18,9 +18,7 @@ export const sendFirstMsMax = 20_000
 /** The log, the outbox, the names of attachments, and a snapshot that is being received. */
 const neededToSend = /^group-.\/(wal\/\d|outbox\/|names\/|snap\/\d+-\d+-\d)/
 
-export interface FullStoragePorts {
-  readonly disk: Disk
-  readonly clock: Clock
+export interface FullStoragePorts extends HostPorts<'disk' | 'clock'> {
   /** Ends this engine as a crash would, and starts another with `wasFull`. The page keeps the keys that are not saved. */
   restart(): void
   readonly wasFull: boolean

@@ -37,23 +37,22 @@ export function createFeatureParts(
   backupFolders = async (): Promise<readonly string[]> => [],
 ) {
   const { machine, documents, texts, history, replication, peers, roster, byIndex } = parts
-  const { disk, clock, log, offload, events } = parts.options
+  const { disk, clock, random, log, offload, events } = parts.options
+  const host = { disk, clock, random, log, offload }
   const fetcher = new HistoryFetcher({
+    ...host,
     history,
-    clock,
-    log,
     peers,
     room: parts.room,
     otherIds: () => roster.memberIds().filter((id) => id !== parts.selfId),
     backupFolders,
   })
   const historyView = new HistoryView({
+    ...host,
     note: (id) => texts.note(id),
     documents,
     history,
     fetcher,
-    offload,
-    clock,
     isGuest: parts.self.isGuest,
   })
   const forgetter = new Forgetter({
@@ -73,13 +72,11 @@ export function createFeatureParts(
     writes: () => parts.writes(),
   })
   const deletedSearches = new DeletedSearches({
-    offload,
+    ...host,
     history,
     fetcher,
     documents,
     texts,
-    clock,
-    log,
     notes: () => machine.state.notes,
     isClosed: () => parts.self.isClosed,
   })
@@ -91,9 +88,7 @@ export function createFeatureParts(
     beforeNaming: (files) => links.keeper.beforeNaming(files),
   })
   const pdfs: AttachmentTexts = new AttachmentTexts({
-    disk,
-    clock,
-    log,
+    ...host,
     attachments,
     documents,
     contents: parts.options.contents,
@@ -113,9 +108,7 @@ export function createFeatureParts(
   })
   const logFailure = (error: unknown) => log.warn(`app: the search cache: ${String(error)}`)
   const derived: DerivedCache = new DerivedCache({
-    disk,
-    clock,
-    offload,
+    ...host,
     texts,
     failed: logFailure,
     progressed: () => events.status(),
@@ -145,9 +138,7 @@ export function createFeatureParts(
   })
   const links: Links = createLinks({
     ...parts,
-    log,
-    disk,
-    random: parts.options.random,
+    ...host,
     frames: (id) => history.frames(id),
     report: async (report) => void (await events.linkChanged?.(report)),
     outbox: parts.files.outbox,
@@ -194,7 +185,7 @@ export function createFeatureParts(
       fetcher,
       view,
       derived,
-      random: parts.options.random,
+      random,
       isClosed: () => parts.self.isClosed,
       prepareSearch: (query) => (namesTag(query) ? links.index.read() : null),
       withInlineTags: (summaries) => withInlineTags(links, summaries),

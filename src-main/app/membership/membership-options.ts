@@ -1,10 +1,7 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
-import type { Random } from '../../../src-shared/basics/random.ts'
 import type { StepBatch, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import type { SnapshotLimits } from '../../consensus/replica/snapshots.ts'
 import type { DroppedChange } from '../../core/attachments/changes/change.ts'
 import type { FetcherPorts } from '../../core/attachments/fetcher.ts'
@@ -14,11 +11,11 @@ import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
 import type { LinkReport } from '../../core/link-keeping/ports.ts'
 import type { Recorder } from '../../core/notes/writes/recorder.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import type { TextLimits } from '../../core/state/text-eviction.ts'
 import type { StartProcess } from '../../core/subprocess/parent.ts'
 import type { PictureChoice } from '../../features/attachment-text/attachment-texts.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
-import type { Offload } from '../../logic/scheduling/offload.ts'
 import type { Identity } from '../../network/identity/identity.ts'
 import type { PeerNetworkOptions } from '../../network/transport/network.ts'
 import type { PeerNetwork } from '../../network/transport/peer-network.ts'
@@ -26,7 +23,7 @@ import type { Contents } from '../../storage/contents/contents.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import type { MeasureSpace } from '../../storage/disk/room.ts'
 
-export interface MemberOptions {
+export interface MemberOptions extends HostPorts<'clock' | 'random' | 'log' | 'offload'> {
   /** The membership's directory. */
   readonly disk: Disk
   /** The contents of attachments. They belong to the device and outlive a membership. */
@@ -36,9 +33,6 @@ export interface MemberOptions {
   readonly prefetched?: FetcherPorts['prefetched']
   /** Absent: attachments of every size are fetched. */
   readonly sizeChoice?: SizeChoice | undefined
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
   readonly version: string
   readonly identity: Identity
   /** This device's addresses, for a founder's member record. */
@@ -55,7 +49,6 @@ export interface MemberOptions {
   readonly guests?: GuestPeers | undefined
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
-  readonly offload: Offload
   /** Absent: no PDFs are read, as on a phone and in the simulator. */
   readonly startProcess?: StartProcess | undefined
   /** Absent: no pictures are read. */

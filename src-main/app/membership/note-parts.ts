@@ -44,6 +44,7 @@ export function createNoteParts(
 ) {
   const { options, files, machine, self, selfId, replica, peers, conditions } = parts
   const { identity, disk, clock, random, log, offload, events, recorder } = options
+  const host = { disk, clock, random, log, offload }
   const state = () => machine.state
   const writeBlocker = () => self.writeBlocker()
   const proposalBlocker = () => self.proposalBlocker()
@@ -52,9 +53,8 @@ export function createNoteParts(
   const isRemoved = (id: DeviceId) => isTombstoned(machine.state.members, id)
   const logFailure = (error: unknown) => log.warn(`app: carrying edits: ${String(error)}`)
   const proposer: Proposer = new Proposer({
+    ...host,
     outbox: files.outbox,
-    clock,
-    offload,
     isRemoved,
     failed: halt,
     parcelDelayMs: (carried) => parcelDelayOf(selfId, peers.online(), carried),
@@ -74,14 +74,12 @@ export function createNoteParts(
   })
   const documents: Documents = new Documents(
     {
+      ...host,
       client: selfId,
       outlivesRemoval: () => self.isRemovedForCopy,
       state,
       proposer,
       contact: parts.contact,
-      clock,
-      random,
-      offload,
       history,
       failed: logFailure,
       load: (id) => texts.load(id),
@@ -126,11 +124,10 @@ export function createNoteParts(
     changed: () => events.presence(),
   })
   const texts = new TextEviction({
+    ...host,
     machine,
     store: files.store,
     journal: files.journal,
-    clock,
-    log,
     failed: halt,
     snapshotIndex: () => files.storage.snapshotMetadata().index,
     isOpen: (id) => documents.get(id) !== undefined,
@@ -139,19 +136,17 @@ export function createNoteParts(
   machine.restIn(texts)
   files.store.repairFrom((note) => texts.fromSnapshot(note))
   const saver: StateSaver = new StateSaver({
+    ...host,
     machine,
     file: files.stateFile,
-    clock,
-    log,
     afterMs: options.limits?.saveMs,
     needsReplay: () => !parts.history.isDurable || isDifference(self.failure),
   })
   /** `by`: the requesting window, which may undo the writes. `connection`: the assistant for which they are recorded. */
   const writes = (by?: WindowId, connection?: AssistantConnection): Writes =>
     new Writes({
+      ...host,
       documents,
-      clock,
-      offload,
       writeBlocker,
       proposalBlocker,
       by,
@@ -168,11 +163,8 @@ export function createNoteParts(
       load: (id) => texts.load(id),
     })
   const renames: BulkRenames = new BulkRenames({
+    ...host,
     otherNames,
-    disk,
-    log,
-    clock,
-    random,
     selfId,
     conditions,
     documents,

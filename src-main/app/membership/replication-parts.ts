@@ -37,7 +37,8 @@ export type Ticks = Pick<
 
 export function createReplicationParts(core: Core, raw: RawNode, listeners: ReplicationListeners) {
   const { options, files, machine, selfId, self, replication, byIndex, history } = core
-  const { addresses, beginning, clock, random, log, events } = options
+  const { addresses, beginning, disk, clock, random, log, events } = options
+  const host = { disk, clock, log }
   const { hints, hours, peerRecords, storage, journal } = files
   const ticker = new Ticker({
     clock,
@@ -106,16 +107,14 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     request: (to, name, body, ms) => network.request(to, name, body, ms),
   })
   const unconfirmed = new UnconfirmedMembers({
-    disk: options.disk,
+    disk,
     stored: files.unconfirmed,
     roster,
     changed: () => network.membersChanged(),
   })
   const unmet = new UnmetMembers({
+    ...host,
     selfId,
-    disk: options.disk,
-    clock,
-    log,
     peers,
     stored: files.informed,
     table: () => machine.state.members,
@@ -126,9 +125,7 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     changed: () => events.status(),
   })
   const chosenVoters: ChosenVoters = new ChosenVoters({
-    disk: options.disk,
-    clock,
-    log,
+    ...host,
     peers,
     stored: files.chosenVoters,
     applied: () => machine.index,
@@ -136,10 +133,8 @@ export function createReplicationParts(core: Core, raw: RawNode, listeners: Repl
     changed: () => events.status(),
   })
   const memberReports: MemberReports = new MemberReports({
+    ...host,
     selfId,
-    disk: options.disk,
-    clock,
-    log,
     peers,
     boot: core.identity.bootCounter,
     stored: files.memberReports,

@@ -19,21 +19,17 @@ import { merge, mergeCanvas } from '../../../src-shared/merging/merge.ts'
 import type { Result } from '../requests/errors.ts'
 import type { AttachmentsPorts } from './attachments-ports.ts'
 import { readCanvasText } from './canvases.ts'
-import { type DataFile, type DataFiles, isDataFile } from './data-notes/data-files.ts'
-import type { DataWriter } from './data-notes/data-writer.ts'
+import { type DataFile, isDataFile } from './data-notes/data-files.ts'
+import type { DataWriter, DataWriterParts } from './data-notes/data-writer.ts'
 import { isReadableFile } from './data-notes/file-identity.ts'
 import { formerContents } from './data-notes/file-versions.ts'
 import type { FileWriter } from './file-writer.ts'
-import type { PendingChanges } from './pending/pending-changes.ts'
 
 type Address = Pick<NamedFile, 'source' | 'path'>
 
-interface Files extends Pick<FileWriter, 'replace' | 'store'> {
-  readonly pending: PendingChanges
-  readonly dataFiles: DataFiles
+interface Files extends Pick<FileWriter, 'replace' | 'store'>, DataWriterParts {
   readonly dataWriter: DataWriter
   unpin(hash: string): void
-  fetchNow(hash: string): Promise<void>
   stream(hash: string, from: number, to: number): AsyncIterable<Uint8Array>
 }
 

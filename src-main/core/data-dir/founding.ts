@@ -16,13 +16,12 @@ import type { Vault } from '../../network/identity/vault.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 import { openJournal } from '../../storage/wal/open.ts'
 import type { Removal } from '../cluster/conf-state.ts'
+import type { HostPorts } from '../ports/host-ports.ts'
 import { type Freezing, frozenRecords } from '../state/frozen-records.ts'
 import { type Ancestor, writeParent } from './parent-file.ts'
 
 /** What it takes to make the identity and the log of a new group. */
-export interface FounderPorts {
-  readonly clock: Clock
-  readonly random: Random
+export interface FounderPorts extends HostPorts<'clock' | 'random'> {
   readonly vault: Vault
   /** This device's name. */
   readonly name: string

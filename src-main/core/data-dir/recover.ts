@@ -1,15 +1,13 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import type { Random } from '../../../src-shared/basics/random.ts'
 import { userError } from '../../../src-shared/i18n/fields.ts'
 import type { Message } from '../../../src-shared/i18n/message.ts'
 import type { MemberRecord } from '../../../src-shared/members/member.ts'
 import type { ConfState } from '../../consensus/raft/entry.ts'
 import { copyEntries } from '../../consensus/raft/log/copy-entries.ts'
 import { emptyConfState, MemoryStorage } from '../../consensus/raft/log/memory-storage.ts'
-import type { Journal, Log, Recovered } from '../../consensus/replica/ports.ts'
+import type { Journal, Recovered } from '../../consensus/replica/ports.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
 import { type Disk, DiskFailed } from '../../storage/disk/disk.ts'
 import { advices } from '../../storage/framing/errors.ts'
@@ -26,6 +24,7 @@ import { ConfirmedFile } from '../cluster/replication/confirmed-file.ts'
 import { readUnconfirmed } from '../cluster/unconfirmed-members.ts'
 import { readInformed } from '../cluster/unmet-members.ts'
 import { hourMs, Uptime } from '../cluster/uptime.ts'
+import type { HostPorts } from '../ports/host-ports.ts'
 import { SnapshotUnreadable, type StateMachine } from '../state/machine.ts'
 import { closedJournal, loadReadOnly } from '../state/read-only-log.ts'
 import { fileError, logError, newerFile, outboxError, type RecoverError } from './recover-errors.ts'
@@ -75,11 +74,7 @@ export interface StorageLimits {
   readonly outboxGarbageBytes: number
 }
 
-export interface RecoverOptions {
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
+export interface RecoverOptions extends HostPorts<'disk' | 'clock' | 'random' | 'log'> {
   readonly machine: StateMachine
   /** Of the app. */
   readonly version: string
@@ -138,11 +133,8 @@ export async function recover(options: RecoverOptions): Promise<Outcome<Recovery
 }
 
 /** The result of opening the journal. */
-interface Logged {
-  readonly journal: Journal
+interface Logged extends Pick<Recovery, 'journal' | 'stateFile' | 'isLogTruncated'> {
   readonly recovered: Recovered
-  readonly stateFile: StateFile
-  readonly isLogTruncated: boolean
   readonly notices: string[]
 }
 

@@ -1,5 +1,5 @@
 /** The inverted index of one segment: each distinct word with the slots of the notes that contain it. */
-import { pushTo } from '../../../src-shared/basics/collections.ts'
+import { firstWhere, pushTo } from '../../../src-shared/basics/collections.ts'
 import { isAscii, type SoughtWord } from '../../logic/text/signature.ts'
 import { VarintReader, VarintWriter, varintLength } from './varints.ts'
 import { WordFilter } from './word-filter.ts'
@@ -178,14 +178,7 @@ export class WordTable {
 
 /** The last step that starts at or before the offset. */
 function stepAt({ wordStarts }: Guide, offset: number): number {
-  let low = 0
-  let high = wordStarts.length - 1
-  while (low < high) {
-    const middle = (low + high + 1) >> 1
-    if ((wordStarts[middle] as number) <= offset) low = middle
-    else high = middle - 1
-  }
-  return low
+  return Math.max(0, firstWhere(wordStarts, (start) => start > offset) - 1)
 }
 
 /** Compares the word at `start` without copying it. A line end sorts before every letter. */

@@ -1,11 +1,11 @@
 /** [ER1] Decides when a member erases what was deleted permanently: by itself after a pause, or at once on request. */
-import type { Clock } from '../../../src-shared/basics/clock.ts'
+
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
+import type { HostPorts } from '../ports/host-ports.ts'
 import type { LogScrubber } from './log-scrubber.ts'
 
 /** It begins when no entry was applied for `quietMs`, or after `waitMsMax` if they do not stop. */
@@ -19,9 +19,7 @@ export const eraseEveryMs = 15 * 60_000
  */
 export type NotErased = 'no-room' | 'busy' | 'stopped'
 
-export interface EraserPorts {
-  readonly clock: Clock
-  readonly log: Log
+export interface EraserPorts extends HostPorts<'clock' | 'log'> {
   readonly scrubber: LogScrubber
   /** Why the log cannot go now. */
   blocker(): NotErased | null

@@ -3,7 +3,6 @@
  * only marks its note as dirty. Dirty notes are read in idle time, or before a query is answered.
  */
 
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
@@ -12,11 +11,11 @@ import { keysOf, linkKey, NameTable } from '../../../src-shared/links/name-table
 import { deepCopy, type TextInfo } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, type TextNames } from '../../../src-shared/links/text-names.ts'
-import type { Offload } from '../../logic/scheduling/offload.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
 import type { TextFacts } from '../derived/derive-text.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import { Groupings } from '../notes/reading/groupings.ts'
+import type { HostPorts } from '../ports/host-ports.ts'
 import { AgendaDays } from './agenda-days.ts'
 import { infoIn } from './compact-info.ts'
 import { DataLinks, type DataLinksPorts } from './data-links.ts'
@@ -32,10 +31,8 @@ const startDelayMs = 1_500
 const quietMs = 300
 const busyMsMax = 5_000
 
-export interface LinkIndexPorts extends DataLinksPorts {
+export interface LinkIndexPorts extends DataLinksPorts, HostPorts<'clock' | 'offload'> {
   readonly notes: NoteReader
-  readonly clock: Clock
-  readonly offload: Offload
   /** The tags in the note's text, or its `cut`, have become known, or have changed. */
   retagged(id: NoteId): void
   failed(error: unknown): void

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../src-shared/basics/clock.ts'
+import { firstWhere } from '../../../src-shared/basics/collections.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { type Age, byAge } from '../../../src-shared/notes/list-order.ts'
@@ -152,15 +153,7 @@ export class SearchIndex {
 
 /** Of the first note that is listed behind `age`. */
 function positionAfter({ ids, times }: Order, age: Age): number {
-  let low = 0
-  let high = ids.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (byAge(age, { id: ids[middle] as NoteId, updatedAt: times[middle] as string }) < 0)
-      high = middle
-    else low = middle + 1
-  }
-  return low
+  return firstWhere(ids, (id, at) => byAge(age, { id, updatedAt: times[at] as string }) < 0)
 }
 
 /** The order without `removed` and with `added`, which is sorted. One pass, which compares no two old notes. */

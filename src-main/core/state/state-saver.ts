@@ -1,18 +1,15 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import { isTransient } from '../../storage/disk/durable.ts'
 import type { StateFile } from '../../storage/store/state-file.ts'
+import type { HostPorts } from '../ports/host-ports.ts'
 import type { StateMachine } from './machine.ts'
 
 /** How long after a change the state is stored, or its storing is tried again, in ms. */
 export const saveAfterMs = 5_000
 
-export interface StateSaverPorts {
+export interface StateSaverPorts extends HostPorts<'clock' | 'log'> {
   readonly machine: StateMachine
   readonly file: StateFile
-  readonly clock: Clock
-  readonly log: Log
   /** Something would be lost if a start did not replay the entries that are applied now. */
   needsReplay(): boolean
   /** Instead of `saveAfterMs`. */

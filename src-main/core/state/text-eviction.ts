@@ -1,4 +1,3 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import {
@@ -9,11 +8,12 @@ import {
   loadFromCopy,
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
-import type { Journal, Log } from '../../consensus/replica/ports.ts'
+import type { Journal } from '../../consensus/replica/ports.ts'
 import { touchedAt } from '../../logic/replicated/purging.ts'
 import { loadedNote } from '../../logic/replicated/state.ts'
 import { DiskFailed } from '../../storage/disk/disk.ts'
 import type { NoteStore } from '../../storage/store/note-store.ts'
+import type { HostPorts } from '../ports/host-ports.ts'
 import type { StateMachine, TextLoader } from './machine.ts'
 import { SnapshotTexts } from './snapshot-texts.ts'
 
@@ -32,7 +32,7 @@ const readersMax = 8
 /** After a crash during an import or a catch-up, thousands of files can be missing. */
 const loggedRepairsMax = 10
 
-export interface TextEvictionPorts {
+export interface TextEvictionPorts extends HostPorts<'clock' | 'log'> {
   readonly machine: StateMachine
   readonly store: Pick<NoteStore, 'holds' | 'read' | 'reflect'>
   readonly journal: Pick<Journal, 'openSnapshot'>
@@ -42,8 +42,6 @@ export interface TextEvictionPorts {
   isOpen(id: NoteId): boolean
   /** No copy of a text is readable, or an assertion failed. */
   failed(error: unknown): void
-  readonly clock: Clock
-  readonly log: Log
   /** Default: the production limits. */
   readonly limits?: TextLimits
 }

@@ -6,11 +6,8 @@ import { isDrawing } from '../../../src-shared/drawings/layout.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { type TextChange, withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
-import {
-  type Changes,
-  insertedTextOf,
-  splice,
-} from '../../../src-shared/notes/replicated/splice.ts'
+import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { editsOf } from '../../../src-shared/rebasing/edit-pairs.ts'
 import { mergeEdit, mergeInputs } from '../../logic/edits/merge-edit.ts'
 import type { Texts } from '../../logic/edits/rewrites/follow.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
@@ -75,14 +72,10 @@ export function revertInPlace(...args: Parameters<typeof revertInTurn>): Reverte
   for (const { before, after } of made.toReversed()) {
     const kept = keptSpans(text, after)
     const edits: Edit[] = []
-    let to = 0
-    for (const section of diff(after, before)) {
-      const from = to
-      to += typeof section === 'number' ? section : section[0]
-      if (typeof section === 'number') continue
+    for (const { from, to, insert } of editsOf(diff(after, before))) {
       const shift = shiftOf(kept, { from, to })
       if (shift === null) hasConflict = true
-      else edits.push({ from: from + shift, to: to + shift, insert: insertedTextOf(section) })
+      else edits.push({ from: from + shift, to: to + shift, insert })
     }
     text = applyEdits(text, edits)
   }

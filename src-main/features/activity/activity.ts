@@ -1,4 +1,3 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Text } from '../../../src-shared/i18n/fields.ts'
@@ -11,9 +10,9 @@ import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import type { MemberTable } from '../../../src-shared/members/member.ts'
 import type { Log } from '../../consensus/replica/ports.ts'
 import type { DroppedChange } from '../../core/attachments/changes/change.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import { Coalesced } from '../../logic/scheduling/coalesce.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
 import { ActivityFile } from './activity-file.ts'
 import { type ArrivalParts, Arrivals } from './arrivals.ts'
 import { occurrenceOf, pathsByFileId } from './dropped-changes.ts'
@@ -34,9 +33,7 @@ export const saveGapMs = 5_000
 /** A device that has not appeared this long after a start has gone offline meanwhile. */
 export const absenceMs = 15_000
 
-export interface ActivityPorts {
-  readonly disk: Disk
-  readonly clock: Clock
+export interface ActivityPorts extends HostPorts<'disk' | 'clock'> {
   readonly log: Pick<Log, 'warn'>
   mirror(): MirrorStatus | null
   /** The events of assistants, newest first. They follow from the records for undo, and are not stored here. */

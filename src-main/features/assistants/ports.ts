@@ -1,13 +1,11 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
-import type { Random } from '../../../src-shared/basics/random.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import type { Offload } from '../../logic/scheduling/offload.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 
 /** What this module needs of the current membership. */
@@ -23,10 +21,7 @@ export interface RecordedNotes {
   writes(): Writes
 }
 
-export interface AssistantsPorts {
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly random: Random
+export interface AssistantsPorts extends HostPorts<'disk' | 'clock' | 'random'> {
   member(): Promise<RecordedNotes>
   /** The records have changed. */
   changed(): void

@@ -1,16 +1,13 @@
 /** A device's backups: made on request or daily, one at a time, and reported only after a trial restore. */
 
 import { join, resolve } from 'node:path'
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
-import type { Random } from '../../../src-shared/basics/random.ts'
 import { causeOf, englishOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import { plainWarning } from '../../../src-shared/ipc/backup-passphrase.ts'
 import type { BackupInfo, BackupStatus, DeletedBackups } from '../../../src-shared/ipc/backups.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import type { Vault } from '../../network/identity/vault.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
 import { writeJsonFile } from '../../storage/disk/json-file.ts'
 import type { GivenPassphrase, OpenKeys } from '../../storage/sealed/keys.ts'
 import { Cleaning } from './cleaning.ts'
@@ -55,12 +52,8 @@ const notEncrypted = message(
   'This collection isn’t encrypted, so its backups need a passphrase of their own.',
 )
 
-export interface BackupsPorts {
+export interface BackupsPorts extends HostPorts<'disk' | 'clock' | 'random' | 'log'> {
   readonly dataDir: string
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
   readonly install: string
   readonly vault: Vault
   /** The binary logarithm of the cost of a passphrase. Only tests lower it. */

@@ -1,11 +1,9 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import type { Events, WindowId } from '../../../src-shared/ipc/contract.ts'
 import type { Draft, ListedDraft } from '../../../src-shared/ipc/drafts.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import { draftsDir, removeFiles } from '../../core/data-dir/layout.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import { Coalesced } from '../../logic/scheduling/coalesce.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
 import { makeDurableDir, removeForGood, temporarySuffix } from '../../storage/disk/durable.ts'
 import {
   isDeclaredBy,
@@ -20,10 +18,7 @@ import { type DraftNotes, isPurged, isSaved } from './settled.ts'
 /** While notes keep changing, the drafts are compared with them this often, in ms. */
 const sweepGapMs = 500
 
-interface Ports {
-  readonly disk: Disk
-  readonly clock: Clock
-  readonly log: Log
+interface Ports extends HostPorts<'disk' | 'clock' | 'log'> {
   member(): Promise<DraftNotes>
   changed(event: Events['drafts']): void
 }

@@ -14,7 +14,7 @@ import { homeOfNote } from '../../core/notes/note-home.ts'
 import type { StateMachine } from '../../core/state/machine.ts'
 import { shownNoteOf } from '../../logic/edits/document.ts'
 
-interface Parts {
+export interface LinkNameParts {
   readonly attachments: Attachments
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'get'>
@@ -22,7 +22,10 @@ interface Parts {
 
 export const suggestedFilesMax = 12
 
-export function homeIn({ attachments, documents, machine }: Parts, id: LinkOrigin): LinkHome {
+export function homeIn(
+  { attachments, documents, machine }: LinkNameParts,
+  id: LinkOrigin,
+): LinkHome {
   const path = fileOfOrigin(id)
   const file = path === null ? null : attachments.at(path)
   if (file !== null) return homeOf(file.source, file.path)
@@ -45,7 +48,7 @@ function isFound(names: FileNames, link: string, file: FileRecord, home: LinkHom
 
 /** The files whose names have the typed words, the best first, each with the `name` that links to it. `from` null: in a tentative note. */
 export function suggestFiles(
-  parts: Parts,
+  parts: LinkNameParts,
   query: string,
   from: NoteId | null,
 ): readonly { readonly path: string; readonly name: string }[] {
@@ -75,7 +78,7 @@ export interface PageLinkRequest {
 }
 
 /** Null if the file is gone, or another import has the same path. */
-export function linkToPage(parts: Parts, request: PageLinkRequest): string | null {
+export function linkToPage(parts: LinkNameParts, request: PageLinkRequest): string | null {
   const { path, page, selection, label, from } = request
   const { attachments } = parts
   const file = attachments.at(path)

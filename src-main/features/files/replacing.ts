@@ -18,28 +18,22 @@ import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../src-shared/markdown/front-matter-links.ts'
 import { linksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
-import type { Attachments } from '../../core/attachments/attachments.ts'
 import { isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { noSuchFile, replacingErrors } from '../../core/attachments/errors.ts'
 import { readText, replaceText } from '../../core/attachments/text-files.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import { fileRespellingEdits } from '../../core/link-keeping/meanings.ts'
-import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../core/notes/writes/writes.ts'
 import { noSuchNote, type Result } from '../../core/requests/errors.ts'
 import type { Wait } from '../../core/requests/wait.ts'
-import type { StateMachine } from '../../core/state/machine.ts'
 import type { ConditionWaiter } from '../../logic/scheduling/condition-waiter.ts'
 import type { ByteChunks } from '../../storage/contents/contents.ts'
-import { homeIn } from './link-names.ts'
+import { homeIn, type LinkNameParts } from './link-names.ts'
 
-export interface ReplacingParts {
-  readonly attachments: Attachments
+export interface ReplacingParts extends LinkNameParts {
   readonly self: Pick<LocalMember, 'writeBlocker'>
-  readonly machine: Pick<StateMachine, 'state'>
-  readonly documents: Pick<Documents, 'get'>
   readonly derived: Pick<DerivedCache, 'texts'>
   readonly view: Pick<NotesView, 'summary'>
   readonly links: {

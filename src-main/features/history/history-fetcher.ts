@@ -4,21 +4,18 @@
  */
 
 import { z } from 'zod'
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { type DeviceId, isNoteId, type NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import type { Message } from '../../../src-shared/i18n/message.ts'
-import type { Log } from '../../consensus/replica/ports.ts'
 import { AnsweringPeers } from '../../core/cluster/answering-peers.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import type { PeerReply, Peers } from '../../network/transport/peer-requests.ts'
 import type { Room } from '../../storage/disk/room.ts'
 import { fetchedBytesMax, type History } from '../../storage/history-files/history.ts'
 import { versionsLost } from './lost-versions.ts'
 
-export interface HistoryFetcherPorts {
+export interface HistoryFetcherPorts extends HostPorts<'clock' | 'log'> {
   readonly history: History
-  readonly clock: Clock
-  readonly log: Log
   readonly peers: Peers
   readonly room: Pick<Room, 'spare'>
   /** The members of the group, without this device. */

@@ -1,19 +1,11 @@
 /** Converts between change sets, as the history records them, and lists of replaced ranges, which are easier to compare. */
 
 import type { EditExtent } from '../../../src-shared/ipc/history.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import {
-  type Changes,
-  insertedTextOf,
-  normalize,
-} from '../../../src-shared/notes/replicated/splice.ts'
+import { type Changes, normalize } from '../../../src-shared/notes/replicated/splice.ts'
+import { editsOf } from '../../../src-shared/rebasing/edit-pairs.ts'
 import { composeAll } from '../../logic/edits/text.ts'
-
-export interface Replacement {
-  readonly from: number
-  readonly to: number
-  readonly insert: string
-}
 
 /** Combines consecutive change sets of `text` into one. An empty list gives the change set that keeps everything. */
 export function composeChanges(text: string, [first, ...rest]: readonly Changes[]): Changes {
@@ -21,7 +13,7 @@ export function composeChanges(text: string, [first, ...rest]: readonly Changes[
 }
 
 /** The ranges that `changes` really alters, in order. Text that it replaces with the same text is left out. */
-export function replacementsOf(text: string, changes: Changes): readonly Replacement[] {
+export function replacementsOf(text: string, changes: Changes): readonly Edit[] {
   return toReplacements(changes, 0).flatMap(({ from, to, insert }) =>
     toReplacements(diff(text.slice(from, to), insert), from),
   )
@@ -50,18 +42,14 @@ function isAutomaticEdit(insert: string, removed: number): boolean {
 }
 
 /** Adjacent sections become one replacement. `start` is added to all positions. */
-function toReplacements(changes: Changes, start: number): readonly Replacement[] {
-  const found: Replacement[] = []
-  let to = start
-  for (const section of changes) {
-    const from = to
-    to += typeof section === 'number' ? section : section[0]
-    if (typeof section === 'number') continue
-    const last = found.at(-1)?.to === from ? found.pop() : undefined
+function toReplacements(changes: Changes, start: number): readonly Edit[] {
+  const found: Edit[] = []
+  for (const { from, to, insert } of editsOf(changes)) {
+    const last = found.at(-1)?.to === start + from ? found.pop() : undefined
     found.push({
-      from: last?.from ?? from,
-      to,
-      insert: (last?.insert ?? '') + insertedTextOf(section),
+      from: last?.from ?? start + from,
+      to: start + to,
+      insert: (last?.insert ?? '') + insert,
     })
   }
   return found

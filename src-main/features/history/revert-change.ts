@@ -6,6 +6,7 @@
  */
 
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { withConcurrentEdits } from '../../../src-shared/merging/undoing.ts'
 import {
@@ -19,7 +20,7 @@ import {
 import { needsMerge } from '../../../src-shared/rebasing/decision.ts'
 import { mergeEdit } from '../../logic/edits/merge-edit.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
-import { composeChanges, type Replacement, replacementsOf } from './replacements.ts'
+import { composeChanges, replacementsOf } from './replacements.ts'
 
 export interface Reverted {
   /** Applies to the current text. */
@@ -58,11 +59,7 @@ export function revertChange(
   return { changes: shiftPast(undoing, laterEdits, now.length), isOverlapping: false }
 }
 
-function overlap(
-  text: string,
-  undoing: readonly Replacement[],
-  later: readonly Replacement[],
-): boolean {
+function overlap(text: string, undoing: readonly Edit[], later: readonly Edit[]): boolean {
   let next = 0
   return undoing.some((one) => {
     while ((later[next]?.to ?? Number.POSITIVE_INFINITY) <= one.from) next++
@@ -70,7 +67,7 @@ function overlap(
   })
 }
 
-function collide(text: string, undoing: Replacement, later: Replacement): boolean {
+function collide(text: string, undoing: Edit, later: Edit): boolean {
   if (undoing.from < later.to && later.from < undoing.to) return true
   if (undoing.from < undoing.to || later.insert === '') return false
   // The undo would reinsert deleted text. It collides with a later insertion that took its place or has restored it already.
@@ -82,11 +79,7 @@ function collide(text: string, undoing: Replacement, later: Replacement): boolea
 }
 
 /** Moves the replacements to their positions after the edits `later`, none of which overlaps them. */
-function shiftPast(
-  replacements: readonly Replacement[],
-  later: readonly Replacement[],
-  length: number,
-): Changes {
+function shiftPast(replacements: readonly Edit[], later: readonly Edit[], length: number): Changes {
   const sections: Section[] = []
   let next = 0
   let shift = 0

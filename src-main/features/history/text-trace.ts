@@ -6,9 +6,10 @@
  */
 
 import { firstWhere } from '../../../src-shared/basics/collections.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
-import { type Replacement, replacementsOf } from './replacements.ts'
+import { replacementsOf } from './replacements.ts'
 
 /**
  * Shorter text may equal deleted text by chance. It counts as moved only if it is a whole line that was inserted by the revision that
@@ -116,7 +117,7 @@ export class TextTrace {
   /** Returns a candidate to `present` if the revision `rev` deleted its text, or if `before` is the version that it restored. */
   #resumeMovedParts(
     rev: number,
-    edits: readonly (Replacement & { readonly shift: number })[],
+    edits: readonly (Edit & { readonly shift: number })[],
     before: string,
   ): void {
     const deletions = edits.filter(({ insert }) => insert.length >= movedLineLengthMin)

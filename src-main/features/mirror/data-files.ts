@@ -20,7 +20,7 @@ import type { MirroredNotes } from './mirrored-notes.ts'
 import type { Entry } from './record-codec.ts'
 import type { Records } from './records.ts'
 
-interface Ports {
+export interface DataFilePorts {
   readonly folder: MirrorFolder
   readonly records: Records
   readonly notes: MirroredNotes
@@ -66,7 +66,7 @@ export function ensureWhole(path: string, before: string, saved: string | null):
  * would have without the conversion.
  */
 export async function convertRecords(
-  ports: Ports,
+  ports: DataFilePorts,
   files: readonly FileRecord[],
   placeAsAttachments: () => ReadonlyMap<string, FileRecord>,
 ): Promise<void> {
@@ -83,7 +83,7 @@ export async function convertRecords(
 
 /** A join may have merged a data note into another note, or made it an attachment. Its record passes to that. */
 async function reassignMerged(
-  { records, notes }: Ports,
+  { records, notes }: DataFilePorts,
   files: readonly FileRecord[],
 ): Promise<void> {
   for (const [path, { noteId, hash }] of [...records.contents]) {
@@ -132,7 +132,7 @@ async function findFormerOwner(
 }
 
 async function convertRecord(
-  { folder, records, notes, found }: Ports,
+  { folder, records, notes, found }: DataFilePorts,
   path: string,
   file: DataFile,
 ): Promise<void> {

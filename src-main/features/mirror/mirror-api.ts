@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto'
 import { isAbsolute, resolve } from 'node:path'
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
@@ -8,8 +7,8 @@ import { causeOf, sentences, type Text, textField } from '../../../src-shared/i1
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { mirrorDir } from '../../core/data-dir/layout.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import { failWith, type Result } from '../../core/requests/errors.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
 import { readSmallFile } from '../../storage/disk/durable.ts'
 import { NewerFile, readJsonFileOrNull, removeJsonFile } from '../../storage/disk/json-file.ts'
 import { isWithin } from '../../storage/host/paths.ts'
@@ -24,14 +23,12 @@ import type { Newcomers } from './newcomers.ts'
 import { loadSettings, type MirrorSettings, saveSettings, settingsFile } from './settings.ts'
 import type { StoppedMirror } from './stopped-mirror.ts'
 
-export interface MirrorApiPorts {
-  readonly clock: Clock
+export interface MirrorApiPorts extends HostPorts<'disk' | 'clock'> {
   parts(): Promise<MirrorParts>
   group(): Promise<OwnGroup>
   readonly dataDir: string
   /** Their data folders. */
   otherCollections(): readonly string[]
-  readonly disk: Disk
   readonly install: string
   readonly files?: FileSystem
   /** Returns the function that unsubscribes. */

@@ -1,6 +1,5 @@
 /** Keeps one folder up to date with the notes, in both directions, until it is stopped. README.md has the rules. */
 
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { type Text, textField } from '../../../src-shared/i18n/fields.ts'
@@ -8,7 +7,7 @@ import { message } from '../../../src-shared/i18n/message.ts'
 import type { MirrorStatus } from '../../../src-shared/ipc/backups.ts'
 import { readChosenEncoding, saveChosenEncoding } from '../../core/data-dir/chosen-encodings.ts'
 import { offerEncodings, systemLanguage } from '../../core/note-files/reading/encoding-choices.ts'
-import type { Disk } from '../../storage/disk/disk.ts'
+import type { HostPorts } from '../../core/ports/host-ports.ts'
 import { DeletedFiles } from './deleted-files.ts'
 import {
   blankDeletedTexts,
@@ -51,13 +50,11 @@ const runaway = (count: number): Text =>
     { count },
   )
 
-export interface MirrorPorts {
+export interface MirrorPorts extends HostPorts<'disk' | 'clock'> {
   readonly folder: MirrorFolder
   readonly marks: GroupMarks
   readonly files: FileSystem
   readonly settings: MirrorSettings
-  readonly disk: Disk
-  readonly clock: Clock
   notes(): Promise<MirroredNotes>
   group(): Promise<OwnGroup>
   changed(): void

@@ -5,7 +5,7 @@ import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { type Slice, sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
-import { convertRecords, readData } from './data-files.ts'
+import { convertRecords, type DataFilePorts, readData } from './data-files.ts'
 import type { DeletedFiles } from './deleted-files.ts'
 import { FileDates } from './file-dates.ts'
 import type { MirrorFolder } from './folder.ts'
@@ -21,13 +21,9 @@ import { SkippedFiles } from './skipped-files.ts'
 export const reservedMs = 24 * 60 * 60_000
 const sliceMs = 8
 
-interface SessionPorts {
-  readonly folder: MirrorFolder
-  readonly records: Records
-  readonly notes: MirroredNotes
+interface SessionPorts extends DataFilePorts {
   readonly kept: KeptFiles
   readonly deleted: DeletedFiles
-  readonly found: Set<NoteId>
   readonly clock: Clock
   readonly signal: AbortSignal
   encoding(): string | null

@@ -1,6 +1,8 @@
 /** Regular expressions. They run on RE2, whose time is linear in the text: JavaScript's own can take forever. */
+
 import { RE2JS } from 're2js'
 import { message } from '../../../src-shared/i18n/message.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import { Fault, overLimit } from '../../../src-shared/views/faults.ts'
 import { patternLengthMax, patternSizeMax } from '../../../src-shared/views/limits.ts'
 import { invalidPattern } from './expression.ts'
@@ -14,9 +16,7 @@ export interface Pattern {
   readonly program: RE2JS
 }
 
-export interface Match {
-  readonly from: number
-  readonly to: number
+export interface Match extends Span {
   /** The whole match comes first. */
   readonly groups: readonly string[]
 }

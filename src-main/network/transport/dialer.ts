@@ -1,5 +1,3 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
-import type { Random } from '../../../src-shared/basics/random.ts'
 import { formatAddress, parseAddress } from './address.ts'
 import type { Address } from './address-syntax.ts'
 import {
@@ -11,13 +9,12 @@ import {
   redialMsMin,
   redialTooOldMs,
 } from './limits.ts'
+import type { PeerNetworkOptions } from './network.ts'
 
 /** `too-old`: a member answered, and was refused for its release. */
 export type DialResult = 'connected' | 'failed' | 'too-old'
 
-export interface DialerOptions {
-  readonly clock: Clock
-  readonly random: Random
+export interface DialerOptions extends Pick<PeerNetworkOptions, 'clock' | 'random'> {
   /** Candidate addresses of the offline members; null: all members are online. */
   readonly candidates: () => readonly string[] | null
   /** Whether the address belongs to this device or to an online member. */

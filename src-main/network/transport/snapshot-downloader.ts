@@ -1,13 +1,11 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { Message } from '../../consensus/raft/message.ts'
-import type { Log, SnapshotReceiver, StagedSnapshot } from '../../consensus/replica/ports.ts'
+import type { SnapshotReceiver, StagedSnapshot } from '../../consensus/replica/ports.ts'
 import type { SnapshotFrame } from './frame.ts'
 import { snapshotCorruptionsMax, snapshotIdleMs } from './limits.ts'
+import type { PeerNetworkOptions } from './network.ts'
 
-export interface SnapshotDownloaderOptions {
-  readonly clock: Clock
-  readonly log: Log
+export interface SnapshotDownloaderOptions extends Pick<PeerNetworkOptions, 'clock' | 'log'> {
   readonly receive: (from: DeviceId, message: Message) => Promise<SnapshotReceiver | null>
   readonly arrived: (message: Message, staged: StagedSnapshot) => void
   readonly reply: (to: DeviceId, frame: SnapshotFrame) => void

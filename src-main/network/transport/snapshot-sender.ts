@@ -1,5 +1,4 @@
-import type { Clock } from '../../../src-shared/basics/clock.ts'
-import type { Log, SnapshotReader } from '../../consensus/replica/ports.ts'
+import type { SnapshotReader } from '../../consensus/replica/ports.ts'
 import type { SnapshotFrame } from './frame.ts'
 import {
   snapshotChunkBytes,
@@ -8,16 +7,15 @@ import {
   snapshotWindowMax,
   snapshotWindowMin,
 } from './limits.ts'
+import type { PeerNetworkOptions } from './network.ts'
 import { widening } from './send-window.ts'
 
-export interface SnapshotSenderOptions {
+export interface SnapshotSenderOptions extends Pick<PeerNetworkOptions, 'clock' | 'log'> {
   /** Transfer id, unique among our transfers. */
   readonly stream: number
   /** The MsgSnap, encoded, its snapshot without data. */
   readonly message: Uint8Array
   readonly reader: SnapshotReader
-  readonly clock: Clock
-  readonly log: Log
   readonly send: (frame: SnapshotFrame) => void
   /** Called once; true if the peer has the whole snapshot. */
   readonly settled: (arrived: boolean) => void

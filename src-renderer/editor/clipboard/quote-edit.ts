@@ -9,6 +9,7 @@ import { isolateHistory } from '@codemirror/commands'
 import type { SelectionRange } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { SyntaxNode, Tree } from '@lezer/common'
+import { lineEnd } from '../../../src-shared/basics/line-break.ts'
 import { escapeMarkdown } from '../../../src-shared/html/escape.ts'
 import { isWithin } from '../../../src-shared/markdown/labels.ts'
 import { parseMarkdown, parseOnce } from '../../../src-shared/markdown/parse.ts'
@@ -156,11 +157,6 @@ function aboveDefinitions({ topNode }: Tree, position: number): SyntaxNode | nul
 
 function blockAt(parent: SyntaxNode, position: number): SyntaxNode | null {
   return parent.childBefore(position + 1)
-}
-
-function lineEnd(text: string, position: number): number {
-  const end = text.indexOf('\n', position)
-  return end < 0 ? text.length : end
 }
 
 function lineBefore(text: string, position: number): string {

@@ -1,5 +1,6 @@
 /** Matches a regular expression in a text. It may take any time, so only the worker calls it. */
 
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { expand, wordCharacters } from '../../../src-shared/notes/replacement-syntax.ts'
 
 export const patternMatchesMax = 50_000
@@ -13,12 +14,8 @@ export interface PatternRequest {
 }
 
 /** Matches are in order, do not overlap, and split neither a character nor a CR LF. */
-export interface PatternMatch {
-  readonly from: number
-  readonly to: number
-  /** The replacement, with the match's groups filled in. */
-  readonly insert: string
-}
+/** `insert` is the replacement, with the match's groups filled in. */
+export type PatternMatch = Edit
 
 export type PatternResult =
   | { readonly kind: 'matches'; readonly matches: readonly PatternMatch[] }

@@ -2,7 +2,7 @@ import { Facet } from '@codemirror/state'
 import type { LucideIcon } from 'lucide-react'
 import type { DefaultShortcut } from '../../ui/changed-shortcuts.ts'
 
-interface SelectionAction {
+export interface SelectionAction {
   readonly label: string
   readonly Icon: LucideIcon
   readonly keys: DefaultShortcut

@@ -17,17 +17,14 @@ import {
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type CommandId, shortcutOf } from '../../../src-shared/ipc/commands.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { currentShortcutLabel, type DefaultShortcut } from '../../ui/changed-shortcuts.ts'
+import { currentShortcutLabel } from '../../ui/changed-shortcuts.ts'
 import { makeLink, markedNodes, toggleMark } from '../markdown-keys.ts'
 import { tableAt } from '../tables/find-table.ts'
 import { isLineKind, type LineKind, setLineKind } from './block-commands.ts'
 import { isWithin } from './context.ts'
-import { selectionActions } from './selection-actions.ts'
+import { type SelectionAction, selectionActions } from './selection-actions.ts'
 
-interface Tool {
-  readonly label: string
-  readonly Icon: LucideIcon
-  readonly keys: DefaultShortcut
+interface Tool extends Omit<SelectionAction, 'run'> {
   readonly run: StateCommand
   readonly isOn?: (state: EditorState) => boolean
 }

@@ -4,6 +4,7 @@ import { errorMessage, useBridge } from '../../bridge/bridge.ts'
 import { useStatus } from '../../bridge/status.ts'
 import { useCall, useQueries } from '../../bridge/use-call.ts'
 import { formatSize } from '../../editor/media/file-widget.ts'
+import { Options } from '../../ui/form.tsx'
 import { AttachmentFolderSetting } from './folder-setting.tsx'
 import './picture-text.css'
 
@@ -42,11 +43,7 @@ export function LimitPage() {
           onChange={({ target }) => choose(target.value)}
         >
           <option value="">{t('All')}</option>
-          {limits.map((bytes) => (
-            <option key={bytes} value={bytes}>
-              {t('Up to {size}', { size: formatSize(bytes) })}
-            </option>
-          ))}
+          <Options of={limits.map((max) => [max, t('Up to {size}', { size: formatSize(max) })])} />
         </select>
       </div>
       <p>

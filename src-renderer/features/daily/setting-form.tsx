@@ -22,7 +22,7 @@ import { useNoteStore } from '../../notes/notes-store.ts'
 import { useNotebookRows } from '../../notes/organize.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
-import { Form } from '../../ui/form.tsx'
+import { Form, Options } from '../../ui/form.tsx'
 import { useStore } from '../../ui/store.ts'
 import './daily.css'
 
@@ -95,9 +95,7 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
         />
       </label>
       <datalist id={listId}>
-        {notebooks.map(({ path }) => (
-          <option key={path} value={path} />
-        ))}
+        <Options of={notebooks.map(({ path }) => [path])} />
       </datalist>
       <p>
         {t(
@@ -120,11 +118,7 @@ export function SettingForm({ label, saved, onClose }: SettingFormProps) {
           <option value="">
             {t('The template named “{name}”', { name: usualNames[typed.period] })}
           </option>
-          {templates.map(({ id, path }) => (
-            <option key={id} value={id}>
-              {escapeBidi(path)}
-            </option>
-          ))}
+          <Options of={templates.map(({ id, path }) => [id, escapeBidi(path)])} />
         </select>
       </label>
       <output className={error === null ? '' : 'is-error'}>

@@ -12,8 +12,8 @@ import { Button } from '../../ui/button.tsx'
 import { Form } from '../../ui/form.tsx'
 import { MenuButton } from '../../ui/menu-button.tsx'
 import type { MenuItem } from '../../ui/menu-items.ts'
+import { ProgressBar } from '../../ui/progress-bar.tsx'
 import { Explained } from '../../workspace/manual-link.tsx'
-import '../../ui/progress.css'
 
 export function Problem({ text, id }: { readonly text: Text | null; readonly id?: string }) {
   return text === null ? null : (
@@ -31,14 +31,7 @@ interface SyncProgressProps {
 }
 
 export function SyncProgress({ label, done, total }: SyncProgressProps) {
-  return (
-    <progress
-      className="progress-bar catching-up"
-      aria-label={label}
-      value={done}
-      max={Math.max(1, total)}
-    />
-  )
+  return <ProgressBar className="catching-up" label={label} value={done} max={Math.max(1, total)} />
 }
 
 interface InlineFormProps extends InputHTMLAttributes<HTMLInputElement> {

@@ -7,6 +7,7 @@ import { useStatus } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
+import { Options } from '../../ui/form.tsx'
 import { ConsequenceList, consequencesOf, notAllowedReason } from './consequences.tsx'
 import { useReportLost } from './lost/use-report-lost.tsx'
 
@@ -58,11 +59,7 @@ export function RemoveDialog({ member, blocked, onClose }: RemoveDialogProps) {
               onChange={(event) => setSuccessor(event.target.value || null)}
             >
               <option value="">{t('Automatic')}</option>
-              {learners.map(({ id, name }) => (
-                <option key={id} value={id}>
-                  {name}
-                </option>
-              ))}
+              <Options of={learners.map(({ id, name }) => [id, name])} />
             </select>
           </label>
         ) : null}

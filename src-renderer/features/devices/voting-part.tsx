@@ -4,6 +4,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Voting } from '../../../src-shared/ipc/status.ts'
 import type { MaxVoters } from '../../../src-shared/members/member.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
+import { Options } from '../../ui/form.tsx'
 import { Problem } from './parts.tsx'
 
 const choices: readonly (readonly [MaxVoters, string])[] = [
@@ -49,11 +50,7 @@ export function VotingPart({ voting, hasChoice, blocked }: VotingPartProps) {
             title={blocked ?? undefined}
             onChange={(event) => void choose(event.target.value)}
           >
-            {choices.map(([maxVoters, label]) => (
-              <option key={maxVoters} value={String(maxVoters)}>
-                {label}
-              </option>
-            ))}
+            <Options of={choices} />
           </select>
         </label>
       ) : null}

@@ -5,6 +5,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { AutoLock, EncryptionStatus } from '../../../src-shared/ipc/encryption.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
 import { useQueries } from '../../bridge/use-call.ts'
+import { Options } from '../../ui/form.tsx'
 import { Toggle } from '../../ui/setting-controls.tsx'
 
 const usualIdleMinutes: readonly number[] = [1, 5, 15, 30, 60]
@@ -74,6 +75,8 @@ interface IdleChoiceProps {
 function IdleChoice({ minutes, onChange }: IdleChoiceProps) {
   const id = useId()
   const choices = [...new Set(usualIdleMinutes.concat(minutes ?? []))].sort((a, b) => a - b)
+  const after = (count: number) =>
+    t('After {count, plural, one {# minute} other {# minutes}}', { count })
   return (
     <div className="setting">
       <label htmlFor={id}>{t('Lock when idle')}</label>
@@ -83,11 +86,7 @@ function IdleChoice({ minutes, onChange }: IdleChoiceProps) {
         onChange={({ target }) => onChange(target.value === '' ? null : Number(target.value))}
       >
         <option value="">{t('Never')}</option>
-        {choices.map((count) => (
-          <option key={count} value={count}>
-            {t('After {count, plural, one {# minute} other {# minutes}}', { count })}
-          </option>
-        ))}
+        <Options of={choices.map((count) => [count, after(count)])} />
       </select>
     </div>
   )

@@ -35,7 +35,6 @@ interface ChosenVersionProps {
 
 /** Shows one version, or compares it with the start of its version group or with the current text. A slider selects the version. */
 export function ChosenVersion(props: ChosenVersionProps) {
-  const { note, session, versionGroup, version, blocked, nameOf, onChoose } = props
   const views = {
     rendered: t('Preview'),
     source: t('Source'),
@@ -46,14 +45,7 @@ export function ChosenVersion(props: ChosenVersionProps) {
   return (
     <>
       <div className="history-tools">
-        {versionGroup.versions.length === 1 ? null : (
-          <VersionSlider
-            versionGroup={versionGroup}
-            version={version}
-            nameOf={nameOf}
-            onChoose={onChoose}
-          />
-        )}
+        {props.versionGroup.versions.length === 1 ? null : <VersionSlider {...props} />}
         <Segments
           label={t('View of this version')}
           options={views}
@@ -61,19 +53,10 @@ export function ChosenVersion(props: ChosenVersionProps) {
           onChange={setView}
         />
       </div>
-      {view === 'current' ? (
-        <ComparisonWithCurrent note={note} session={session} version={version} blocked={blocked} />
-      ) : null}
-      {view === 'changes' ? (
-        <WhatChanged note={note} versionGroup={versionGroup} version={version} />
-      ) : null}
+      {view === 'current' ? <ComparisonWithCurrent {...props} /> : null}
+      {view === 'changes' ? <WhatChanged {...props} /> : null}
       {view === 'rendered' || view === 'source' ? (
-        <WholeText
-          note={note}
-          session={session}
-          version={version}
-          isRendered={view === 'rendered'}
-        />
+        <WholeText {...props} isRendered={view === 'rendered'} />
       ) : null}
     </>
   )

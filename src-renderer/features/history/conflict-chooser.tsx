@@ -57,6 +57,9 @@ export function ConflictChooser(props: ConflictChooserProps) {
     const hasLater = versions.slice(at + 1).some((each) => `${each.deviceIds}` === `${deviceIds}`)
     return hasLater ? t('{name}, earlier', { name }) : name
   }
+  const side = (name: string, parts: readonly TextPart[]) => (
+    <Side name={name} parts={parts} before={before} after={after} />
+  )
   const option = (own: ConflictChoice, name: string, parts: readonly TextPart[]) => {
     const isInUse = isSameChoice(inUse, own)
     const as = isInUse ? 'both' : own
@@ -69,12 +72,7 @@ export function ConflictChooser(props: ConflictChooserProps) {
         onChange={() => onChoose(as)}
         {...(isRequested && as === 'both' && first)}
       >
-        <Side
-          name={isInUse ? t('{name} (in use)', { name }) : name}
-          parts={parts}
-          before={before}
-          after={after}
-        />
+        {side(isInUse ? t('{name} (in use)', { name }) : name, parts)}
       </Radio>
     )
   }
@@ -84,6 +82,8 @@ export function ConflictChooser(props: ConflictChooserProps) {
   })
   const currentName = versions.length > 2 ? t('All (current text)') : labels.current.name
   if (inUse === null) options.push(option('both', currentName, highlighted.current))
+  const originalName =
+    versions.length > 2 ? t('Original, before all edits') : t('Original, before both edits')
   const selected = versions.find((each) =>
     isSameChoice(choice === 'both' ? inUse : choice, each.choice),
   )
@@ -101,18 +101,7 @@ export function ConflictChooser(props: ConflictChooserProps) {
     >
       <legend className="visually-hidden">{t('Conflict {number}', { number })}</legend>
       {highlighted.original === null ? null : (
-        <div className="review-original">
-          <Side
-            name={
-              versions.length > 2
-                ? t('Original, before all edits')
-                : t('Original, before both edits')
-            }
-            parts={highlighted.original}
-            before={before}
-            after={after}
-          />
-        </div>
+        <div className="review-original">{side(originalName, highlighted.original)}</div>
       )}
       {options}
       <Radio
@@ -135,12 +124,7 @@ export function ConflictChooser(props: ConflictChooserProps) {
       )}
       {result === undefined ? null : (
         <div className="review-result">
-          <Side
-            name={t('Result, with the other edits that stay')}
-            parts={result}
-            before={before}
-            after={after}
-          />
+          {side(t('Result, with the other edits that stay'), result)}
         </div>
       )}
     </fieldset>

@@ -12,13 +12,13 @@ import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, type DialogProps, first } from '../../ui/dialog.tsx'
 import { Form } from '../../ui/form.tsx'
+import { ProgressBar } from '../../ui/progress-bar.tsx'
 import { useStore } from '../../ui/store.ts'
 import { MarkedText } from './marked-text.tsx'
 import { deviceAndTime } from './origin-wording.ts'
 import { PutBackPreview } from './put-back-preview.tsx'
 import { useDeletedSearch } from './use-deleted-search.ts'
 import { usePutBack } from './use-put-back.ts'
-import '../../ui/progress.css'
 
 interface DeletedTextProps extends DialogProps {
   /** Searched for at once, unless it is empty. */
@@ -63,9 +63,8 @@ export function DeletedTextDialog({ query, onSearch, onShow, onClose }: DeletedT
         <p role="status">{problem ?? (isRunning ? t('Searching…') : summaryOf(progress))}</p>
         {isRunning ? (
           <>
-            <progress
-              className="progress-bar"
-              aria-label={t('Searching…')}
+            <ProgressBar
+              label={t('Searching…')}
               value={progress?.searched ?? 0}
               max={progress?.total || 1}
             />

@@ -6,12 +6,11 @@
 import { runsOf } from '../../../src-shared/basics/collections.ts'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { VersionGroup } from './version-groups.ts'
 
 /** What happened after the revision `from`, up to `to`. */
-export interface OldChange {
-  readonly from: number
-  readonly to: number
+export interface OldChange extends Span {
   /** When its first and its last edit were written. */
   readonly since: string
   readonly until: string

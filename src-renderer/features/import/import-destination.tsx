@@ -1,6 +1,7 @@
 import { useId } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { useNotebookRows } from '../../notes/organize.ts'
+import { Options } from '../../ui/form.tsx'
 
 interface DestinationProps {
   readonly value: string
@@ -27,9 +28,7 @@ export function Destination({ value, problem, onChange, onEnter }: DestinationPr
         }}
       />
       <datalist id={listId}>
-        {notebooks.map(({ path }) => (
-          <option key={path} value={path} />
-        ))}
+        <Options of={notebooks.map(({ path }) => [path])} />
       </datalist>
       {problem === null ? null : <span role="alert">{problem}</span>}
     </label>

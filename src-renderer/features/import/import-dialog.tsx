@@ -6,13 +6,13 @@ import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
 import { Dialog, DialogActions, DoneActions, first } from '../../ui/dialog.tsx'
+import { ProgressBar } from '../../ui/progress-bar.tsx'
 import { useStore } from '../../ui/store.ts'
 import { Slot } from '../../workspace/feature.tsx'
 import { ManualLink } from '../../workspace/manual-link.tsx'
 import { Counted, FileList, Warnings } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import { type ImportState, type Imports, isUndoable, useImports } from './imports.ts'
-import '../../ui/progress.css'
 import './import.css'
 
 export function ImportDialog() {
@@ -130,11 +130,7 @@ function Progress({ state }: { readonly state: Extract<ImportState, { kind: 'run
     <Dialog title={titles[step]} onClose={onCancel}>
       <div className="dialog-body">
         <p role="status">{message[step]}</p>
-        <progress
-          className="progress-bar"
-          aria-label={titles[step]}
-          {...(total > 0 ? { value: done, max: total } : {})}
-        />
+        <ProgressBar label={titles[step]} {...(total > 0 ? { value: done, max: total } : {})} />
       </div>
       <DialogActions>
         {step === 'undoing' ? null : <Button onClick={onCancel}>{t('Cancel')}</Button>}

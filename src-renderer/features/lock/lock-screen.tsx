@@ -6,7 +6,7 @@ import type { LockView } from '../../../src-shared/ipc/desktop.ts'
 import type { ConversionProgress } from '../../../src-shared/ipc/encryption.ts'
 import { Button } from '../../ui/button.tsx'
 import { Form } from '../../ui/form.tsx'
-import '../../ui/progress.css'
+import { ProgressBar } from '../../ui/progress-bar.tsx'
 import './lock-screen.css'
 
 type Asking = Extract<LockView, { kind: 'asking' }>
@@ -111,12 +111,7 @@ function Converting({ isEncrypting, doneBytes, totalBytes }: ConversionProgress)
   const title = isEncrypting ? t('Encrypting your notes…') : t('Decrypting your notes…')
   return (
     <Frame title={title}>
-      <progress
-        className="progress-bar"
-        aria-label={title}
-        value={doneBytes}
-        max={Math.max(1, totalBytes)}
-      />
+      <ProgressBar label={title} value={doneBytes} max={Math.max(1, totalBytes)} />
       <p>{t('If this is interrupted, nothing is lost, and the next start goes on.')}</p>
     </Frame>
   )

@@ -6,6 +6,7 @@ import { X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { plainTextOfNode } from '../../../src-shared/markdown/plain-text.ts'
+import type { Span } from '../../../src-shared/markdown/span.ts'
 import { levelOf } from '../../editor/folding/fold-ranges.ts'
 import { showsOutline } from '../../editor/view-settings.ts'
 import { whenSettled } from '../../editor/view-updates.ts'
@@ -18,12 +19,10 @@ import { useLayout } from '../../workspace/layout-store.ts'
 import { usePane } from '../../workspace/workspace.ts'
 import './outline.css'
 
-interface Entry {
+interface Entry extends Span {
   /** How many headings stand above it in the hierarchy. */
   readonly depth: number
   readonly text: string
-  readonly from: number
-  readonly to: number
 }
 
 /** Further headings are not listed. */

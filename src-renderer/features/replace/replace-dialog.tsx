@@ -17,10 +17,10 @@ import { escapeBidi } from '../../ui/bidi.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { ConfirmActions, Dialog, type DialogProps, first } from '../../ui/dialog.tsx'
 import { Field } from '../../ui/field.tsx'
+import { ProgressBar } from '../../ui/progress-bar.tsx'
 import { HitList } from './hit-list.tsx'
 import { replaceHits } from './replace-hits.ts'
 import { usePreview } from './use-preview.ts'
-import '../../ui/progress.css'
 import './replace.css'
 
 interface ReplaceDialogProps extends DialogProps {
@@ -163,5 +163,5 @@ function keyOf({ id }: PreviewNote, { line, offset }: PreviewHit): string {
 function Progress({ replacement }: { readonly replacement: string }) {
   const { data } = useCall('replace/progress', { replacement }, { refetchInterval: progressGapMs })
   const { done, total } = data?.progress ?? {}
-  return <progress className="progress-bar" aria-label={t('Replacing…')} value={done} max={total} />
+  return <ProgressBar label={t('Replacing…')} value={done} max={total} />
 }

@@ -1,4 +1,5 @@
 /** The Share dialog: the choices, the preview, what is left out, and the saved file. This module loads when it is first asked for. */
+
 import { type ComponentType, useCallback, useMemo, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -7,6 +8,7 @@ import { errorMessage } from '../../bridge/bridge.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, DoneActions, first } from '../../ui/dialog.tsx'
+import { ProgressBar } from '../../ui/progress-bar.tsx'
 import { useStore } from '../../ui/store.ts'
 import type { Services } from '../../workspace/services.ts'
 import { type FormatName, formats, type Save } from './formats.ts'
@@ -18,7 +20,6 @@ import { Attachments, Chapters, Remarks } from './share-lists.tsx'
 import { Preview } from './share-preview.tsx'
 import { type Job, sharedNotes } from './shared-notes.ts'
 import { type Run, useWork } from './use-work.ts'
-import '../../ui/progress.css'
 import './page.css'
 import './page-views.css'
 import './share-dialog.css'
@@ -150,9 +151,7 @@ function ShareDialog({ input, services, ports, onClose }: Props) {
       <DialogActions>
         <div className="share-state">
           {failure !== null && <p role="alert">{failure}</p>}
-          {work.kind === 'running' && (
-            <progress className="progress-bar" aria-label={busyText} value={work.share} />
-          )}
+          {work.kind === 'running' && <ProgressBar label={busyText} value={work.share} />}
         </div>
         <Button onClick={onClose}>{t('Cancel')}</Button>
         <Button

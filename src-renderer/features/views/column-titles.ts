@@ -1,13 +1,9 @@
 /** What the window calls a column that its view spec does not rename. */
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { ValueType, ViewColumn, ViewResult } from '../../../src-shared/ipc/views.ts'
+import type { ViewColumn, ViewResult } from '../../../src-shared/ipc/views.ts'
 
 /** Something that can be a column. */
-export interface Choice {
-  readonly id: string
-  readonly title: string
-  readonly type: ValueType
-}
+export type Choice = Pick<ViewColumn, 'id' | 'title' | 'type'>
 
 export const fileChoices: readonly Choice[] = [
   { id: 'file.name', title: t('Name'), type: 'text' },

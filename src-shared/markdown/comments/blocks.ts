@@ -5,7 +5,8 @@ import { lineBreakOrCrOf } from '../../basics/line-break.ts'
 import { applyEdits, type Edit } from '../edits.ts'
 import type { Span } from '../span.ts'
 import { isCovered, spanFrom, spansWithin } from '../span-search.ts'
-import { isBlank, lineEdits, lineStart } from './lines.ts'
+import { lineStart } from '../yaml/values.ts'
+import { isBlank, lineEdits } from './lines.ts'
 import { filler, wordsLeft } from './words.ts'
 
 interface Omission {

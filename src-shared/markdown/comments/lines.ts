@@ -5,13 +5,8 @@ import { lineBreakOrCrOf } from '../../basics/line-break.ts'
 import type { Edit } from '../edits.ts'
 import type { Span } from '../span.ts'
 import { closestNode } from '../syntax-nodes.ts'
+import { lineStart } from '../yaml/values.ts'
 import { filler } from './words.ts'
-
-export function lineStart(text: string, at: number): number {
-  let from = at
-  while (from > 0 && text[from - 1] !== '\n' && text[from - 1] !== '\r') from--
-  return from
-}
 
 const restOfLine = /[^\r\n]*(?:\r\n?|\n)?/y
 

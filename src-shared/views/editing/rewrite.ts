@@ -15,6 +15,7 @@ import {
   type YAMLSeq,
 } from 'yaml'
 import { isFields } from '../../basics/json.ts'
+import type { Span } from '../../markdown/span.ts'
 import { withoutLoneCr } from '../../markdown/yaml/values.ts'
 import {
   blockText,
@@ -54,9 +55,7 @@ interface Source {
 type Block = YAMLMap.Parsed | YAMLSeq.Parsed
 
 /** An entry of a block: from its key or dash to the end of its last line. */
-interface Entry {
-  readonly from: number
-  readonly to: number
+interface Entry extends Span {
   /** Behind the colon or the dash. */
   readonly valueFrom: number
   readonly key: string

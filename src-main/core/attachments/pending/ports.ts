@@ -1,14 +1,14 @@
 /** What a store of pending changes offers to its owner, and the dependencies and limits that all stores share. */
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
+
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { FileRecord, NamedFile } from '../../../../src-shared/files/file.ts'
-import type { Log } from '../../../consensus/replica/ports.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import type { Contents } from '../../../storage/contents/contents.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
 import type { Documents } from '../../notes/documents/documents.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import type { DroppedChange, FileChange } from '../changes/change.ts'
 import type { DataFiles } from '../data-notes/data-files.ts'
 import type { Scheduler } from './scheduler.ts'
@@ -42,13 +42,11 @@ export type Update =
   | { readonly kind: 'files'; readonly files: readonly Pick<NamedFile, 'source' | 'path'>[] }
   | { readonly kind: 'all' }
 
-export interface PendingPorts {
+export interface PendingPorts extends HostPorts<'clock' | 'log'> {
   /** The membership's directory, because names belong to one group. */
   readonly disk: Disk
   readonly contents: Pick<Contents, 'read' | 'add' | 'unpin'>
-  readonly clock: Clock
   readonly selfId: DeviceId
-  readonly log: Log
   readonly conditions: ConditionWaiter
   state(): Pick<NotesState, 'files' | 'members' | 'notes'>
   readonly documents: Pick<Documents, 'pending'>

@@ -1,10 +1,10 @@
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { isMemberOf } from '../../../consensus/raft/entry.ts'
-import type { Journal, Log } from '../../../consensus/replica/ports.ts'
+import type { Journal } from '../../../consensus/replica/ports.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import type { Peers } from '../../../network/transport/peer-requests.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import { deletionsIn } from '../../state/deletions.ts'
 import type { StateMachine } from '../../state/machine.ts'
 import { isDifference } from '../failure.ts'
@@ -15,7 +15,7 @@ import type { Roster } from '../roster.ts'
 import { LogFetcher } from './log-fetcher.ts'
 import { LogServer } from './log-server.ts'
 
-export interface CatchUpPorts {
+export interface CatchUpPorts extends HostPorts<'clock' | 'log'> {
   readonly selfId: DeviceId
   readonly self: LocalMember
   /** This membership began with an addition that was queued, so it may never meet a leader [E32]. */
@@ -29,8 +29,6 @@ export interface CatchUpPorts {
   readonly logs: Pick<LogComparison, 'isMatched' | 'mayReplaceFrom'>
   readonly guests: Pick<GuestPeers, 'isAdmitted'>
   readonly conditions: ConditionWaiter
-  readonly clock: Clock
-  readonly log: Log
   taken(from: DeviceId, index: number): void
   broken(error: unknown): void
 }

@@ -1,14 +1,14 @@
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { ConfState } from '../../../consensus/raft/entry.ts'
 import type { MessageOf } from '../../../consensus/raft/message.ts'
 import type { Committed, Taking } from '../../../consensus/raft/take-committed.ts'
 import { decodeMessage } from '../../../consensus/raft/wire/message.ts'
-import type { Journal, Log } from '../../../consensus/replica/ports.ts'
+import type { Journal } from '../../../consensus/replica/ports.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { ConditionWaiter } from '../../../logic/scheduling/condition-waiter.ts'
 import { judgeMessage } from '../../../network/transport/hello-verdict.ts'
 import type { PeersPorts } from '../../../network/transport/peer-requests.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import { AnsweringPeers } from '../answering-peers.ts'
 import { logRequest } from './log-server.ts'
 import { SnapshotFetcher } from './snapshot-fetcher.ts'
@@ -23,7 +23,7 @@ const appliedMs = 5_000
 /** How long a peer is left alone after an unusable response, unless it reconnects. */
 const backOffMs = 30_000
 
-export interface LogFetcherPorts {
+export interface LogFetcherPorts extends HostPorts<'clock' | 'log'> {
   readonly selfId: DeviceId
   readonly replica: Pick<
     Replica,
@@ -33,8 +33,6 @@ export interface LogFetcherPorts {
   /** `online`: the connected devices that this one may take from. */
   readonly peers: PeersPorts
   readonly conditions: ConditionWaiter
-  readonly clock: Clock
-  readonly log: Log
   /** No leader is in reach, and this member is fit to take entries. */
   isNeeded(): boolean
   /** Whether raft would take a snapshot with this configuration. Absent: it takes any. */

@@ -1,9 +1,8 @@
 import { z } from 'zod'
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { encodeMessage } from '../../../consensus/raft/wire/message.ts'
-import type { Journal, Log, SnapshotReader } from '../../../consensus/replica/ports.ts'
+import type { Journal, SnapshotReader } from '../../../consensus/replica/ports.ts'
 import type { Replica } from '../../../consensus/replica/replica.ts'
 import {
   logIndexMax,
@@ -13,6 +12,7 @@ import {
 } from '../../../network/transport/limits.ts'
 import type { PeerError } from '../../../network/transport/member-messages.ts'
 import type { PeerReply, Peers } from '../../../network/transport/peer-requests.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import { appendBytesMax } from '../timing/raft-settings.ts'
 
 /** Request for what is applied after an index. The response is an encoded `Committed`, or null if there is nothing. */
@@ -30,12 +30,10 @@ const snapshotSchema = z.object({
   offset: z.int().min(0).max(snapshotBytesMax),
 })
 
-export interface LogServerPorts {
+export interface LogServerPorts extends HostPorts<'clock' | 'log'> {
   readonly replica: Pick<Replica, 'appliedAfter' | 'snapshot'>
   readonly journal: Pick<Journal, 'openSnapshot' | 'openFlatSnapshot'>
   readonly peers: Peers
-  readonly clock: Clock
-  readonly log: Log
   mayGiveTo(id: DeviceId): boolean
   /** Up to this index, the log may hold deleted text that this peer should not download; 0: it gets all. */
   withheldUpTo(id: DeviceId): number

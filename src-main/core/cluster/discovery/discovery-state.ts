@@ -1,11 +1,9 @@
 import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import type { Random } from '../../../../src-shared/basics/random.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { Nearby } from '../../../../src-shared/ipc/devices.ts'
 import type { MemberRecord } from '../../../../src-shared/members/member.ts'
-import type { Log } from '../../../consensus/replica/ports.ts'
 import type { Identity } from '../../../network/identity/identity.ts'
 import { type Announcement, Discovery, isJoinable } from '../../../network/mdns/discovery.ts'
 import { lazyMulticast } from '../../../network/mdns/load-multicast.ts'
@@ -14,6 +12,7 @@ import type { PeerListener } from '../../../network/transport/listener.ts'
 import type { PeerNetwork } from '../../../network/transport/peer-network.ts'
 import { localFirewall } from '../../../storage/host/local-firewall.ts'
 import { localInterfaces, localNetworks, nearHosts } from '../../../storage/host/local-hosts.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
 import type { Roster } from '../roster.ts'
 import { DiscoverySwitch, searchMs } from './discovery-switch.ts'
@@ -29,10 +28,7 @@ interface DiscoveringMember {
   readonly network: Pick<PeerNetwork, 'isOnline' | 'onNetworkChanged' | 'hint'>
 }
 
-export interface DiscoveryStatePorts {
-  readonly clock: Clock
-  readonly random: Random
-  readonly log: Log
+export interface DiscoveryStatePorts extends HostPorts<'clock' | 'random' | 'log'> {
   readonly listener: PeerListener
   /** Whether multicast discovery is enabled. */
   readonly isDiscovering: boolean

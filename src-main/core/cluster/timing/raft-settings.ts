@@ -1,9 +1,9 @@
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
-import type { Random } from '../../../../src-shared/basics/random.ts'
 import type { MemoryStorage } from '../../../consensus/raft/log/memory-storage.ts'
 import { RawNode } from '../../../consensus/raft/raw-node.ts'
 import type { Log } from '../../../consensus/replica/ports.ts'
 import { RepeatedLines } from '../../../consensus/replica/repeated-lines.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 
 /** Length of one raft tick, in ms. */
 export const tickMs = 100
@@ -37,13 +37,11 @@ export function raftLog(log: Log): Log {
   return { ...log, debug: once('debug'), info: once('info') }
 }
 
-export interface RaftOptions {
+export interface RaftOptions extends HostPorts<'random' | 'log'> {
   readonly id: DeviceId
   readonly storage: MemoryStorage
   /** Applied index of the restored state. */
   readonly applied: number
-  readonly random: Random
-  readonly log: Log
   /** The founder's encoded member record, used only if no group is founded yet; null when joining. */
   readonly founder: Uint8Array | null
   /** A guest copies the log from outside the group. */

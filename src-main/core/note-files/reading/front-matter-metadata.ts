@@ -48,10 +48,7 @@ const noMetadata: FrontMatterMetadata = {
   warnings: [],
 }
 
-interface Properties {
-  readonly isPlainYaml: boolean
-  readonly end: number
-  readonly tags: readonly string[]
+interface Properties extends Pick<FrontMatterMetadata, 'isPlainYaml' | 'end' | 'tags'> {
   text(key: string): string | null
 }
 

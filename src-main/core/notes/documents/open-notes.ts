@@ -1,6 +1,4 @@
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
-import type { Random } from '../../../../src-shared/basics/random.ts'
 import type { StepBatch, WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
 import type { Document } from '../../../logic/edits/document.ts'
@@ -12,7 +10,7 @@ import { rescuePurged } from '../../../logic/edits/rejected-commands.ts'
 import { withdrawOutdated } from '../../../logic/edits/withdrawal.ts'
 import { changedSinceSeen } from '../../../logic/replicated/purging.ts'
 import { loadedNote, type NotesState } from '../../../logic/replicated/state.ts'
-import type { Offload } from '../../../logic/scheduling/offload.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import type { GroupContact } from './group-contact.ts'
 import type { LongMerges } from './long-merges.ts'
 import {
@@ -26,7 +24,7 @@ import {
 } from './open-note.ts'
 import type { Proposer } from './proposer.ts'
 
-export interface DocumentsPorts {
+export interface DocumentsPorts extends HostPorts<'clock' | 'random' | 'offload'> {
   readonly client: DeviceId
   /** The device is removed, but still takes edits [E12]. One that the group refuses then stays saved here. */
   outlivesRemoval?(): boolean
@@ -34,11 +32,8 @@ export interface DocumentsPorts {
   readonly state: () => NotesState
   readonly proposer: Proposer
   readonly contact: GroupContact
-  readonly clock: Clock
-  readonly random: Random
   /** Null: long merges run on the main thread. */
   readonly longMerges: LongMerges | null
-  readonly offload: Offload
   /** Loads the note's text; null: already loaded. */
   load(id: NoteId): Promise<void> | null
   /** The commands in the note's history, as far as this device has it or can fetch it. */

@@ -8,7 +8,7 @@
  * A queue may also hold parcels: commands that devices exchanged while they had no leader. Each device that holds a parcel may
  * propose it, so the holders take turns.
  */
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
+
 import type { DeviceId, NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
 import type { NoteCommand } from '../../../../src-shared/notes/replicated/command.ts'
@@ -18,10 +18,10 @@ import type { Carried } from '../../../logic/edits/parcels/parcel.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
 import { markSent, resend, takeProposals } from '../../../logic/edits/sending.ts'
 import { pendingEditCount } from '../../../logic/edits/trash-records.ts'
-import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { TransientFailure } from '../../../storage/disk/disk.ts'
 import { isTransient } from '../../../storage/disk/durable.ts'
 import type { Outbox } from '../../../storage/outbox/outbox.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import { BundleEncoder, nextEntries, takesTurns } from './bundle-encoder.ts'
 import { CommandEncoder } from './command-encoder.ts'
 import { DiskRetry, Stopped } from './disk-retry.ts'
@@ -30,10 +30,8 @@ import { isIdle, type OpenNote, waitingSince } from './open-note.ts'
 import type { ProposalGate } from './proposal-gate.ts'
 import { Scrubber } from './scrubber.ts'
 
-export interface ProposerPorts {
+export interface ProposerPorts extends HostPorts<'clock' | 'offload'> {
   readonly outbox: Outbox
-  readonly clock: Clock
-  readonly offload: Offload
   /** Hands an entry to the leader. Fails when there is none. */
   propose(entry: Uint8Array): Outcome<void, unknown>
   readonly gate: Pick<ProposalGate, 'admits' | 'storedPartsOf' | 'unfinishedNoteOf'>

@@ -1,9 +1,8 @@
 import { z } from 'zod'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
-import type { Log } from '../../../consensus/replica/ports.ts'
-import type { Disk } from '../../../storage/disk/disk.ts'
 import { makeDurableDir, removeForGood, temporarySuffix } from '../../../storage/disk/durable.ts'
 import { readJsonFile, removeJsonFile, writeJsonFile } from '../../../storage/disk/json-file.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import { shipmentSchema } from '../carrying/parcel-codec.ts'
 import { listFile, namesDir } from '../stored-list.ts'
 
@@ -15,10 +14,7 @@ export type OverwrittenNote = z.infer<typeof itemSchema>
 
 export const overwrittenFile = listFile('overwritten.json', itemSchema)
 
-export interface OverwrittenFilePorts {
-  readonly disk: Disk
-  readonly log: Log
-}
+export type OverwrittenFilePorts = HostPorts<'disk' | 'log'>
 
 /** The stored list, oldest first. It is read on first use, and an empty list has no file. A call rejects if the disk fails. */
 export class OverwrittenFile {

@@ -6,7 +6,7 @@ import { copyString } from '../../../../src-shared/notes/evicted-text.ts'
 import { fieldsWithDefaults } from '../../../../src-shared/notes/fields.ts'
 import { type Age, byAge } from '../../../../src-shared/notes/list-order.ts'
 import type { Note } from '../../../../src-shared/notes/replicated/note.ts'
-import { foldTitle } from '../../../../src-shared/notes/scope.ts'
+import { foldTitle, type ScopeFields } from '../../../../src-shared/notes/scope.ts'
 import type { Grouping, Groupings } from './groupings.ts'
 
 interface View {
@@ -15,12 +15,7 @@ interface View {
 }
 
 /** The fields that a list is filtered and sorted by. */
-export interface ListKey extends Age {
-  readonly trashed: boolean
-  readonly tags: readonly string[]
-  readonly notebook: string | null
-  readonly pinned: boolean
-  readonly archived: boolean
+export interface ListKey extends Age, Omit<ScopeFields, 'inlineTags' | 'reviews'> {
   readonly dataKind: DataKind | null
 }
 

@@ -1,4 +1,3 @@
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
@@ -6,8 +5,8 @@ import { type Document, isPurged } from '../../../logic/edits/document.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
 import type { Creation } from '../../../logic/edits/opening.ts'
 import type { PendingNote } from '../../../logic/edits/pending.ts'
-import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { DiskFailed } from '../../../storage/disk/disk.ts'
+import type { HostPorts } from '../../ports/host-ports.ts'
 import { type ApiError, noSuchNote } from '../../requests/errors.ts'
 import type { NotebookLimit } from '../../requests/notebook-limit.ts'
 import type { Wait } from '../../requests/wait.ts'
@@ -30,10 +29,8 @@ import { planMerge, type TextMerge, withAppended } from './text-edits.ts'
 import { notSaved, unreadable, writeResult } from './write-errors.ts'
 import type { ChangeText, EditNote, PutText, Written } from './write-requests.ts'
 
-export interface WritesPorts {
+export interface WritesPorts extends HostPorts<'clock' | 'offload'> {
   readonly documents: Documents
-  readonly clock: Clock
-  readonly offload: Offload
   /** Loads the note's text; null: already loaded. Rejects with `DiskFailed` if no copy is readable. */
   load(id: NoteId): Promise<void> | null
   /** Why writes are refused now; null: they are allowed. */

@@ -3,14 +3,15 @@
  * in them since the merge goes over to the chosen version, or else stays where it is.
  */
 
-import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
+import { lineEnd } from '../../../../src-shared/basics/line-break.ts'
+import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { changesOf } from '../../../../src-shared/merging/diff.ts'
 import { indentOf } from '../../../../src-shared/merging/segments.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import { type CountedList, firstNumberAt, renumberLists } from '../list-numbers.ts'
-import { composeChanges, type Replacement } from '../replacements.ts'
+import { composeChanges } from '../replacements.ts'
 import { isBlock } from './disputes.ts'
 import { completeRow } from './groups.ts'
 import { reapplyEdits, separatorAt, withGaps, withNumberOf } from './passage-edits.ts'
@@ -31,7 +32,7 @@ interface Outcome {
   /** Where the text belongs. */
   readonly home: Span
   /** What becomes of the other slots that it changes. */
-  readonly cleared: readonly Replacement[]
+  readonly cleared: readonly Edit[]
 }
 
 /** The range that a review shows as the place's current text. */
@@ -123,7 +124,7 @@ function changesSideBySide(text: string, chosen: readonly ChosenPlace[]): Change
   return composeChanges(text, [changes, renumberLists(splice(text, changes), lists)])
 }
 
-function editsOf({ text, home, cleared }: Outcome): readonly Replacement[] {
+function editsOf({ text, home, cleared }: Outcome): readonly Edit[] {
   return [{ from: home.from, to: home.to, insert: text }, ...cleared]
 }
 
@@ -151,7 +152,7 @@ function outcomeOfVersion(text: string, place: Place, version: CurrentVersion): 
   const own = place.form === 'row' ? completeRow(place, version) : version.result
   let target = reapply(slot, own) ?? besideLaterPassages(text, place, slot, own)
   if (!place.keepsNumbers) target = withNumberOf(slot.now, target)
-  const cleared: Replacement[] = []
+  const cleared: Edit[] = []
   for (const other of place.slots.filter((each) => each !== slot)) {
     const edited = reapply(other, target)
     if (edited === null) continue
@@ -165,7 +166,7 @@ function outcomeOfVersion(text: string, place: Place, version: CurrentVersion): 
   return parent === undefined ? outcome : movedTo(parent, outcome)
 }
 
-function movedTo(target: Replacement, { text, home, cleared }: Outcome): Outcome {
+function movedTo(target: Edit, { text, home, cleared }: Outcome): Outcome {
   const left = home.from < home.to ? [{ from: home.from, to: home.to, insert: '' }] : []
   return { text, home: target, cleared: cleared.flatMap((each) => (each === target ? left : each)) }
 }
@@ -183,8 +184,7 @@ function reinserted(text: string, place: Place, outcome: Outcome): Outcome {
   if (free !== undefined) return movedTo(free, outcome)
   if (place.original === undefined || outcome.text === '') return outcome
   const { from } = place
-  const lineEnd = text.indexOf('\n', from)
-  const line = { from, to: lineEnd < 0 ? text.length : lineEnd }
+  const line = { from, to: lineEnd(text, from) }
   const isAtEnd = text.slice(line.from, line.to).trim() === ''
   const isAtStart = from === 0 || text[from - 1] === '\n'
   const neighbor =
@@ -197,7 +197,7 @@ function reinserted(text: string, place: Place, outcome: Outcome): Outcome {
   }
 }
 
-function hasSubItems(text: string, { from, to, insert }: Replacement): boolean {
+function hasSubItems(text: string, { from, to, insert }: Edit): boolean {
   const below = /[ \t]*\r?\n([^\n]*)/y
   below.lastIndex = to
   return insert === '' && indentOf(below.exec(text)?.[1] ?? '') > indentOf(text.slice(from, to))

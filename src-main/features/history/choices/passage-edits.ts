@@ -1,19 +1,19 @@
 /** Edits of whole passages: removing one with its white space, and carrying the later edits of one over to another. */
 
-import { lineBreakOf } from '../../../../src-shared/basics/line-break.ts'
-import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
+import { lineBreakOf, lineEnd } from '../../../../src-shared/basics/line-break.ts'
+import { applyEdits, type Edit } from '../../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { changesOf, diff } from '../../../../src-shared/merging/diff.ts'
 import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import { type Replacement, replacementsOf } from '../replacements.ts'
+import { replacementsOf } from '../replacements.ts'
 
-export interface PassageEdit extends Replacement {
+export interface PassageEdit extends Edit {
   /** Tells the edits of one conflict from those of others. */
   readonly conflict?: number
 }
 
 /** Neighboring removals, or one other edit. */
-interface Run extends Replacement {
+interface Run extends Edit {
   readonly conflicts: readonly number[]
   /** The white space between the removals. */
   readonly gaps: readonly string[]
@@ -25,12 +25,11 @@ const isBlank = (text: string, from: number, to: number): boolean =>
 /** What stands between the passage and one that is put beside it: a line break if it has its line to itself. */
 export function separatorAt(text: string, { from, to }: Span): string {
   const start = from === 0 ? 0 : text.lastIndexOf('\n', from - 1) + 1
-  const end = text.indexOf('\n', to)
-  const isLine = isBlank(text, start, from) && isBlank(text, to, end < 0 ? text.length : end)
+  const isLine = isBlank(text, start, from) && isBlank(text, to, lineEnd(text, to))
   return isLine ? lineBreakOf(text) : ' '
 }
 
-export function replacePassages(text: string, edits: readonly Replacement[]): string {
+export function replacePassages(text: string, edits: readonly Edit[]): string {
   return applyEdits(text, withGaps(text, edits))
 }
 
@@ -38,7 +37,7 @@ export function replacePassages(text: string, edits: readonly Replacement[]): st
  * Sorts the edits, and makes each that removes a passage also remove the white space on one side of it. That is the side towards the chosen
  * version, and otherwise the one with fewer line breaks.
  */
-export function withGaps(text: string, edits: readonly PassageEdit[]): readonly Replacement[] {
+export function withGaps(text: string, edits: readonly PassageEdit[]): readonly Edit[] {
   const runs: Run[] = []
   for (const edit of edits.toSorted((a, b) => a.from - b.from || a.to - b.to)) {
     const { conflict = 0 } = edit
@@ -95,9 +94,9 @@ export function reapplyEdits(old: string, now: string, target: string): string |
   if (old === now || (now.trim() === '' && old !== '')) return target
   if (old === target || now === target) return now
   const toTarget = replacementsOf(old, diff(old, target))
-  const isSame = (a: Replacement, b: Replacement): boolean =>
+  const isSame = (a: Edit, b: Edit): boolean =>
     a.from === b.from && a.to === b.to && a.insert === b.insert
-  const collide = (a: Replacement, b: Replacement): boolean => a.from < b.to && b.from < a.to
+  const collide = (a: Edit, b: Edit): boolean => a.from < b.to && b.from < a.to
   const later = replacementsOf(old, diff(old, now)).filter(
     (edit) =>
       !toTarget.some((each) => isSame(each, edit) || (edit.insert === '' && collide(each, edit))),

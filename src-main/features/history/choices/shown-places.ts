@@ -1,6 +1,7 @@
 /** Presents places as the API and the window get them: with two sides, and with all versions where two sides do not tell enough [H32]. */
 
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import { lineEnd } from '../../../../src-shared/basics/line-break.ts'
 import type { ConflictExcerpt, ReviewConflict } from '../../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { shownRange, textIfChosen } from './chosen-text.ts'
@@ -12,8 +13,7 @@ const contextLengthMax = 60
 
 export function excerptOf({ from, to }: Span, text: string): ConflictExcerpt {
   const start = Math.max(text.lastIndexOf('\n', from - 1) + 1, from - contextLengthMax, 0)
-  const newline = text.indexOf('\n', to)
-  const end = Math.min(newline < 0 ? text.length : newline, to + contextLengthMax)
+  const end = Math.min(lineEnd(text, to), to + contextLengthMax)
   return {
     from,
     to,

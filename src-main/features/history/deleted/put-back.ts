@@ -3,7 +3,6 @@
  * so the note's history is searched again. `reinsertion.ts` computes the edit.
  */
 
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
@@ -20,6 +19,7 @@ import {
 import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
+import type { HostPorts } from '../../../core/ports/host-ports.ts'
 import { type ApiError, noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import { type Document, dataKindOfDocument } from '../../../logic/edits/document.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
@@ -39,10 +39,8 @@ export const deletionPauseMsMax = 3_000
 /** In UTF-16 units. */
 export const passageExcerptLengthMax = 300
 
-export interface PutBackPorts {
+export interface PutBackPorts extends HostPorts<'clock' | 'offload'> {
   readonly historyView: Pick<HistoryView, 'read'>
-  readonly offload: Offload
-  readonly clock: Clock
 }
 
 /** Resolves to the passage's range in the text. */

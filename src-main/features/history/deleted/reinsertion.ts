@@ -7,6 +7,7 @@
 import { copyBelow, isLive, typedTextOf } from '../../../../src-shared/drawings/element.ts'
 import { isDrawing, layoutOf } from '../../../../src-shared/drawings/layout.ts'
 import { parseDrawing, printDrawing } from '../../../../src-shared/drawings/stored.ts'
+import type { Edit } from '../../../../src-shared/markdown/edits.ts'
 import { countsUp } from '../../../../src-shared/markdown/list-numbers.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { changesOf, diff } from '../../../../src-shared/merging/diff.ts'
@@ -14,7 +15,7 @@ import { lineStart } from '../../../../src-shared/merging/outline.ts'
 import { type Changes, splice } from '../../../../src-shared/notes/replicated/splice.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
 import { firstNumberAt, listAt, renumberLists } from '../list-numbers.ts'
-import { composeChanges, type Replacement, replacementsOf } from '../replacements.ts'
+import { composeChanges, replacementsOf } from '../replacements.ts'
 import { reinsertRows } from './row-reinsertion.ts'
 
 interface Insertion {
@@ -80,12 +81,8 @@ export function reinsertPassage(
  * The edits in the sentences of the match, and in those that these edits reach into. A version may be stored as a diff, which keeps the
  * letters that a passage happens to share with what was typed over it. The edit at the match is then only a piece of the deletion.
  */
-function editsOfPassage(
-  text: string,
-  match: Span,
-  edits: readonly Replacement[],
-): readonly Replacement[] {
-  let found: readonly Replacement[] = []
+function editsOfPassage(text: string, match: Span, edits: readonly Edit[]): readonly Edit[] {
+  let found: readonly Edit[] = []
   while (true) {
     const spans = found.map((edit) => (edit.insert === '' ? wholeLines(text, edit) : null) ?? edit)
     const inner = trimSpan(text, spanWith(match, spans))
@@ -175,7 +172,7 @@ function sentencesAround(text: string, inner: Span, lines: Span): Span {
 }
 
 /** Maps a position through the replacements. A position inside one of them goes to its start. */
-function mapPosition(at: number, replacements: readonly Replacement[]): number {
+function mapPosition(at: number, replacements: readonly Edit[]): number {
   let shift = 0
   for (const { from, to, insert } of replacements) {
     if (at <= from || at < to) return Math.min(at, from) + shift

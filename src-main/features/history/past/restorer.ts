@@ -6,7 +6,6 @@
 import { compareCodeUnits } from '../../../../src-shared/basics/compare.ts'
 import { type NoteId, newNoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import type { Random } from '../../../../src-shared/basics/random.ts'
 import { userError } from '../../../../src-shared/i18n/fields.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { FileInfo } from '../../../../src-shared/ipc/files.ts'
@@ -22,6 +21,7 @@ import { withMetadataEdits, withTrashRecord } from '../../../core/notes/writes/m
 import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
 import { pushRestoration, restorationEdit } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
+import type { HostPorts } from '../../../core/ports/host-ports.ts'
 import { type ApiError, failWith, noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import {
   type Content,
@@ -33,7 +33,6 @@ import { revertByMerge } from '../../../core/undoing/reverted-texts.ts'
 import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import { type Document, dataKindOfDocument, rewritesOf } from '../../../logic/edits/document.ts'
 import { conflictWithoutSides, revAfter } from '../../../logic/edits/queue.ts'
-import type { Offload } from '../../../logic/scheduling/offload.ts'
 import { isEditedByOthers } from '../current-text.ts'
 import { oldestShownRev } from '../forgotten-versions.ts'
 import { versionDeleted } from '../history-view.ts'
@@ -53,9 +52,7 @@ export const undoableMax = 10
 /** Notes that are written at a time. They share their writes to the disk. */
 const batchSize = 64
 
-export interface RestorerPorts extends ChangePorts {
-  readonly offload: Offload
-  readonly random: Random
+export interface RestorerPorts extends ChangePorts, HostPorts<'random' | 'offload'> {
   past(): PastNotes
   writes(): Writes
   /** Waits briefly for the edits in flight to be committed. */

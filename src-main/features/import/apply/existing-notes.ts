@@ -1,4 +1,3 @@
-import type { Clock } from '../../../../src-shared/basics/clock.ts'
 import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import type { Steps } from '../../../../src-shared/basics/time-slices.ts'
 import { addressOf, type NamedFile } from '../../../../src-shared/files/file.ts'
@@ -16,17 +15,15 @@ import type { KnownNote, NoteVersions } from '../../../core/note-files/reading/k
 import type { Documents } from '../../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../../core/notes/reading/notes-view.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
+import type { HostPorts } from '../../../core/ports/host-ports.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { TextEviction } from '../../../core/state/text-eviction.ts'
 import { type Document, shownNoteOf } from '../../../logic/edits/document.ts'
-import type { Offload } from '../../../logic/scheduling/offload.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import type { NoteStore } from '../../../storage/store/note-store.ts'
 
 /** What an import needs of the current membership. */
-export interface ImportParts {
-  readonly clock: Clock
-  readonly offload: Offload
+export interface ImportParts extends HostPorts<'clock' | 'offload'> {
   readonly self: Pick<LocalMember, 'writeBlocker'>
   readonly majority: Pick<MajorityWatch, 'isMissing'>
   readonly machine: Pick<StateMachine, 'state'>

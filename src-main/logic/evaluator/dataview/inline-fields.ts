@@ -2,6 +2,7 @@
 
 import { noteFieldsMax } from '../../../../src-shared/markdown/limits.ts'
 import { type Parse, parseMarkdown } from '../../../../src-shared/markdown/parse.ts'
+import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { fieldsIn } from '../../../../src-shared/tasks/fields.ts'
 
 /** The value is as it is written. */
@@ -81,10 +82,8 @@ export function withReadableFields(line: string): string {
 }
 
 /** `from` and `to` include the brackets. */
-interface PlacedField {
+interface PlacedField extends Span {
   readonly field: InlineField
-  readonly from: number
-  readonly to: number
 }
 
 function placedFieldsIn(line: string): PlacedField[] {

@@ -1,13 +1,14 @@
 /** A restore while it runs, and when it is done. */
+
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import type { RestoreProgress } from '../../../../src-shared/ipc/restoring.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { Button } from '../../../ui/button.tsx'
 import { DialogActions, type DialogProps, DoneActions } from '../../../ui/dialog.tsx'
+import { ProgressBar } from '../../../ui/progress-bar.tsx'
 import { ManualLink } from '../../../workspace/manual-link.tsx'
 import { DamageReport } from '../damage-report.tsx'
 import type { Restored } from './use-restore.ts'
-import '../../../ui/progress.css'
 
 const progressIntervalMs = 200
 
@@ -33,11 +34,7 @@ export function RestoreProgressView({ isCanceling, onCancel }: ProgressProps) {
     <>
       <div className="dialog-body">
         <p role="status">{isCanceling && !isTooLate ? t('Canceling…') : stepNames[step]}</p>
-        <progress
-          className="progress-bar"
-          aria-label={t('Restoring…')}
-          {...(total > 0 && { value: done, max: total })}
-        />
+        <ProgressBar label={t('Restoring…')} {...(total > 0 && { value: done, max: total })} />
       </div>
       <DialogActions>
         <Button autoFocus blocked={isTooLate ? stepNames.finishing : null} onClick={onCancel}>

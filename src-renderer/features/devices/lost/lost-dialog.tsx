@@ -37,6 +37,7 @@ export function LostDialog({ id, name, onClose }: LostProps) {
       </Dialog>
     )
   }
+  const step = { title, plan, onBack, onClose }
   switch (plan.step) {
     case 'ask':
       return (
@@ -49,24 +50,12 @@ export function LostDialog({ id, name, onClose }: LostProps) {
       )
     case 'remove':
     case 'wait':
-      return (
-        <Removal
-          name={name}
-          title={title}
-          plan={plan}
-          answers={answers}
-          onBack={onBack}
-          onClose={onClose}
-        />
-      )
+      return <Removal {...step} name={name} answers={answers} />
     case 'recover':
       return (
         <RecoverDialog
-          title={title}
-          plan={plan}
+          {...step}
           onRunning={(isRunning) => setRecovering(isRunning ? plan : null)}
-          onBack={onBack}
-          onClose={onClose}
         />
       )
     case 'done':

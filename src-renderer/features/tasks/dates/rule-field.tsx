@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { t } from '../../../../src-shared/i18n/translate.ts'
 import { isRuleUnderstood, nextDay } from '../../../../src-shared/tasks/recurrence.ts'
 import { usualRules } from '../../../markdown/due-labels.ts'
+import { Options } from '../../../ui/form.tsx'
 import { formatDay } from '../../../ui/time.ts'
 
 interface RuleFieldProps {
@@ -34,11 +35,7 @@ export function RuleField({ rule, day, today, onChange }: RuleFieldProps) {
           }}
         >
           <option value="">{t('Never')}</option>
-          {[...usualRules].map(([value, label]) => (
-            <option key={value} value={value}>
-              {label}
-            </option>
-          ))}
+          <Options of={[...usualRules]} />
           <option value={custom}>{t('Custom…')}</option>
         </select>
       </label>

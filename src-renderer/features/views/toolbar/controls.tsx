@@ -1,6 +1,7 @@
 import { type LucideIcon, Plus, X } from 'lucide-react'
 import { type InputHTMLAttributes, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { IconButton } from '../../../ui/button.tsx'
+import { Options } from '../../../ui/form.tsx'
 
 /** How long typed text waits for the next key before it changes the view, in ms. */
 const typingMs = 500
@@ -64,9 +65,7 @@ export function Field({
       />
       {suggestions.length === 0 ? null : (
         <datalist id={list}>
-          {suggestions.map((text) => (
-            <option key={text} value={text} />
-          ))}
+          <Options of={suggestions.map((text) => [text])} />
         </datalist>
       )}
     </>
@@ -94,11 +93,7 @@ export function Select<Value extends string>({
       value={value}
       onChange={({ target }) => onChange(target.value as Value)}
     >
-      {(Object.keys(options) as Value[]).map((key) => (
-        <option key={key} value={key}>
-          {options[key]}
-        </option>
-      ))}
+      <Options of={Object.entries<string | undefined>(options)} />
     </select>
   )
 }

@@ -5,6 +5,7 @@ import { displayNameIn } from '../../../../src-shared/views/editing/view-changes
 import { fieldsIn, keysOf } from '../../../../src-shared/views/editing/yaml-data.ts'
 import { useCall } from '../../../bridge/use-call.ts'
 import { escapeBidi } from '../../../ui/bidi.ts'
+import { Options } from '../../../ui/form.tsx'
 import { type Choice, fileChoices, usualTitle } from '../column-titles.ts'
 import type { PanelProps } from './panel-props.ts'
 
@@ -75,11 +76,7 @@ export function PropertySelect(props: PropertySelectProps) {
           .sort((a, b) => (prefix === 'file.' ? 0 : a.title.localeCompare(b.title)))
         return options.length === 0 ? null : (
           <optgroup key={prefix} label={title}>
-            {options.map(({ id, title }) => (
-              <option key={id} value={id}>
-                {title}
-              </option>
-            ))}
+            <Options of={options.map(({ id, title }) => [id, title])} />
           </optgroup>
         )
       })}
