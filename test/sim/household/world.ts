@@ -129,13 +129,13 @@ export class HouseholdWorld extends JoiningWorld {
   /** Lets time pass until the device answers. Null: it is off, or was killed first. */
   async call<T>(
     computer: Computer,
-    request: (device: Device) => Promise<T>,
+    request: (device: Device) => Promise<T> | T,
     ms = patienceMs,
   ): Promise<T | null> {
     const { device, incarnation, name } = computer
     if (device === null || incarnation === null) return null
     let response: { readonly value: T } | null = null
-    request(device).then(
+    Promise.resolve(request(device)).then(
       (value) => {
         response = { value }
       },

@@ -392,7 +392,7 @@ export class JoiningWorld {
     let isOver = pending === undefined
     Promise.resolve(pending)
       .then((given) => {
-        response = given ?? null
+        response = given as T
       })
       .catch((error: unknown) => this.log(`an ask threw: ${error}`))
       .finally(() => {
