@@ -24,6 +24,7 @@ export default defineConfig({
     react(),
     markdownChunk(),
     preloadStart(),
+    compileAhead(),
     katexWoff2Only(),
     pdfAssets(),
     drawingAssets(),
@@ -46,7 +47,7 @@ export default defineConfig({
       input: [`${here}index.html`, `${here}phone.html`],
       // React Flow's runtime has a directive for React's compiler, which is not used here.
       checks: { moduleLevelDirective: false },
-      output: { codeSplitting: { groups: [windowGroup()] }, postBanner: compileHint },
+      output: { codeSplitting: { groups: [windowGroup()] } },
     },
   },
 })
@@ -75,9 +76,21 @@ function windowGroup(): Rolldown.CodeSplittingGroup {
   return { name, debugName: 'window', includeDependenciesRecursively: false }
 }
 
-/** Chromium then compiles the whole file on another thread, and caches all of it. Otherwise the first render compiles as it goes. */
-function compileHint({ name }: Rolldown.RenderedChunk): string {
-  return name === 'window' || name === 'first' ? '//# allFunctionsCalledOnLoad' : ''
+/** With this first line, Chromium compiles a whole file on another thread and caches it all, instead of function by function. */
+function compileAhead(): Plugin {
+  return {
+    name: 'compile-ahead',
+    generateBundle: {
+      // Vite adds a first line of its own.
+      order: 'post',
+      handler(_options, bundle) {
+        for (const file of Object.values(bundle)) {
+          if (file.type === 'chunk' && ['window', 'first'].includes(file.name))
+            file.code = `//# allFunctionsCalledOnLoad\n${file.code}`
+        }
+      },
+    },
+  }
 }
 
 /**
