@@ -21,6 +21,10 @@ test('worlds of phones and their host: every word stands once, and no badge clai
   expectKinds([...meant, ...changes], runs)
 })
 
+test('a join renames an attachment whose name the new group has, and its link follows', async () => {
+  await runWorld('guests', 14100063)
+})
+
 test.each(newSeeds(12))('new seed %i: every word of a phone stands once', async (seed) => {
   await runWorld('guests', seed)
 })

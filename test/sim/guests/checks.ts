@@ -177,7 +177,9 @@ export async function checkEnd(world: GuestsWorld): Promise<void> {
     )
       continue
     world.count('files')
-    const record = host.attachments.unchanged.committedAt(file.path)
+    // A join gives the file another name if the new group has that one, and the link must follow.
+    const link = new RegExp(String.raw`${text} !\[\]\((.+?)\)`).exec(screens?.get(noteId) ?? '')
+    const record = host.attachments.unchanged.committedAt(link?.[1] ?? file.path)
     const isThere = record?.hash === file.hash && host.attachments.info(record).isHere
     if (!isThere) faults.push(`lost: the attachment of ${text}`)
   }
