@@ -152,6 +152,16 @@ describe('the search', () => {
     expect(found(typed)[0]).toBe(first)
   })
 
+  test.each([
+    ['vault', 'from-obsidian.md', 'Coming from Obsidian'],
+    ['client', 'sharing.md', 'Send notes to somebody'],
+    ['stolen', 'lost-computer.md', 'My computer is lost or stolen'],
+  ])('“%s” leads first to %s', (typed, file, title) => {
+    const [first] = searchManual(sections, typed)
+    expect(first?.section.page.file).toBe(file)
+    expect(first?.section.page.title).toBe(title)
+  })
+
   test('both ways to restore a backup come before other mentions', () => {
     expect(found('restore backup').slice(0, 2)).toEqual([
       'backup.md: Restore some notes',
