@@ -31,7 +31,13 @@ import { extractTexts, root } from '../../i18n/extract.ts'
 const chapters = readChapters()
 const pages = chapters.flatMap((chapter) => chapter.pages)
 const sections = pages.flatMap(sectionsOf)
-const forDevelopers = ['architecture.md', 'contributing.md', 'formats.md', 'performance.md']
+const forDevelopers = [
+  'architecture.md',
+  'contributing.md',
+  'formats.md',
+  'performance.md',
+  'rare-cases.md',
+]
 
 describe('the pages', () => {
   test('are all of docs/ but those for developers, each once', () => {
