@@ -234,8 +234,9 @@ test('a manual that cannot load says so, and leaves the keys to the note', async
   page,
   device,
 }) => {
-  await start(page, device)
+  // First, because a page that is open already may slip one more request past a new route.
   await page.route('**/manual/*.js', (route) => route.abort())
+  await start(page, device)
   await page.keyboard.press('F1')
   await expect(page.getByText('Couldn’t load the manual.')).toBeVisible()
   await page.keyboard.type('y')
