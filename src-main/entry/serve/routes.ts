@@ -42,6 +42,8 @@ export function addRoutes(app: Api, device: Device, ports: StreamPorts): void {
 async function respond(route: Route, device: Device, http: HttpCaller['http']): Promise<Response> {
   const { params = {}, body, output, present, isCreated, isPending } = route
   refuseIfLocked(route, device)
+  if (params.within === undefined && http.req.query('within') !== undefined)
+    throw new ProblemError('malformed', `within: ${route.name} cannot be limited to notebooks`)
   const read = Object.entries(params).map(([name, each]) => [name, each.read(http.req, name)])
   const { wait: asked = 0, within, ...given } = Object.fromEntries(read)
   const fields = body && ((await readJson(http.env.incoming, body)) as object)

@@ -215,6 +215,23 @@ test('an empty name lifts no limit, and what cannot be limited is refused', asyn
   )
 })
 
+test('a route that cannot be limited refuses `within`, and does nothing', async () => {
+  const api = await findRunningDevice(dir)
+  const id = await idOf('Diary')
+  const refusal = { kind: 'malformed', message: expect.stringContaining('within') }
+  for (const route of [
+    'GET /v1/notes/{id}/history',
+    'GET /v1/history/search',
+    'GET /v1/files',
+    'GET /v1/export',
+  ])
+    await expect(api?.call(route, { id, within: 'Work' }), route).rejects.toMatchObject(refusal)
+  await expect(
+    api?.call('PUT /v1/notes/{id}', { id, within: 'Work' }, { body: 'Gone' }),
+  ).rejects.toMatchObject(refusal)
+  expect((await api?.call('GET /v1/notes/{id}', { id }))?.body).toContain(marker)
+})
+
 type Samples = Readonly<Record<string, readonly string[]>>
 
 /** By an argument's name; the first is one that works. A new name gets them all. */
