@@ -11,6 +11,7 @@ import { movedAwayField } from '../../../src-shared/notes/edited-in-trash.ts'
 import type { FieldMap } from '../../../src-shared/notes/replicated/field-map.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
+import { localTimeOf } from '../../../src-shared/time/local-time.ts'
 import { type WeekRule, weeksOfRegion } from '../../../src-shared/time/weeks.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
@@ -71,8 +72,13 @@ export function ownId({ view, documents }: DailyPorts, period: Period, key: stri
   }
 }
 
+type TitledNote = Pick<
+  NoteSummary,
+  'id' | 'title' | 'notebook' | 'trashed' | 'dataKind' | 'hasFileName'
+>
+
 /** By which links find the note: an imported one has its file's name, whatever its title is. */
-export function linkPathOf({ view }: DailyPorts, { id, title }: NoteSummary): string {
+export function linkPathOf({ view }: DailyPorts, { id, title }: TitledNote): string {
   const metadata = view.metadata(id)
   return metadata === null ? title : pathOf(namesOf({ ...metadata, id, title }))
 }
@@ -81,7 +87,7 @@ export function linkPathOf({ view }: DailyPorts, { id, title }: NoteSummary): st
 export function keyOfNote(
   ports: DailyPorts,
   periodic: PeriodicNotes,
-  note: NoteSummary,
+  note: TitledNote,
 ): string | null {
   if (!isLiveMarkdown(note)) return null
   // A slash in a title nests nothing.
@@ -112,6 +118,19 @@ export async function namedNotes(
     compare: preferring(periodic.setting.notebook),
   })
   return (await named.prepare(ports.links.slices())).groups()
+}
+
+/** Returns a test for a note from elsewhere: whether it is named after a day or a week that has a note here, or that is not over. */
+export async function takesPeriodTest(ports: DailyPorts): Promise<(note: TitledNote) => boolean> {
+  const today = localTimeOf(new Date(ports.clock.wall())).date
+  const periods = new Map<PeriodicNotes, ReadonlySet<string>>()
+  for (const periodic of [periodicNotesOf(ports, 'day'), weeklyNotes(ports, undefined)])
+    periods.set(periodic, new Set((await namedNotes(ports, periodic)).keys()))
+  return (note) =>
+    periods.entries().some(([periodic, keys]) => {
+      const key = keyOfNote(ports, periodic, note)
+      return key !== null && (keys.has(key) || key >= periodic.names.keyOf(today))
+    })
 }
 
 export function templateOf(

@@ -11,7 +11,7 @@ import type { Result } from '../../core/requests/errors.ts'
 import { sortedTags } from '../../logic/replicated/apply.ts'
 import type { Arrived, ArrivingNote } from './arriving-note.ts'
 import { linkEdits } from './links.ts'
-import { type NamedNote, Naming } from './naming.ts'
+import { type NamedNote, Naming, type TakesPeriod } from './naming.ts'
 import type { MovingParts } from './parts.ts'
 
 interface PlannedNote extends NamedNote {
@@ -22,9 +22,11 @@ interface PlannedNote extends NamedNote {
 export async function receiveNotes(
   parts: MovingParts,
   notes: readonly ArrivingNote[],
+  takesPeriod: TakesPeriod,
 ): Result<Arrived> {
   let planned: readonly PlannedNote[] | null = null
-  for (let attempt = 0; planned === null; attempt++) planned = await plan(parts, notes, attempt)
+  for (let attempt = 0; planned === null; attempt++)
+    planned = await plan(parts, notes, takesPeriod, attempt)
   const writes = parts.writes()
   const create = ({ note, names, fields, edits }: PlannedNote) => {
     const { createdAt, updatedAt } = note
@@ -44,13 +46,14 @@ export async function receiveNotes(
 async function plan(
   parts: MovingParts,
   notes: readonly ArrivingNote[],
+  takesPeriod: TakesPeriod,
   attempt: number,
 ): Promise<readonly PlannedNote[] | null> {
   const { links, attachments, documents } = parts
   const ids = new Map(notes.map(({ key }) => [key, textHash(`${key}\n${attempt}`).slice(0, 32)]))
   const slice = links.slices()
   await links.index.read()
-  const naming = new Naming(parts, new Set(ids.values()))
+  const naming = new Naming(parts, new Set(ids.values()), takesPeriod)
   const named: NamedNote[] = []
   for (const note of notes) {
     named.push(naming.name(note, ids.get(note.key) ?? ''))

@@ -1,8 +1,9 @@
-/** Names arriving notes so that they take over no link of the notes that are here. */
+/** Names arriving notes so that they take over no link, day or week of the notes that are here. */
 import { dataKindField } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { withinBytes } from '../../../src-shared/basics/utf8.ts'
 import { linkTo } from '../../../src-shared/files/links.ts'
+import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { unpackLink } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf, remembering } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'
@@ -24,6 +25,11 @@ export interface NamedNote {
   readonly fields: FieldMap
 }
 
+/** Whether the note would be opened in place of this collection's own daily or weekly note. */
+export type TakesPeriod = (
+  note: Pick<NoteSummary, 'id' | 'title' | 'notebook' | 'trashed'>,
+) => boolean
+
 /** Leaves room for a number in a title, and in the file name that is made of it. */
 const stemBytesMax = titleBytesMax - 10
 
@@ -31,12 +37,14 @@ const stemBytesMax = titleBytesMax - 10
 export class Naming {
   readonly #parts: MovingParts
   readonly #arriving: ReadonlySet<NoteId>
+  readonly #takesPeriod: TakesPeriod
   /** The file names of the arriving canvases and view specs, folded. */
   readonly #fileNames = new Set<string>()
 
-  constructor(parts: MovingParts, arriving: ReadonlySet<NoteId>) {
+  constructor(parts: MovingParts, arriving: ReadonlySet<NoteId>, takesPeriod: TakesPeriod) {
     this.#parts = parts
     this.#arriving = arriving
+    this.#takesPeriod = takesPeriod
   }
 
   /** A copy that an earlier request has made keeps its name. */
@@ -62,9 +70,12 @@ export class Naming {
     return { note, fields, names: namesOf({ id, title, fields, origin: null, createdAt }, inText) }
   }
 
-  /** A canvas or a view spec needs a free name, like any file. Another note may share its name, as long as no link prefers it. */
+  /** A canvas or a view spec needs a free name, like any file. Another note may share its name, as long as no link, day or week prefers it. */
   #isTaken(names: NoteNames): boolean {
-    if (names.dataKind === undefined) return this.#takesLink(names)
+    if (names.dataKind === undefined) {
+      const note = { ...names, notebook: names.folder || null, trashed: false }
+      return this.#takesPeriod(note) || this.#takesLink(names)
+    }
     const name = fileNameOf(names)
     const found = this.#parts.attachments.names.find(linkTo(name), homeOfNote(null))
     return found !== null || this.#fileNames.has(foldName(name))

@@ -157,3 +157,26 @@ test('after a kill or a power cut at any sync of the move, the original is not r
   expect(states).not.toContain('restored')
   expect(states.at(-1)).toBe('created')
 })
+
+test.each(['day', 'week'])(
+  'a moved note does not become the target’s note of this %s, or of a later one',
+  async (period) => {
+    for (const when of [{}, { date: '2999-05-04' }]) {
+      const openOn = async ({ device }: Collection) =>
+        value(await run(device, 'daily/open', { ...when, period }))
+      const { id } = await openOn(home)
+      const { title } = await home.read(id)
+      const { copies } = await home.send(work.target, [id, await home.add(`See\n\n[[${title}]]`)])
+      expect(await openOn(work)).toMatchObject({ state: 'created' })
+      expect(await work.linksOf(copies[1])).toEqual([copies[0]])
+    }
+  },
+)
+
+test('a past day’s note keeps its title, unless the target has a note of that day', async () => {
+  const first = (await home.send(work.target, [await write('Morning')])).copies[0]
+  const second = (await home.send(work.target, [await write('Evening')])).copies[0]
+  expect(await work.read(first)).toMatchObject({ title: date })
+  expect(await work.read(second)).toMatchObject({ title: `${date} 2` })
+  expect(await open(work)).toMatchObject({ id: first, state: 'found' })
+})

@@ -7,6 +7,7 @@ import {
   notesPerRequestMax,
   someFields,
 } from '../../../../src-shared/ipc/schemas.ts'
+import { takesPeriodTest } from '../../../features/daily/note-finder.ts'
 import { arrived, arrivingNote } from '../../../features/moving/arriving-note.ts'
 import { onMember, route } from '../operation.ts'
 import { fileName } from '../parameters.ts'
@@ -35,7 +36,8 @@ export const moveOperations = [
     output: arrived,
     run: async ({ notes }, device) => {
       const { receiveNotes } = await import('../../../features/moving/arrival.ts')
-      return receiveNotes(await device.member(), notes)
+      const member = await device.member()
+      return receiveNotes(member, notes, await takesPeriodTest(member))
     },
   }),
 ] as const
