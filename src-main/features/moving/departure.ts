@@ -1,5 +1,6 @@
 /** Reads the notes that are to leave, with their attachments and links. Changes nothing. */
 import { dataKindOf, dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { utf8Length } from '../../../src-shared/basics/utf8.ts'
@@ -13,7 +14,7 @@ import type { ReadNote } from '../../core/link-index/note-reader.ts'
 import type { Meaning } from '../../core/link-keeping/meanings.ts'
 import { NameView } from '../../core/link-keeping/name-view.ts'
 import { failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
-import { meaningsIn } from './links.ts'
+import { embeddedIn, meaningsIn } from './links.ts'
 import type { MovingParts } from './parts.ts'
 
 /** The texts of one move, in UTF-8. They travel in one request. */
@@ -28,6 +29,7 @@ export interface LeavingNote {
 }
 
 export interface Departure {
+  /** The chosen notes, and then the canvases and view specs that they embed, whose originals stay. */
   readonly notes: readonly LeavingNote[]
   readonly files: ReadonlySet<FileRecord>
   readonly cutLinks: readonly CutLink[]
@@ -37,34 +39,27 @@ export interface Departure {
 
 export async function readDeparture(parts: MovingParts, request: MoveRequest): Result<Departure> {
   const { index, notes, slices } = parts.links
-  const ids = new Set(request.ids)
+  const moved = new Set(request.isCopy ? [] : request.ids)
   const leaving: LeavingNote[] = []
   const cutLinks: CutLink[] = []
   const deletedFiles = new Set<FileRecord>()
   const slice = slices()
-  let bytes = 0
-  await index.read()
-  // One state of the files for all notes, so that each file has one record.
-  const view = new NameView({ ...parts.links, attachments: parts.attachments })
-  for (const id of ids) {
-    const text = await notes.text(id)
-    const note = notes.note(id)
-    if (text === null || note === null) return fail(noSuchNote)
-    bytes += utf8Length(text)
-    const refusal = bytes > movedBytesMax ? tooMuch : refusalOf(parts, note, request)
-    if (refusal !== null) return failWith('not-now', refusal)
+  const read = await readWithEmbedded(parts, request.ids, moved)
+  if (!read.ok) return read
+  const going = read.value
+  for (const [id, { note, text, meanings }] of going) {
     const links = new Map<string, Meaning>()
     const staying = new Set<string>()
-    for (const [link, to] of meaningsIn(dataKindOf(note.fields), text, view.place(id))) {
+    for (const [link, to] of meanings) {
       if (typeof to !== 'string' && to.state !== 'active') deletedFiles.add(to)
-      // A canvas or a view spec that is still an attachment stays, like one that is a note.
-      else if (typeof to === 'string' ? ids.has(to) : dataKindOfPath(to.path) === null)
+      // A canvas or a view spec that is still an attachment stays: nothing would keep its links.
+      else if (typeof to === 'string' ? going.has(to) : dataKindOfPath(to.path) === null)
         links.set(link, to)
       else staying.add(typeof to === 'string' ? (notes.note(to)?.title ?? '') : fileNameOf(to.path))
     }
     for (const to of staying) cutLinks.push({ from: note.title, to })
-    for (const from of request.isCopy ? [] : linkingNotes(index, id, { dataNotes: true })) {
-      if (!ids.has(from.id)) cutLinks.push({ from: from.title, to: note.title })
+    for (const from of moved.has(id) ? linkingNotes(index, id, { dataNotes: true }) : []) {
+      if (!moved.has(from.id)) cutLinks.push({ from: from.title, to: note.title })
     }
     leaving.push({ note, text, links })
     await slice()
@@ -73,6 +68,44 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
   const missing = await missingAmong(parts, files)
   if (missing !== null) return failWith('not-now', missing)
   return ok({ notes: leaving, files, cutLinks, deletedFiles })
+}
+
+interface GoingNote extends Pick<LeavingNote, 'note' | 'text'> {
+  readonly meanings: ReadonlyMap<string, Meaning>
+}
+
+/** `moved`: those whose originals will go to Trash. */
+async function readWithEmbedded(
+  parts: MovingParts,
+  chosen: readonly NoteId[],
+  moved: ReadonlySet<NoteId>,
+): Result<ReadonlyMap<NoteId, GoingNote>> {
+  const { index, notes, slices } = parts.links
+  const ids = new Set(chosen)
+  const going = new Map<NoteId, GoingNote>()
+  const slice = slices()
+  let bytes = 0
+  await index.read()
+  // One state of the files for all notes, so that each file has one record.
+  const view = new NameView({ ...parts.links, attachments: parts.attachments })
+  const isDataNote = (to: Meaning): to is NoteId =>
+    typeof to === 'string' && parts.attachments.dataFiles.of(to)?.state === 'active'
+  // The loop also visits the ids that it adds.
+  for (const id of ids) {
+    const text = await notes.text(id)
+    const note = notes.note(id)
+    if (text === null || note === null) return fail(noSuchNote)
+    bytes += utf8Length(text)
+    const refusal = bytes > movedBytesMax ? tooMuch : refusalOf(parts, note, !moved.has(id))
+    if (refusal !== null) return failWith('not-now', refusal)
+    const kind = dataKindOf(note.fields)
+    const meanings = meaningsIn(kind, text, view.place(id))
+    if (meanings.values().some(isDataNote))
+      for (const to of embeddedIn(kind, text, view.place(id))) if (isDataNote(to)) ids.add(to)
+    going.set(id, { note, text, meanings })
+    await slice()
+  }
+  return ok(going)
 }
 
 export function filesOf({ links }: LeavingNote): readonly FileRecord[] {
@@ -88,7 +121,7 @@ export function formerNameOf(note: ReadNote): string | null {
 const tooMuch = message('move.too-much', 'That is too much text at once. Choose fewer notes.')
 
 /** A conflict's record stays behind, and may be all that has the other side's title. */
-function refusalOf({ view }: MovingParts, note: ReadNote, { isCopy }: MoveRequest): Text | null {
+function refusalOf({ view }: MovingParts, note: ReadNote, isCopy: boolean): Text | null {
   const { id, title, trashed } = note
   if (trashed) return message('move.trashed', '“{title}” is in Trash. Restore it first.', { title })
   if (isCopy || !view.summary(id)?.reviews) return null

@@ -38,6 +38,17 @@ export function meaningsIn(
   return meanings
 }
 
+/** What the text shows in place, and does not merely link to. */
+export function embeddedIn(
+  kind: DataKind | null,
+  text: string,
+  place: LinkPlace,
+): ReadonlySet<Meaning> {
+  const embeds = eachLink(asMarkdown(kind, text)).filter(({ isEmbed }) => isEmbed)
+  const meanings = eachNamingLink(embeds).map((link) => meaningOf(link, place))
+  return new Set(meanings.filter((meaning) => meaning !== undefined))
+}
+
 /** Changes only the paths of links that would miss their destination. */
 export function linkEdits(
   { body, dataKind, links }: ArrivingNote,

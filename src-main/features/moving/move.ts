@@ -69,7 +69,10 @@ export async function moveNotes(
       }),
     )
   }
-  return request.isCopy ? ok({ changed: [] }) : trashOriginals(parts, notes)
+  if (request.isCopy) return ok({ changed: [] })
+  const ids = new Set(request.ids)
+  const chosen = notes.filter(({ note }) => ids.has(note.id))
+  return trashOriginals(parts, chosen)
 }
 
 function inNotebook(leaving: LeavingNote, notebook: string | null): LeavingNote {

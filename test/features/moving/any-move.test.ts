@@ -80,7 +80,13 @@ class Story {
 
   async #send(source: Collection, target: Collection, ids: string[], isCopy: boolean) {
     for (const side of [source, target]) await side.repaired()
-    const originals = await withLinks(source, ids)
+    const live = new Map((await source.notes()).map((note) => [note.id, note]))
+    // Each link to a canvas is an embed.
+    const going = new Set(ids)
+    for (const id of going)
+      for (const to of await source.linksOf(id)) if (live.get(to)?.dataKind) going.add(to)
+    const sent = [...going]
+    const originals = await withLinks(source, sent)
     const residents = await withLinks(
       target,
       (await target.notes()).map(({ id }) => id),
@@ -88,17 +94,18 @@ class Story {
     const chosen = this.#dice.pick([undefined, undefined, null, 'Work'])
     const { result, copies } = await source.send(target.target, ids, isCopy, { notebook: chosen })
     expect(value(result)).toEqual({ changed: [] })
+    expect(copies).toHaveLength(sent.length)
     for (const [at, copy] of (await withLinks(target, copies)).entries()) {
       const { id, text, links, dataKind } = originals[at]
       const notebook = chosen === undefined ? originals[at].notebook : chosen
       expect(withoutPaths(copy.text)).toBe(withoutPaths(text))
       expect([copy.notebook, copy.dataKind, copy.trashed]).toEqual([notebook, dataKind, false])
-      const goesAlong = (to: string | null) => to?.startsWith('picture') || ids.includes(to)
+      const goesAlong = (to: string | null) => to?.startsWith('picture') || going.has(to)
       const expected = links.map((to, n) =>
-        goesAlong(to) ? (copies[ids.indexOf(to)] ?? to) : copy.links[n],
+        goesAlong(to) ? (copies[sent.indexOf(to)] ?? to) : copy.links[n],
       )
       expect(copy.links, `${text}\n${copy.text}`).toEqual(expected)
-      expect(await source.read(id)).toMatchObject({ text, trashed: !isCopy })
+      expect(await source.read(id)).toMatchObject({ text, trashed: !isCopy && ids.includes(id) })
       for (const word of text.match(/word\d+x/g) ?? []) this.#words.get(target).add(word)
     }
     for (const { id, text, links } of residents.filter(({ id }) => !copies.includes(id))) {

@@ -95,7 +95,7 @@ export class Collection {
     return value(await run(this.device, 'moves/preview', { ids, isCopy: false, ...more }))
   }
 
-  /** `copies` are in the order of `ids`. */
+  /** `copies` are in the order of `ids`, followed by those of what the notes embed. */
   async send(target: MoveTarget, ids: readonly string[], isCopy = false, more: object = {}) {
     let copies: string[] = []
     const addNotes: MoveTarget['addNotes'] = async (notes) => {

@@ -101,6 +101,39 @@ test('a folder’s other files stay, and a note that stays keeps a shared one', 
   expect(work.holds('my knee')).toBe(false)
 })
 
+test('embedded canvases and bases are copied along, once, and the preview names them', async () => {
+  await home.attach('tent.png', 'the tent')
+  await home.add('Diary\n\nzebra')
+  const addBase = (title: string, view: string) =>
+    home.add(`views:\n  - type: table\n    name: ${view}\n`, { title, dataKind: 'base' })
+  await addBase('Books', 'Shelf')
+  await addBase('Bills', 'walrus')
+  value(await home.device.notes.mark('trash', await addBase('Old', 'narwhal'), wait))
+  const shown = ['tent.png', 'Books.base', 'Diary.md', 'Camp.canvas']
+  const cards = shown.map((path, at) => fileCard(`c${at}`, path))
+  await home.add(canvasText(cards), { title: 'Camp', dataKind: 'canvas' })
+  const ids = [
+    await home.add('List\n\n[[Camp.canvas]] [[Bills.base]] ![[Old.base]]'),
+    await home.add('Trip\n\n![[Camp.canvas]]'),
+  ]
+  const { digest, titles, files, cutLinks } = await home.preview(ids)
+  expect([titles, files]).toEqual([['List', 'Trip', 'Camp', 'Books'], ['tent.png']])
+  expect(cutLinks.map(({ to }) => to)).toEqual(['Bills', 'Old', 'Diary'])
+
+  const { result, copies } = await home.send(work.target, ids, false, { previewed: digest })
+  expect(value(result)).toEqual({ changed: [] })
+  const [list, trip, camp, books] = copies
+  expect(await work.linksOf(list)).toEqual([camp, null, null])
+  expect(await work.linksOf(trip)).toEqual([camp])
+  expect(await work.linksOf(camp)).toEqual(['the tent', books, null, camp])
+  expect(['zebra', 'walrus', 'narwhal'].filter((word) => work.holds(word))).toEqual([])
+  const left = (await home.notes()).map(({ title }) => title)
+  expect(left.sort()).toEqual(['Bills', 'Books', 'Camp', 'Diary'])
+
+  const later = await home.send(work.target, [await home.add('Read\n\n![[Books.base]]')])
+  expect(await work.linksOf(later.copies[0])).toEqual([books])
+})
+
 test('a move that is repeated into another notebook arrives there', async () => {
   const id = await home.add('Visit', { notebook: 'Clinic' })
   const moveTo = async (notebook: string) => {
