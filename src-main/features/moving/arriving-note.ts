@@ -9,6 +9,9 @@ import {
   titleSchema,
 } from '../../../src-shared/ipc/schemas.ts'
 
+/** The `to` of a cut link. */
+export const leftBehind = ''
+
 export type ArrivingNote = Public<typeof arrivingNote>
 export const arrivingNote = z.strictObject({
   /** The id of the copy follows from it, so a repeated request finds that copy. */
@@ -23,7 +26,7 @@ export const arrivingNote = z.strictObject({
   ...someFields,
   createdAt: timeSchema,
   updatedAt: timeSchema,
-  /** For each link as `fileLinkOf` writes it: the key of an arriving note, or the path of an attachment that has arrived. */
+  /** For each link as `fileLinkOf` writes it: the key of an arriving note, the path of an attachment that has arrived, or `leftBehind`. */
   links: z.array(z.strictObject({ link: string, to: string })),
 })
 

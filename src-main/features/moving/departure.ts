@@ -9,6 +9,7 @@ import { listOf, quoteName, type Text } from '../../../src-shared/i18n/fields.ts
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { CutLink, MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { namesOf } from '../../../src-shared/links/note-names.ts'
+import { movedAwayField } from '../../../src-shared/notes/edited-in-trash.ts'
 import { linkingNotes } from '../../core/link-index/link-queries.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
 import type { Meaning } from '../../core/link-keeping/meanings.ts'
@@ -26,6 +27,8 @@ export interface LeavingNote {
   readonly text: string
   /** What goes along, by the link that leads to it. */
   readonly links: ReadonlyMap<string, Meaning>
+  /** The links to what stays, which must find nothing in the target. */
+  readonly cut: readonly string[]
 }
 
 export interface Departure {
@@ -61,13 +64,22 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
     for (const from of moved.has(id) ? linkingNotes(index, id, { dataNotes: true }) : []) {
       if (!moved.has(from.id)) cutLinks.push({ from: from.title, to: note.title })
     }
-    leaving.push({ note, text, links })
+    const cut = [...meanings].flatMap(([link, to]) =>
+      links.has(link) || isMovedAway(parts, to) ? [] : link,
+    )
+    leaving.push({ note, text, links, cut })
     await slice()
   }
   const files = new Set(leaving.flatMap(filesOf))
   const missing = await missingAmong(parts, files)
   if (missing !== null) return failWith('not-now', missing)
   return ok({ notes: leaving, files, cutLinks, deletedFiles })
+}
+
+/** Links still find a canvas or a view spec in Trash. If an earlier move has put it there, its copy may be in the target. */
+function isMovedAway({ links }: MovingParts, to: Meaning): boolean {
+  const note = typeof to === 'string' ? links.notes.note(to) : null
+  return note?.trashed === true && note.fields[movedAwayField] === true
 }
 
 interface GoingNote extends Pick<LeavingNote, 'note' | 'text'> {

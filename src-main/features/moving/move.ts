@@ -21,7 +21,7 @@ import {
 } from '../../core/notes/writes/metadata-edit.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { type ApiError, failWith, notNow, type Result } from '../../core/requests/errors.ts'
-import type { Arrived, ArrivingNote } from './arriving-note.ts'
+import { type Arrived, type ArrivingNote, leftBehind } from './arriving-note.ts'
 import { filesOf, formerNameOf, type LeavingNote, readDeparture } from './departure.ts'
 import type { MovingParts } from './parts.ts'
 import { previewOf } from './preview.ts'
@@ -88,7 +88,7 @@ function arrivingNotes(
   const keys = new Map<NoteId | FileRecord, string>(paths)
   for (const { note, text } of notes)
     keys.set(note.id, textHash(salt + note.id + contentOf(note, text)).slice(0, 32))
-  return notes.map(({ note, text, links }) => {
+  return notes.map(({ note, text, links, cut }) => {
     const formerName = formerNameOf(note)
     return {
       key: keys.get(note.id) ?? '',
@@ -101,7 +101,10 @@ function arrivingNotes(
       ...fieldsWithDefaults(note.fields),
       createdAt: note.createdAt,
       updatedAt: note.updatedAt,
-      links: Array.from(links, ([link, to]) => ({ link, to: keys.get(to) ?? '' })),
+      links: [
+        ...Array.from(links, ([link, to]) => ({ link, to: keys.get(to) ?? leftBehind })),
+        ...cut.map((link) => ({ link, to: leftBehind })),
+      ],
     }
   })
 }

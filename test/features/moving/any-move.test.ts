@@ -101,9 +101,10 @@ class Story {
       expect(withoutPaths(copy.text)).toBe(withoutPaths(text))
       expect([copy.notebook, copy.dataKind, copy.trashed]).toEqual([notebook, dataKind, false])
       const goesAlong = (to: string | null) => to?.startsWith('picture') || going.has(to)
-      const expected = links.map((to, n) =>
-        goesAlong(to) ? (copies[sent.indexOf(to)] ?? to) : copy.links[n],
-      )
+      const expected = links.map((to, n) => {
+        if (goesAlong(to)) return copies[sent.indexOf(to)] ?? to
+        return live.has(to) ? null : copy.links[n]
+      })
       expect(copy.links, `${text}\n${copy.text}`).toEqual(expected)
       expect(await source.read(id)).toMatchObject({ text, trashed: !isCopy && ids.includes(id) })
       for (const word of text.match(/word\d+x/g) ?? []) this.#words.get(target).add(word)

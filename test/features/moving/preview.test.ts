@@ -134,6 +134,23 @@ test('embedded canvases and bases are copied along, once, and the preview names 
   expect(await work.linksOf(later.copies[0])).toEqual([books])
 })
 
+test('a cut link finds no namesake, but a link to what was moved earlier finds its copy', async () => {
+  for (const side of [home, work]) {
+    await side.add('Plan')
+    await side.attach('scan.png', 'my knee')
+  }
+  const earlier = [
+    await home.add('Route'),
+    await home.add(canvasText([]), { title: 'Camp', dataKind: 'canvas' }),
+  ]
+  const id = await home.add('Trip\n\n[[Plan]] ![[scan.png]] [[Route]] ![[Camp.canvas]]')
+  await mark('scan.png', 'trashed')
+  const moved = (await home.send(work.target, earlier)).copies
+  const { result, copies } = await home.send(work.target, [id])
+  value(result)
+  expect(await work.linksOf(copies[0])).toEqual([null, null, ...moved])
+})
+
 test('a move that is repeated into another notebook arrives there', async () => {
   const id = await home.add('Visit', { notebook: 'Clinic' })
   const moveTo = async (notebook: string) => {
