@@ -35,6 +35,9 @@ export function GoingAlong({ preview }: { readonly preview: MovePreview }) {
         <Names label={t('Attachments')} names={files} />
       </dl>
       <p>{t('Notes keep their dates and icons, and stay pinned or archived.')}</p>
+      {files.length > 0 && (
+        <p>{t('Attachments go along unchanged, so a photo may still say where it was taken.')}</p>
+      )}
       <Lines
         intro={t('The reading view hides these parts, but they go along too:')}
         lines={hiddenLines}
