@@ -79,6 +79,8 @@ export interface WindowBridge extends Bridge {
   readonly savePdf: ((title: string, paper: PaperSize) => Promise<Exported>) | null
   /** Opens the file that one of these two has just saved, or its folder. Null in a browser, whose downloads offer that. */
   readonly showSaved: ((where: SavedPlace) => Promise<ErrorMessage>) | null
+  /** Shows the mirror folder that an erasure leaves. Only the desktop app can. */
+  showLeftMirror?(): void
   /** Null in a browser, where the page prints itself. */
   readonly print: ((title: string, paper?: PaperSize) => Promise<Printed>) | null
   /** Shows a folder dialog. Null in a browser, which cannot name a folder of the device. */
@@ -163,6 +165,7 @@ function desktopBridge(desktop: DesktopBridge): WindowBridge {
       ),
     savePdf: async (title, paper) => toExported(await desktop.savePdf(title, paper)),
     showSaved: (where) => errorMessageOf(desktop.showSaved(where)),
+    showLeftMirror: () => void desktop.showLeftMirror(),
     print: (title, paper) => desktop.print(title, paper),
     chooseFolder: () => desktop.chooseFolder(),
     pickFiles: (request) => pickOnDesktop(desktop, request),

@@ -209,6 +209,8 @@ export interface DesktopBridge extends Bridge {
   savePdf(title: string, paper: PaperSize): Promise<Outcome<string | null, CallError>>
   /** Opens the file that this window saved last by one of these two, or shows it in its folder. */
   showSaved(where: SavedPlace): Promise<Outcome<null, CallError>>
+  /** Shows the mirror folder that `devices/erasing` has named in the system's file manager. */
+  showLeftMirror(): Promise<void>
   /** Prints the window, by default on the region's paper. `title` names the PDF that is opened if no dialog can be. */
   print(title: string, paper?: PaperSize): Promise<Printed>
   /** Shows a folder dialog. Returns the path, or null if canceled. */

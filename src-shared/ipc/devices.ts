@@ -102,6 +102,8 @@ export const destructiveAction = namedObject('Consequences', () => ({
   lines: strings,
   linesI18n: z.array(z.union([string, translation.unwrap()])).optional(),
   confirm: string,
+  /** The mirror's last folder, whose files an erasure leaves. */
+  mirrorFolder: string.optional(),
 }))
 
 /** What has become of a device. `meets`: it can be online together with this one. `apart`: it never meets this one. */

@@ -217,6 +217,9 @@ test('a removed device says so, still shows its notes, is erased, and rejoins wi
   await expect(there.locator('.devices-lead')).toContainText('Laptop removed this device.')
   await there.getByRole('button', { name: 'Delete notes…' }).click()
   await confirm(there, 'NAS', 'Delete notes')
+  const result = there.getByRole('dialog', { name: 'Done' })
+  await expect(result).toContainText('All notes were deleted', { timeout: 15_000 })
+  await result.getByRole('button', { name: 'Done', exact: true }).click()
   await expect(there.getByRole('heading', { name: 'Join your other devices' })).toBeVisible({
     timeout: 15_000,
   })

@@ -339,7 +339,16 @@ export class DeviceParts {
       },
     })
     const port = () => this.pairing.port
-    this.group = new GroupApi({ clock, pathOf, memberships, discovery, name, port, recover })
+    this.group = new GroupApi({
+      clock,
+      pathOf,
+      memberships,
+      discovery,
+      name,
+      port,
+      recover,
+      mirrorFolder: () => this.mirror.lastFolder(),
+    })
     this.lost = new LostDevices({ clock, log, disk, member, changed })
     this.phones = new Phones({
       ...ports,

@@ -38,6 +38,7 @@ export interface GroupApiPorts {
   /** The peer port; null: not listening. */
   port(): number | null
   recover(): ReturnType<typeof recoverGroup>
+  mirrorFolder(): Promise<string | null>
 }
 
 /** Operations on the device's group: changing it, diagnosing it, and replacing the membership by recovering or erasing. */
@@ -110,7 +111,9 @@ export class GroupApi {
   }
 
   async erasing(): Promise<DestructiveAction> {
-    return describeErasure(this.#view(await this.#ports.memberships.settled()), this.#ports.name())
+    const { memberships, name, mirrorFolder } = this.#ports
+    const folder = await mirrorFolder()
+    return describeErasure(this.#view(await memberships.settled()), name(), folder)
   }
 
   async erase(confirm: string): Result<null> {

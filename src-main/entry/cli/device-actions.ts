@@ -6,6 +6,7 @@ import { type ImportOptions, packImport, printReport, upload } from './commands/
 import {
   codeLines,
   confirmationText,
+  erasedLines,
   joiningLines,
   recoveredLines,
   statusLines,
@@ -188,7 +189,7 @@ export async function runIfConfirmed(
   if (!preview.allowed) throw new CommandError(preview.lines.join('\n'))
   if (confirm === undefined) throw new CommandError(confirmationText(preview))
   const result = await api.call(`POST /v1/${verb}`, {}, { confirm })
-  out.result(result, recoveredLines('backup' in result ? result : {}))
+  out.result(result, 'backup' in result ? recoveredLines(result) : erasedLines(result))
 }
 
 export async function idOf(api: ApiClient, named = ''): Promise<string> {

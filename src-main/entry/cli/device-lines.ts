@@ -162,6 +162,11 @@ export function recoveredLines({ backup }: { readonly backup?: string }): readon
   return backup === undefined ? ['Done.'] : ['Done.', `The previous files are in ${backup}`]
 }
 
+export function erasedLines({ mirrorFolder }: ApiResult<'POST /v1/erase'>): readonly string[] {
+  if (mirrorFolder === undefined) return ['Done.']
+  return ['Done.', `The notes in the mirror folder were not deleted: ${mirrorFolder}`]
+}
+
 function firewallLine(command: string): string {
   const where = needsAdministrator(command) ? ', run in Command Prompt as administrator' : ''
   return `If a firewall blocks the other device${where}: ${command}`

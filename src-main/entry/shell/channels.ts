@@ -30,6 +30,7 @@ export const deviceChannels = {
   readFile: 'desktop/read-file',
   saveDocument: 'desktop/save-document',
   showSaved: 'desktop/show-saved',
+  showLeftMirror: 'desktop/show-left-mirror',
   savePdf: 'desktop/save-pdf',
   print: 'desktop/print',
   chooseFolder: 'desktop/choose-folder',

@@ -1,5 +1,5 @@
 /** The channels that are answered once the device's code is loaded: its calls, and files on their way in and out. */
-import type { IpcMainInvokeEvent } from 'electron'
+import { type IpcMainInvokeEvent, shell } from 'electron'
 import { fail } from '../../../src-shared/basics/outcome.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { Calls } from '../../../src-shared/ipc/calls.ts'
@@ -25,9 +25,13 @@ export function deviceHandlers(
 ): DeviceHandlers {
   const ownerOf = ({ sender }: IpcMainInvokeEvent): DialogOwner => ({ contents: sender, settings })
   const call = desktopCalls(device)
+  /** A page never names a path, and an erased device has forgotten this one. */
+  let leftMirror: string | undefined
   return {
     [callChannel]: async (event, name, request) => {
       const response = await call(name, request, windowName(event.sender.id))
+      if (name === 'devices/erasing')
+        leftMirror = (response as Calls[typeof name]['result']).mirrorFolder ?? leftMirror
       if (name === 'devices/erase' && (response as Calls[typeof name]['result']).ok) {
         await forgetPages()
         if (kept !== null) await device.windowStorage.remove()
@@ -41,6 +45,9 @@ export function deviceHandlers(
       saveDocument(ownerOf(event), title, ending, bytes),
     [channels.savePdf]: (event, title, paper) => savePdf(ownerOf(event), title, paper),
     [channels.showSaved]: (event, where) => showSaved(event.sender, where),
+    [channels.showLeftMirror]: async () => {
+      if (leftMirror !== undefined) shell.showItemInFolder(leftMirror)
+    },
     [channels.print]: (event, title, paper) => print(event.sender, title, paper),
     [channels.chooseFolder]: (event) => askForFolder(ownerOf(event)),
     [channels.pickFiles]: (event, request) => pickFiles(ownerOf(event), request),

@@ -85,6 +85,7 @@ const desktop: DesktopBridge = {
     ipcRenderer.invoke(channels.saveDocument, title, ending, bytes),
   savePdf: (title, paper) => ipcRenderer.invoke(channels.savePdf, title, paper),
   showSaved: (where) => ipcRenderer.invoke(channels.showSaved, where),
+  showLeftMirror: () => ipcRenderer.invoke(channels.showLeftMirror),
   print: (title, paper) => ipcRenderer.invoke(channels.print, title, paper),
   chooseFolder: () => ipcRenderer.invoke(channels.chooseFolder),
   pickFiles: (request) => ipcRenderer.invoke(channels.pickFiles, request),

@@ -64,6 +64,12 @@ export class MirrorApi {
     return this.#failed ?? this.#mirror?.status ?? null
   }
 
+  /** A mirror that is turned off has left its files there too. Null: there never was one. */
+  async lastFolder(): Promise<string | null> {
+    const stored = await readJsonFileOrNull(this.#ports.disk, settingsFile).catch(() => null)
+    return stored?.folder ?? this.#mirror?.status.folder ?? null
+  }
+
   /** Whether the note's file was in the folder before the mirror wrote one. Known until the mirror stops, and assumed until it has taken in its folder. */
   hasFoundFile(id: NoteId): boolean {
     return this.#mirror?.mayHaveFound(id) ?? false

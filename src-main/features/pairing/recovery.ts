@@ -92,7 +92,11 @@ export function describeRecovery(
 }
 
 /** Whether erasing this device is allowed, and its consequences. */
-export function describeErasure(group: GroupView, name: string): DestructiveAction {
+export function describeErasure(
+  group: GroupView,
+  name: string,
+  mirrorFolder: string | null,
+): DestructiveAction {
   const { removed } = group
   const pending = onlyHere(group)
   if (removed === null)
@@ -111,12 +115,23 @@ export function describeErasure(group: GroupView, name: string): DestructiveActi
       'All notes, version history, keys and recovery copies on this device will be deleted. This can’t be undone.',
     ),
     pending === 0 ? null : unsynced,
+    mirrorFolder === null
+      ? null
+      : message(
+          'erase.mirror-stays',
+          'The notes in the mirror folder {folder} are not deleted. Check that folder before you give this device away.',
+          { folder: mirrorFolder },
+        ),
     message(
       'erase.others-keep',
       'Your other devices keep their notes. You can add this device again later.',
     ),
   ]
-  return { ...consequences(true, lines), confirm: name }
+  return {
+    ...consequences(true, lines),
+    confirm: name,
+    ...(mirrorFolder !== null && { mirrorFolder }),
+  }
 }
 
 /** Runs an irreversible action if it is allowed, and the user has confirmed it by typing this device's name. */

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { readField } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
@@ -7,6 +7,8 @@ import { attempt, useBridge } from '../../bridge/bridge.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
+import type { DialogProps } from '../../ui/dialog.tsx'
+import { useDialogs } from '../../ui/dialogs.tsx'
 import { Explained } from '../../workspace/manual-link.tsx'
 import { Advanced } from './advanced.tsx'
 import { DestructiveDialog } from './destructive-dialog.tsx'
@@ -60,31 +62,45 @@ export function RemovedPart({ status }: { readonly status: Status }) {
 }
 
 function ErasePart() {
-  const { call } = useBridge()
-  const [isErasing, setErasing] = useState(false)
+  const dialogs = useDialogs()
+  return (
+    <section className="devices-section">
+      <h3>{t('Delete notes from this device')}</h3>
+      <p>
+        {t('Do this before you give the device away, for example. Only Quire’s data is deleted.')}
+      </p>
+      <Button onClick={() => dialogs.open(EraseDialog)}>{t('Delete notes…')}</Button>
+    </section>
+  )
+}
+
+/** It is no child of `RemovedPart`, which is gone by the time of the result. */
+function EraseDialog({ onClose }: DialogProps) {
+  const { call, showLeftMirror } = useBridge()
+  const folder = useCall('devices/erasing', null).data?.mirrorFolder
   const erase = async (confirm: string): Promise<Outcome<ReactNode, string>> => {
     const erased = await attempt(call('devices/erase', { confirm }))
-    return erased.ok ? ok(<p>{t('All notes were deleted from this device.')}</p>) : erased
+    if (!erased.ok) return erased
+    if (folder === undefined) return ok(<p>{t('All notes were deleted from this device.')}</p>)
+    return ok(
+      <>
+        <p>
+          {t('Quire’s data was deleted. The notes in the mirror folder {folder} were not.', {
+            folder: escapeBidi(folder),
+          })}
+        </p>
+        {showLeftMirror ? <Button onClick={showLeftMirror}>{t('Show in folder')}</Button> : null}
+      </>,
+    )
   }
   return (
-    <>
-      <section className="devices-section">
-        <h3>{t('Delete notes from this device')}</h3>
-        <p>
-          {t('Do this before you give the device away, for example. Only Quire’s data is deleted.')}
-        </p>
-        <Button onClick={() => setErasing(true)}>{t('Delete notes…')}</Button>
-      </section>
-      {isErasing ? (
-        <DestructiveDialog
-          title={t('Delete all notes from this device?')}
-          confirmLabel={t('Delete notes')}
-          busy={t('Deleting…')}
-          preview="devices/erasing"
-          run={erase}
-          onClose={() => setErasing(false)}
-        />
-      ) : null}
-    </>
+    <DestructiveDialog
+      title={t('Delete all notes from this device?')}
+      confirmLabel={t('Delete notes')}
+      busy={t('Deleting…')}
+      preview="devices/erasing"
+      run={erase}
+      onClose={onClose}
+    />
   )
 }

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -8,7 +8,7 @@ import { joiningLines } from '../../../src-main/entry/cli/device-lines.ts'
 import { findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
 import { removeApiFile, writeApiFile } from '../../../src-main/entry/serve/api-file.ts'
 import { type ApiServer, startServer } from '../../../src-main/entry/serve/server.ts'
-import { applied, Household, until, wait } from '../../app/support/devices.ts'
+import { applied, Household, until, value, wait } from '../../app/support/devices.ts'
 import { quire } from './support.ts'
 
 const token = 'ab'.repeat(32)
@@ -108,6 +108,30 @@ test('two devices from the command line: code, add, status, rename, lead, outbox
   expect((await run(b.dir, 'erase', '--confirm', 'Study')).code).toBe(exitCodes.done)
   expect(await b.device.notes.all()).toEqual([])
 })
+
+test.each(['on', 'off'])(
+  'erase names the folder of a mirror that is %s, and leaves its files',
+  async (state) => {
+    const a = await served('Laptop')
+    const b = await served('Study')
+    await house.pair(a.device, b.device)
+    await house.settled([a.device, b.device])
+    const folder = await house.newDir()
+    applied(await b.device.notes.create({ body: '# Plan\n\nMilk' }, wait))
+    value(await b.device.mirror.choose(folder))
+    await until('the file', async () => (await readdir(folder)).includes('Plan.md'))
+    if (state === 'off') value(await b.device.mirror.choose(null))
+    expect((await run(b.dir, 'leave')).output).toEqual(['Done.'])
+
+    expect((await run(b.dir, 'erase')).text).toContain(`mirror folder ${folder} are not deleted`)
+    expect((await run(b.dir, 'erase', '--confirm', 'Study')).output).toEqual([
+      'Done.',
+      `The notes in the mirror folder were not deleted: ${folder}`,
+    ])
+    await until('the mirror to stop', () => b.device.mirror.status === null)
+    expect(await readFile(join(folder, 'Plan.md'), 'utf8')).toContain('Milk')
+  },
+)
 
 test('a terminal is asked about collections with different names, and a script must confirm', async () => {
   const a = await served('A', 'Private')

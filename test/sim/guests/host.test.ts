@@ -104,7 +104,8 @@ test('erasing the host revokes its guests', async () => {
   const { group, id: hostId } = home.host.device
   await home.done(membersOn(other.device).remove(hostId))
   await home.waitFor(async () => (await home.computer()).self.isRemoved)
-  const erased = await home.done(group.erase((await group.erasing()).confirm))
+  const { confirm } = await home.done(group.erasing())
+  const erased = await home.done(group.erase(confirm))
   expect([erased.ok, home.guests.isAdmitted(home.phone.id)]).toEqual([true, false])
   expect(await home.textOn(home.guest.current)).toBe('- tea\n')
 })

@@ -128,10 +128,11 @@ export const deviceOperations = [
   write('devices/erase', confirmation, ({ confirm }, { group }) => group.erase(confirm)),
   route('POST /v1/erase', 'Delete all data of a removed device', {
     body: confirmation,
-    output: namedDevice,
+    output: object(() => ({ deviceId: string, mirrorFolder: string.optional() })),
     run: async ({ confirm }, device) => {
+      const { mirrorFolder } = await device.group.erasing()
       unwrap(await device.group.erase(confirm))
-      return { deviceId: (await device.status()).device.id }
+      return { deviceId: (await device.status()).device.id, ...(mirrorFolder && { mirrorFolder }) }
     },
   }),
 ] as const
