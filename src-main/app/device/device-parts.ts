@@ -204,6 +204,7 @@ export class DeviceParts {
         bytesMax: () => settings.current.attachmentBytesMax ?? null,
         isLost: (id) => this.lost.has(id),
       },
+      isShutOut: (id) => this.lost.isShutOut(id),
       contents: this.contents,
       recorder: this.assistants,
       guests: this.guests,

@@ -36,6 +36,7 @@ export class Device extends DeviceParts {
     const { memberships, notices, contents, events, settings, discovery } = this
     await this.lock.start()
     notices.loss.reportInterrupted(await contents.removeInterrupted())
+    await this.lost.load()
     const opened = isKeyLost
       ? await openWithoutKey(memberships, identity)
       : await openStored(memberships, identity)
@@ -48,7 +49,7 @@ export class Device extends DeviceParts {
     startLinks(this, memberships.current)
     settings.save({})
     await this.pairing.start()
-    await this.lost.start()
+    this.lost.start()
     discovery.start()
     this.phones.start()
     void this.pictures.followBattery()

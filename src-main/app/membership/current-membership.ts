@@ -1,5 +1,5 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
@@ -55,6 +55,7 @@ export interface MembershipsPorts
   /** Absent: this device is nobody's host. */
   readonly guests?: GuestHost | undefined
   name(): string
+  isShutOut(id: DeviceId): boolean
   /** The ids under which this device was removed from a group. */
   removals(): readonly StoredRemoval[]
   readonly events: Required<Omit<MemberEvents, 'removed'>> & {
@@ -275,6 +276,7 @@ export class CurrentMembership {
       network: (wiring) =>
         new PeerNetwork({
           ...wiring,
+          isShutOut: this.ports.isShutOut,
           self,
           listener: memberListener,
           channel,

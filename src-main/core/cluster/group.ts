@@ -1,3 +1,4 @@
+import { z } from 'zod'
 import type { DeviceId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { causeOf, userError } from '../../../src-shared/i18n/fields.ts'
@@ -6,6 +7,7 @@ import type { MaxVoters, VoterLimitSetting } from '../../../src-shared/members/m
 import { encodeCommand } from '../../logic/replicated/command-codec.ts'
 import type { RenameDevice, SetVoterLimit } from '../../logic/replicated/members/command.ts'
 import { hasSpoken } from '../../logic/replicated/members/table.ts'
+import { deviceIdSchema } from '../../network/identity/schemas.ts'
 import type { PeerError } from '../../network/transport/member-messages.ts'
 import type { PeerReply } from '../../network/transport/peer-requests.ts'
 import { type ApiError, failWith } from '../requests/errors.ts'
@@ -33,6 +35,8 @@ const renameTries = 4
 const renameMs = 2_000
 /** Most leaders that one request is sent to. */
 const leadersTried = 4
+/** Asks a member to request a removal from its leader. */
+const passRemovalRequest = 'group/pass-removal'
 
 type ChangeResult = Promise<Outcome<null, ApiError>>
 
@@ -42,6 +46,9 @@ export class Group {
 
   constructor(ports: GroupPorts) {
     this.#ports = ports
+    ports.peers.on(passRemovalRequest, z.strictObject({ id: deviceIdSchema }), ({ id }) =>
+      this.#removeForPeer(id),
+    )
   }
 
   /** Whether a change could commit now. Has no side effects. */
@@ -79,6 +86,22 @@ export class Group {
       return response.ok || (await conditions.until(isRemoved, removedMs)) ? ok(null) : response
     }
     return this.#whenApplied(response, () => !this.#isMember(id))
+  }
+
+  /** For a member without a leader: its peers may have one that it cannot reach, such as the device to be removed [E49]. */
+  async removeThroughPeers(id: DeviceId): Promise<void> {
+    const { peers } = this.#ports
+    for (const peer of peers.online().filter((each) => each !== id)) {
+      if ((await peers.request(peer, passRemovalRequest, { id }, requestTimeoutMs)).ok) return
+    }
+  }
+
+  async #removeForPeer(id: DeviceId): Promise<PeerReply> {
+    const { leaderId, selfId } = this.#ports
+    if (leaderId() === null) return fail(notLeader)
+    // As the leader, it would count the peer as offline, and refuse for lack of a majority.
+    if (leaderId() === id) await this.lead(selfId)
+    return this.remove(id, null)
   }
 
   /** Removes another member because a copy of its files has turned up [E12]. */

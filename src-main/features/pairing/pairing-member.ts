@@ -41,10 +41,10 @@ export interface PairingMember {
     | 'needsUpdate'
     | 'versionOf'
   >
-  readonly group: Pick<Group, 'add' | 'announceFor' | 'remove' | 'canChange'>
+  readonly group: Pick<Group, 'add' | 'announceFor' | 'remove' | 'removeThroughPeers' | 'canChange'>
   readonly memberAddresses: Pick<MemberAddresses, 'of' | 'keep' | 'link' | 'linkProven'>
   readonly replication: Pick<ReplicationStatus, 'row'>
-  readonly network: Pick<PeerNetwork, 'isOnline'>
+  readonly network: Pick<PeerNetwork, 'isOnline' | 'membersChanged'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has' | 'isDeadlocked'>
   readonly conditions: ConditionWaiter
   readonly attachments: Pick<Attachments, 'dataFiles'>

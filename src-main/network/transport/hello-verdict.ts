@@ -40,6 +40,7 @@ export interface Judging {
   readonly members: readonly MemberRecord[]
   /** The newest known run of each member. Survives our restarts. */
   readonly incarnations: { get(id: DeviceId): KnownIncarnation | undefined }
+  readonly isShutOut?: ((id: DeviceId) => boolean) | undefined
 }
 
 export type HelloVerdict =
@@ -59,6 +60,8 @@ export function judgeHello(hello: Hello, proof: ChannelProof, judging: Judging):
   if (before !== undefined && isClone(hello, before)) return reject('clone', self.nodeId)
   if (before !== undefined && hasForgotten(hello, before)) return reject('forgetful', self.nodeId)
   if (record.removedAt !== null) return { kind: 'reject', bye: removedBye(self.nodeId, record) }
+  // It is still a member and may be let in again, so the reason is one that changes nothing on it.
+  if (judging.isShutOut?.(hello.id)) return reject('closing', self.nodeId)
   // An old release takes any other reason for a verdict on its membership, which an update would not undo [N19].
   if (isTooOld(hello.version)) return { kind: 'too-old', bye: plainBye('closing', self.nodeId) }
   return { kind: 'welcome', record }

@@ -89,7 +89,10 @@ export class Introductions {
 
   /** Checked before our hello, so that an unknown device at a member's old address does not learn our id. */
   #isMemberKey(pin: string): boolean {
-    return this.#options.members().some((member) => member.removedAt === null && member.pin === pin)
+    const { members, isShutOut } = this.#options
+    return members().some(
+      (member) => member.removedAt === null && member.pin === pin && !isShutOut?.(member.id),
+    )
   }
 
   #introduce(link: PeerLink): Promise<DialResult> {
@@ -164,6 +167,7 @@ export class Introductions {
       self: { ...self, boot: self.bootCounter, session: this.#session },
       members: members(),
       incarnations: this.#options.incarnations,
+      isShutOut: this.#options.isShutOut,
     })
     if (verdict.kind === 'welcome') return verdict.kind
     const { kind, bye } = verdict

@@ -24,6 +24,8 @@ export interface PeerNetworkOptions {
   }
   /** The member table, including removed members and this device. Called at every hello and every dial. */
   readonly members: () => readonly MemberRecord[]
+  /** A member that gets no link for now [E49]. Call `membersChanged` when that changes. */
+  readonly isShutOut?: ((id: DeviceId) => boolean) | undefined
   /** The addresses that a user has typed or named for a member [N17]. They are dialed first, and may be missing from `members`. */
   readonly lastingAddresses: (id: DeviceId) => readonly string[]
   /** Owned by the install: it outlives a membership, so that a device that joins keeps its address. Already started. */

@@ -103,13 +103,14 @@ export class PeerNetwork implements Transport {
     this.membersChanged()
   }
 
-  /** Dials new members, and disconnects removed members with a bye. */
+  /** Dials new members, and disconnects those that are removed or shut out with a bye. */
   membersChanged(): void {
     if (!this.#isOpen) return
     for (const { id } of [...this.#peers.values()]) {
       const record = this.#record(id)
       if (record === undefined) this.#cut(id, plainBye('unknown-member'))
       else if (record.removedAt !== null) this.#cut(id, removedBye(this.#selfId, record))
+      else if (this.#options.isShutOut?.(id)) this.#cut(id, plainBye('closing', this.#selfId))
     }
     for (const { id } of this.#others()) this.#peer(id)
     this.#dialer.refresh()
@@ -243,7 +244,7 @@ export class PeerNetwork implements Transport {
     await Promise.all([...this.#peers.values()].map((peer) => peer.leave(bye, farewellMs)))
   }
 
-  /** Closes the links to a device that is no member any more. */
+  /** Closes the links to a device that is no member any more, or is shut out. */
   #cut(id: DeviceId, bye: Bye): void {
     this.#snapshots.cut(id)
     this.#pipes.cut(id)
@@ -260,8 +261,10 @@ export class PeerNetwork implements Transport {
   }
 
   #others(): readonly MemberRecord[] {
-    const members = this.#options.members()
-    return members.filter(({ id, removedAt }) => removedAt === null && id !== this.#selfId)
+    const { members, isShutOut } = this.#options
+    return members().filter(
+      ({ id, removedAt }) => removedAt === null && id !== this.#selfId && !isShutOut?.(id),
+    )
   }
 
   #peer(id: DeviceId): PeerMember {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { lostFile } from '../../../src-main/core/cluster/lost-file.ts'
 import { attachLoose } from '../../features/import/loose-files.ts'
+import type { Machine } from '../joining/machine.ts'
 import { statusOf } from '../joining/rejoin.ts'
 import { JoiningWorld } from '../joining/world.ts'
 
@@ -34,6 +35,91 @@ test('[E49] a lost voter and a lost learner are removed at the next majority, af
   expect(laptop.disk.files().has(lostFile.path)).toBe(false)
   expect(world.violations).toEqual([])
 })
+
+function mark(world: JoiningWorld, on: Machine, id: string, answer = 'lost') {
+  return world.ask(on.device.lost.mark({ [id]: answer }), 1_000)
+}
+
+/** Writes a note, and returns whether another machine's disk has it. */
+async function writeOn(world: JoiningWorld, { device }: Machine) {
+  const body = 'The new door code'
+  expect(await world.ask(device.notes.create({ body }, { ms: 0 }), 5_000)).toMatchObject({
+    ok: true,
+  })
+  return ({ disk }: Machine) => [...disk.files().values()].some((file) => file.includes(body))
+}
+
+async function namesOn(world: JoiningWorld, { device }: Machine) {
+  const { members } = await statusOf(world, device)
+  return members.flatMap(({ removed, name }) => (removed ? [] : [name])).sort()
+}
+
+test('[E49] a lost device that comes back gets nothing, also after a restart, until the mark is taken back', async () => {
+  const { world, machines } = await groupOf(3)
+  const [laptop, desktop, lost] = machines
+  const { id } = lost.device
+  for (const machine of [desktop, lost]) world.end(machine, false)
+  await world.run(6_000)
+  await mark(world, laptop, id)
+  const isOn = await writeOn(world, laptop)
+  world.start(lost)
+  await world.run(10_000)
+  expect(isOn(lost)).toBe(false)
+  world.end(laptop, false)
+  world.start(laptop)
+  await world.run(10_000)
+  expect(isOn(lost)).toBe(false)
+  await mark(world, laptop, id, 'meets')
+  await world.run(15_000)
+  expect(isOn(lost)).toBe(true)
+  expect(world.violations).toEqual([])
+})
+
+test('[E49] a lost device that is online and cannot be removed yet loses its link', async () => {
+  const { world, machines } = await groupOf(3)
+  const [laptop, desktop, lost] = machines
+  world.end(desktop, false)
+  await world.run(10_000)
+  await mark(world, laptop, lost.device.id)
+  const isOn = await writeOn(world, laptop)
+  await world.run(10_000)
+  expect(isOn(lost)).toBe(false)
+  world.start(desktop)
+  await world.run(30_000)
+  expect(await namesOn(world, laptop)).toEqual([laptop.name, desktop.name])
+  expect(isOn(desktop)).toBe(true)
+  expect(world.violations).toEqual([])
+})
+
+test('[E49] a lost device that leads the others is removed through one of them', async () => {
+  const { world, machines } = await groupOf(3)
+  const [laptop, desktop, lost] = machines
+  const { id } = lost.device
+  for (const machine of [desktop, lost]) world.end(machine, false)
+  await world.run(6_000)
+  await mark(world, laptop, id)
+  world.end(laptop, false)
+  for (const machine of [desktop, lost]) world.start(machine)
+  await world.run(10_000)
+  const leading = lost.device.group.change(({ group }) => group.lead(id))
+  expect(await world.ask(leading, 15_000)).toMatchObject({ ok: true })
+  world.start(laptop)
+  await world.run(20_000)
+  expect(await namesOn(world, laptop)).toEqual([laptop.name, desktop.name])
+  expect(world.violations).toEqual([])
+})
+
+test.for([0, 1])(
+  '[E49] of two devices that are online, number %i removes the other with its vote',
+  async (at) => {
+    const { world, machines } = await groupOf(2)
+    await world.run(3_000)
+    await mark(world, machines[at], machines[1 - at].device.id)
+    await world.run(10_000)
+    expect(await namesOn(world, machines[at])).toEqual([machines[at].name])
+    expect(world.violations).toEqual([])
+  },
+)
 
 test('before a recovery, an attachment whose bytes are not here is named', async () => {
   const { world, machines } = await groupOf(2)

@@ -117,7 +117,7 @@ function waitLines({ awaited, needed }: LossStep & { kind: 'wait' }, lost: Membe
     ),
     message(
       'lost.until-then',
-      'Until then, a lost device can still sync if it reaches one of yours.',
+      'Until then, this device doesn’t sync with a lost one, but your other devices still can.',
     ),
   ]
 }

@@ -1,4 +1,4 @@
-/** The devices that the user has marked as lost. Each is removed as soon as a majority allows it, also in a later run [E49]. */
+/** The devices that the user has marked as lost. Each gets no link, and is removed as soon as a majority allows it, also in a later run [E49]. */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
@@ -30,6 +30,8 @@ export class LostDevices {
   readonly #ports: LostDevicesPorts
   readonly #writing = new Lock()
   #ids: readonly DeviceId[] = []
+  /** Those that were online when they were marked, while removals succeed. A removal may need their vote. */
+  #spared: readonly DeviceId[] = []
   #stopChecks: (() => void) | null = null
   #isChecking = false
   #isClosed = false
@@ -38,8 +40,13 @@ export class LostDevices {
     this.#ports = ports
   }
 
-  async start(): Promise<void> {
-    this.#set((await readJsonFileOrNull(this.#ports.disk, lostFile))?.lost ?? [])
+  /** Call before the network starts. */
+  async load(): Promise<void> {
+    this.#ids = (await readJsonFileOrNull(this.#ports.disk, lostFile))?.lost ?? []
+  }
+
+  start(): void {
+    this.#set(this.#ids)
   }
 
   async close(): Promise<void> {
@@ -50,6 +57,10 @@ export class LostDevices {
 
   has(id: DeviceId): boolean {
     return this.#ids.includes(id)
+  }
+
+  isShutOut(id: DeviceId): boolean {
+    return this.has(id) && !this.#spared.includes(id)
   }
 
   /** Marks those that are lost, and takes the mark from the others in `answers`. Resolves when that is durable. */
@@ -67,13 +78,15 @@ export class LostDevices {
   #store(answers: LossAnswers): Promise<void> {
     const { disk, member, changed } = this.#ports
     return this.#writing.run(async () => {
-      const { roster, selfId } = await member()
+      const { roster, selfId, network } = await member()
       if (this.#isClosed) return
       const isLost = (id: DeviceId) => (id in answers ? answers[id] === 'lost' : this.has(id))
       const lost = roster.memberIds().filter((id) => id !== selfId && isLost(id))
       if (lost.length === 0) await removeJsonFile(disk, lostFile)
       else await writeJsonFile(disk, lostFile, { lost })
+      this.#spared = lost.filter((id) => !this.isShutOut(id) && network.isOnline(id))
       this.#set(lost)
+      network.membersChanged()
       changed()
     })
   }
@@ -99,11 +112,24 @@ export class LostDevices {
 
   /** A removal that fails is tried again at the next check. */
   async #check(): Promise<void> {
-    const { roster, self, group } = await this.#ports.member()
-    if (self.groupBlocker() !== null) return
+    const member = await this.#ports.member()
+    const { self, group, network } = member
+    const mayChange = self.groupBlocker() === null
+    if (mayChange && (await this.#removeNext(member))) return
+    if (this.#spared.length > 0) {
+      this.#spared = []
+      network.membersChanged()
+      this.#ports.changed()
+    }
+    if (!mayChange || self.leaderId !== null) return
+    for (const id of this.#ids) if (this.has(id)) await group.removeThroughPeers(id)
+  }
+
+  /** Whether a device was removed. */
+  async #removeNext({ roster, self, group }: PairingMember): Promise<boolean> {
     const answers = Object.fromEntries(this.#ids.map((id) => [id, 'lost' as const]))
     const step = nextLossStep({ members: roster.members(), leaderId: self.leaderId }, answers)
-    if (step.kind === 'remove') await group.remove(step.next.id, null)
     if (step.kind === 'done') await this.#store({})
+    return step.kind === 'remove' && (await group.remove(step.next.id, null)).ok
   }
 }
