@@ -24,7 +24,9 @@ const schema = z.object({
   day: z.iso.date(),
 })
 
-const markFiles: JsonFile<z.infer<typeof schema>> = {
+type Mark = z.infer<typeof schema>
+
+const markFiles: JsonFile<Mark> = {
   path: `${metaDir}/${prefix}*`,
   version: 1,
   schema,
@@ -65,13 +67,8 @@ export class GroupMarks {
   /** Null: no device of another group mirrors the folder. */
   async warning({ id, formerIds }: OwnGroup): Promise<Text | null> {
     const since = Date.parse(this.#clock.wall()) - groupMarkMs
-    for (const name of await this.#folder.names(metaDir).catch(() => [])) {
-      const path = `${metaDir}/${name}`
-      if (!name.startsWith(prefix) || path === this.#own) continue
-      const read = decodeJsonFile(markFiles, (await this.#read(path)) ?? new Uint8Array())
-      if (!read.ok || Date.parse(read.value.day) < since) continue
-      const mark = read.value
-      if (mark.group === id || formerIds.includes(mark.group)) continue
+    for (const mark of await this.ofOtherGroups(id)) {
+      if (Date.parse(mark.day) < since || formerIds.includes(mark.group)) continue
       return message(
         'mirror.other-group',
         '“{name}” also mirrors this folder, and isn’t paired with this device. If both use it, each gets a copy of all the other’s notes.',
@@ -79,6 +76,18 @@ export class GroupMarks {
       )
     }
     return null
+  }
+
+  /** However old they are. */
+  async ofOtherGroups(ownId: string): Promise<readonly Mark[]> {
+    const marks: Mark[] = []
+    for (const name of await this.#folder.names(metaDir).catch(() => [])) {
+      const path = `${metaDir}/${name}`
+      if (!name.startsWith(prefix) || path === this.#own) continue
+      const read = decodeJsonFile(markFiles, (await this.#read(path)) ?? new Uint8Array())
+      if (read.ok && read.value.group !== ownId) marks.push(read.value)
+    }
+    return marks
   }
 
   async #read(path: string): Promise<Buffer | null> {

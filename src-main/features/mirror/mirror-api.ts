@@ -199,7 +199,9 @@ export class MirrorApi {
     }
     if (folder !== null) {
       const { refuseOverlap } = await import('./other-collections.ts')
-      await refuseOverlap(folder, this.#ports.otherCollections())
+      const isMarked = async (dir: string): Promise<boolean> =>
+        (await this.#marks(dir).ofOtherGroups((await this.#ports.group()).id)).length > 0
+      await refuseOverlap(this.#open(folder), this.#ports.otherCollections(), isMarked)
     }
     const before = await loadSettings(disk).catch((cause: unknown) => {
       if (cause instanceof NewerFile) throw cause

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { groupMarkMs } from '../../../src-main/features/mirror/group-marks.ts'
 import { Household, until, value } from '../../app/support/devices.ts'
 import { backupsOn, membersOn } from '../../app/support/operations.ts'
+import { encryptFolder } from '../../support/encrypted-folder.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 
 const dayMs = 24 * 60 * 60_000
@@ -43,6 +44,23 @@ test('a folder that overlaps the mirror or the data of another collection is ref
   value(await work.mirror.choose(join(folder, 'Notes at work')))
   value(await home.mirror.choose(null))
   value(await work.mirror.choose(join(folder, 'Notes', 'Work')))
+})
+
+test('a folder above or below the mirror of an encrypted collection is refused, and the same one is asked about', async () => {
+  const homeDir = await house.newDir()
+  const { key } = await encryptFolder(homeDir)
+  const home = await house.start('Home', homeDir, { key })
+  const work = await house.start('Work', undefined, { otherCollections: () => [homeDir] })
+  const diary = join(folder, 'Private', 'Diary')
+  value(await home.mirror.choose(diary))
+  for (const taken of [folder, join(folder, 'Private'), join(diary, 'Work', 'New')]) {
+    const { error } = await work.mirror.choose(taken)
+    expect(error?.message).toContain(`Another collection uses ${diary}.`)
+  }
+  expect((await work.mirror.warningFor(diary)).text).toContain('“Home” also mirrors')
+  value(await work.mirror.choose(join(folder, 'Private', 'Diary at work')))
+  value(await home.mirror.choose(null))
+  value(await work.mirror.choose(folder))
 })
 
 test('a device that was erased does not count, and one that is not running does', async () => {
