@@ -1,15 +1,10 @@
 import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import {
-  addressOf,
-  type NamedFile,
-  toNamedFile,
-  validatePath,
-} from '../../../src-shared/files/file.ts'
+import { fileKey, type NamedFile } from '../../../src-shared/files/file.ts'
 import type { BackupContents, Restored } from '../../../src-shared/ipc/backups.ts'
 import type { Replica } from '../../consensus/replica/replica.ts'
-import type { Overlay } from '../../core/attachments/pending/overlay.ts'
+import type { FileChange } from '../../core/attachments/changes/change.ts'
 import type { Wait } from '../../core/requests/wait.ts'
 import { shownNoteOf } from '../../logic/edits/document.ts'
 import { freeze } from '../../logic/replicated/state.ts'
@@ -104,6 +99,7 @@ function inputOf(member: BackupParts): BackupInput {
   const { machine, documents, attachments, history, identity, replica, texts } = member
   const pendingFiles = attachments.pending.asNewFiles
   const named = [...machine.state.files.values()].filter(({ state }) => state !== 'purged')
+  const files = [...named, ...pendingFiles]
   const counted = [...machine.state.notes.values()].filter(
     ({ fields }) => dataKindOf(fields) === null,
   )
@@ -125,8 +121,9 @@ function inputOf(member: BackupParts): BackupInput {
       .length,
     state: freeze(machine.state),
     pending: Array.from(documents.withPending(), ({ pending }) => pending),
-    pendingFiles: [...pendingFiles, ...renamesAsAdditions(attachments.pending.overlay)],
-    files: [...named, ...pendingFiles],
+    pendingFiles,
+    fileChanges: waitingChanges(member, files),
+    files,
     whole: (note) => texts.wholeIfReadable(note).catch(nullIfDiskFailed),
     histories: (ids) => history.framesOfEach(ids),
     content: async ({ hash, size }) => {
@@ -137,17 +134,23 @@ function inputOf(member: BackupParts): BackupInput {
   }
 }
 
-/**
- * A backup has no pending renames, so these are the additions that rename the files in its table, with their markers. A file keeps
- * its name there if the new one was another file's.
- */
-function renamesAsAdditions({ unchanged, changed }: Overlay): readonly NamedFile[] {
-  const isFree = (file: NamedFile): boolean => unchanged.at(addressOf(file)) === null
-  return [...changed.shown.values()].filter(isFree).flatMap((file) => {
-    const first = file.beforeChanges ?? file
-    if (first.state !== 'active' || unchanged.pendingReplacement(addressOf(first))) return []
-    const between = (file.formerPaths ?? []).filter((path) => isFree({ ...file, path }))
-    const markers = [first.path, ...between].map((path) => unchanged.paths.markerFor(path, file))
-    return [toNamedFile(file), ...markers].filter(({ path }) => validatePath(path) === null)
+/** The renames, trashings and restorings that the state lacks, in the order in which a restore is to commit them. */
+function waitingChanges(
+  { attachments: { pending }, machine }: BackupParts,
+  files: readonly NamedFile[],
+): readonly FileChange[] {
+  // A join's pending trash has no times. These only tell the changes apart.
+  const trashings = pending.trash.files.map(({ source, path, hash }, number): FileChange => {
+    const at = new Date(number).toISOString()
+    return { at, source, paths: [path], hashes: [hash], action: { kind: 'trash' } }
   })
+  const stored = new Map(files.map((file) => [fileKey(file), file.hash]))
+  const changes = pending.changes.pending
+    .filter(({ doneAt }) => doneAt === undefined || doneAt > machine.index)
+    .map((change) => {
+      // A pending replacement is backed up as a copy, so its file has the former content there.
+      const hash = stored.get(pending.overlay.changed.subjects.get(change) ?? '') ?? []
+      return { ...change, hashes: [...new Set(change.hashes.concat(hash))], doneAt: undefined }
+    })
+  return [...trashings, ...changes]
 }

@@ -14,6 +14,7 @@ import { originalPathOf } from '../../../src-shared/files/replacing.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { placeholderMetadata } from '../../core/attachments/bring-files.ts'
+import { ChangedFiles } from '../../core/attachments/changes/change.ts'
 import { DataFiles, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import {
   creationOf,
@@ -50,6 +51,8 @@ export class BackupFiles {
   readonly #data = new Map<NoteId, BackedUpData>()
   /** By `fileKey`. */
   readonly #records = new Map<string, FileRecord>()
+  /** Files under the names that pending renames gave them. Links may use those, and the names before. */
+  readonly #renamed: FileRecord[] = []
   /** The hashes of the contents that the backup has. */
   readonly #held: ReadonlySet<string>
 
@@ -64,6 +67,7 @@ export class BackupFiles {
     ]) {
       this.#records.set(fileKey(file), file)
     }
+    this.#applyChanges()
   }
 
   static async read(backup: OpenedBackup): Promise<BackupFiles> {
@@ -96,9 +100,8 @@ export class BackupFiles {
     readonly data: readonly BackedUpData[]
   } {
     const note = { body: text, origin, ...dataKindIn(fields) }
-    const linked = new Map(
-      filesLinkedFrom([note], this.#records.values()).map((file) => [fileKey(file), file]),
-    )
+    const records = [...this.#records.values(), ...this.#renamed]
+    const linked = new Map(filesLinkedFrom([note], records).map((file) => [fileKey(file), file]))
     const data = [...this.#data.values()].filter(({ file }) => linked.delete(fileKey(file)))
     const { attachments = [], absent = [] } = Object.groupBy(linked.values(), ({ hash }) =>
       this.#held.has(hash) ? 'attachments' : 'absent',
@@ -132,6 +135,19 @@ export class BackupFiles {
     const committed = history && textHash(history.note.body)
     const versions = await noteVersions(versionPorts, { id, origin, text, history })
     return versions.map((each) => ({ ...each, isShared: isShared && each.hash === committed }))
+  }
+
+  #applyChanges(): void {
+    const at = (key: string): FileRecord | null => this.#records.get(key) ?? null
+    for (const [key, changed] of new ChangedFiles(at, this.#backup.fileChanges).shown) {
+      const { formerPaths = [], ...file } = changed.beforeChanges ?? changed
+      const { state } = changed
+      this.#records.set(key, { ...file, formerPaths, state })
+      for (const path of [changed.path, ...(changed.formerPaths ?? [])]) {
+        if (!formerPaths.includes(path) && !this.has(fileKey({ ...file, path })))
+          this.#renamed.push({ ...file, path, state })
+      }
+    }
   }
 
   async #readNotes(): Promise<void> {

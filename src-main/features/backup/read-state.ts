@@ -7,6 +7,7 @@ import {
   rememberFileLinks,
   skipPreview,
 } from '../../../src-shared/notes/evicted-text.ts'
+import type { FileChange } from '../../core/attachments/changes/change.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import {
   finishReading,
@@ -25,6 +26,8 @@ export interface BackedUpState {
   readonly state: NotesState
   readonly pending: readonly PendingNote[]
   readonly pendingFiles: readonly NamedFile[]
+  /** Pending renames, trashings and restorings of attachments, oldest first. */
+  readonly fileChanges: readonly FileChange[]
   /** Where each note's record is in the data. */
   readonly spans: ReadonlyMap<NoteId, readonly [from: number, to: number]>
 }
@@ -38,11 +41,13 @@ export async function readState(
   const { state } = reading
   const pending = new Map<NoteId, PendingNote>()
   const pendingFiles: NamedFile[] = []
+  const fileChanges: FileChange[] = []
   const spans = new Map<NoteId, readonly [number, number]>()
   for await (const [record, from] of inSlices(records)) {
     if (record.kind === 'history') break
     if (record.kind === 'pending') pending.set(record.pending.noteId, record.pending)
     else if (record.kind === 'pending-file') pendingFiles.push(record.file)
+    else if (record.kind === 'file-change') fileChanges.push(record.change)
     else {
       const notesBefore = state.notes.size
       const read = readRecord(reading, record.bytes)
@@ -58,7 +63,7 @@ export async function readState(
   }
   const finished = isWhole ? finishReading(reading) : null
   if (finished?.ok === false) throw unreadable(finished.error)
-  return { state, pending: [...pending.values()], pendingFiles, spans }
+  return { state, pending: [...pending.values()], pendingFiles, fileChanges, spans }
 }
 
 function unreadable(error: SnapshotError): BackupError {

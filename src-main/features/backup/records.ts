@@ -1,6 +1,7 @@
 /** The data of a backup: records of one kind byte, a length (4 bytes, big-endian) and that many bytes. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
+import type { FileChange } from '../../core/attachments/changes/change.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { checksumError } from './errors.ts'
 import { inSlices } from './slices.ts'
@@ -13,6 +14,7 @@ const idBytes = 32
 export type DataRecord =
   | { readonly kind: 'pending'; readonly pending: PendingNote }
   | { readonly kind: 'pending-file'; readonly file: NamedFile }
+  | { readonly kind: 'file-change'; readonly change: FileChange }
   | { readonly kind: 'state'; readonly bytes: Uint8Array }
   | {
       readonly kind: 'history'
@@ -22,7 +24,7 @@ export type DataRecord =
     }
 
 /** The kind byte is the position here, from 1. */
-export const recordKinds = ['pending', 'pending-file', 'state', 'history'] as const
+export const recordKinds = ['pending', 'pending-file', 'state', 'history', 'file-change'] as const
 
 /** A record with the position of its payload in the data. */
 export type RecordWithOffset = readonly [DataRecord, from: number]
@@ -75,6 +77,8 @@ function payloadOf(record: DataRecord): Uint8Array {
       return Buffer.from(JSON.stringify(toStoredPending(record.pending)))
     case 'pending-file':
       return Buffer.from(JSON.stringify(record.file))
+    case 'file-change':
+      return Buffer.from(JSON.stringify(record.change))
     case 'state':
       return record.bytes
     case 'history': {
@@ -90,6 +94,8 @@ export function decodeRecord(kind: DataRecord['kind'] | undefined, bytes: Buffer
       return { kind, pending: fromStoredPending(JSON.parse(bytes.toString())) }
     case 'pending-file':
       return { kind, file: JSON.parse(bytes.toString()) as NamedFile }
+    case 'file-change':
+      return { kind, change: JSON.parse(bytes.toString()) as FileChange }
     case 'state':
       return { kind, bytes }
     case 'history': {

@@ -9,7 +9,7 @@ import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { RestoredBackup } from '../../../src-shared/ipc/restoring.ts'
 import { isFormerData } from '../../core/attachments/data-notes/file-versions.ts'
-import { replacementFiles } from '../../core/attachments/pending/formats.ts'
+import { changeFiles, replacementFiles } from '../../core/attachments/pending/formats.ts'
 import { type FounderPorts, foundFrom } from '../../core/data-dir/founding.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.ts'
 import { pendingUnder, writeOutbox } from '../../core/data-dir/pending-edits.ts'
@@ -196,6 +196,7 @@ export async function writeGroup(
   for (const client of [...state.series.keys()]) putSeries(state, client, null)
   const { additions, saved } = splitPendingFiles(backup, damaged)
   await writeReplacements(disk, saved.values(), identity.nodeId, at)
+  await writeChanges(disk, backup)
   for (const file of additions) {
     if ((state.files.get(fileKey(file))?.state ?? 'purged') !== 'purged') continue
     const added = { ...file, client: identity.nodeId, at, changedAt: index }
@@ -230,6 +231,13 @@ async function writeReplacements(
       baseHash = file.hash
     }
   }
+}
+
+/** The restored device commits them like its own, and so also rewrites the links to a renamed file. */
+async function writeChanges(disk: Disk, { fileChanges }: OpenedBackup): Promise<void> {
+  if (fileChanges.length > 0) await makeDurableDir(disk, namesDir)
+  for (const [position, change] of fileChanges.entries())
+    await changeFiles.write(disk, position + 1, change)
 }
 
 async function writeHistories(disk: Disk, backup: OpenedBackup): Promise<void> {

@@ -10,6 +10,7 @@ import {
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
+import type { FileChange } from '../../core/attachments/changes/change.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { withPendingCommands } from '../../logic/edits/shown-note.ts'
 import {
@@ -50,6 +51,8 @@ export interface BackupInput
   readonly state: FrozenNotesState
   readonly pending: readonly PendingNote[]
   readonly pendingFiles: readonly NamedFile[]
+  /** Pending renames, trashings and restorings of attachments, oldest first. */
+  readonly fileChanges: readonly FileChange[]
   /** All attachments, with the pending ones and those in the trash. */
   readonly files: readonly NamedFile[]
   /** Null if no copy of the text on the device is readable. */
@@ -145,6 +148,7 @@ async function* recordsOf(input: BackupInput, tally: Tally): AsyncGenerator<Labe
     ]
   }
   for (const file of input.pendingFiles) yield [{ kind: 'pending-file', file }]
+  for (const change of input.fileChanges) yield [{ kind: 'file-change', change }]
   yield* stateRecordsOf(input, tally)
   const readable = input.state.notes.filter(({ id }) => !tally.unreadable.has(id))
   const histories = (notes: readonly HeldNote[]) => input.histories(notes.map(({ id }) => id))

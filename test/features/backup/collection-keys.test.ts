@@ -348,6 +348,7 @@ test('the fixture of version 4 restores by each secret, and keys of version 1 go
   for (const secret of secrets) {
     const restored = await restoredFrom(disk, secret)
     expect(await textOf(restored, (await restored.notes.all())[0].id)).toBe(soup)
+    expect((await restored.member()).attachments.at('old.png').state).toBe('trashed')
   }
   const dir = await house.newDir()
   await house.stop(await house.start('Laptop', dir))

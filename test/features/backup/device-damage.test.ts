@@ -60,6 +60,7 @@ test('a text that no file has any more, and an attachment on a bad sector, are l
     state: freeze(bench.machine.state),
     pending: [],
     pendingFiles: [],
+    fileChanges: [],
     files: [{ source: '', path: 'scan.png', hash: 'b'.repeat(64), size: 9, type: 'image/png' }],
     whole: (note) => bench.texts.wholeIfReadable(note),
     histories: async (ids) => ids.map(() => []),

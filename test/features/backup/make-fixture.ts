@@ -10,13 +10,17 @@ import { Household, value } from '../../app/support/devices.ts'
 import { backupsOn } from '../../app/support/operations.ts'
 import { encryptFolder, testPassphrase } from '../../support/encrypted-folder.ts'
 import { readFolder } from '../upgrade/folders.ts'
-import { cheap, fill, passphrase, sealedFixtureFile } from './support.ts'
+import { cheap, fill, passphrase, putFile, sealedFixtureFile } from './support.ts'
 
 const house = new Household()
 const dir = await house.newDir()
 const { key, recoveryCode } = await encryptFolder(dir)
 const device = await house.start('Laptop', dir, { ...cheap, key })
 await fill(device)
+await putFile(device, 'old.png', Buffer.from('Old'))
+const { changes } = (await device.member()).attachments
+changes.committer.isDue = () => false // so that the trashing waits, as without a majority
+value(await changes.request('old.png', { kind: 'trash' }, { ms: 0 }))
 value(await backupsOn(device).setPassphrase(passphrase))
 const disk = await house.newDir()
 value(await backupsOn(device).create(disk, testPassphrase))

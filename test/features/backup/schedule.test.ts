@@ -35,7 +35,7 @@ test.each(['plain', 'encrypted'])(
         return () => undefined
       },
     }
-    const lists = { pending: [], pendingFiles: [], files: [] }
+    const lists = { pending: [], pendingFiles: [], fileChanges: [], files: [] }
     const info = { clusterId: 'a'.repeat(32), index: 1, term: 1, notes: 0, trashed: 0 }
     const quiet = () => undefined
     const ports = {

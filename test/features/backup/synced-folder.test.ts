@@ -90,6 +90,7 @@ async function open(): Promise<Backups> {
       trashed: 0,
       pending: [],
       pendingFiles: [],
+      fileChanges: [],
       files: [file],
       state: freeze(newState()),
       content: async () => ReadableStream.from([picture]),

@@ -18,6 +18,7 @@ test('a backup that begins between a bundle’s entries holds none of its versio
     index: machine.index,
     pending: [],
     pendingFiles: [],
+    fileChanges: [],
     files: [],
     histories: async () => [machine.frames],
   }

@@ -24,13 +24,16 @@ async function takeName(device, path: string, to: string) {
 const trash = async (device, path: string) =>
   value(await run(device, 'files/mark', { path, as: 'trashed', queue: true }))
 
+const committed = (device) =>
+  until('all is committed', async () => !(await device.member()).attachments.pending.hasAny)
+
 async function listed(device): Promise<readonly string[]> {
   const files = await device.files.list({ note: null, unused: null })
   return files.filter(({ isTrashed }) => !isTrashed).map(({ path }) => path)
 }
 
 /** A laptop with three pictures and a note, whose desktop is off. */
-async function alone() {
+async function alone(trashed: readonly string[] = []) {
   const folder = await house.newDir()
   const listen = { host: '127.0.0.1', port: await unassignedPort() }
   const startDesktop = () => house.start('Desktop', folder, { listen })
@@ -42,6 +45,7 @@ async function alone() {
     value(await laptop.files.put(path, [Buffer.from(text)], wait))
   const body = '![](a.png) ![](b.png)'
   const { id } = applied(await laptop.notes.create({ title: 'Trip', body }, wait))
+  for (const path of trashed) value(await laptop.files.mark(path, 'trashed'))
   await house.stop(desktop)
   await until('nobody leads', async () => (await laptop.status()).cluster.leaderId === null)
   return { laptop, id, startDesktop }
@@ -97,10 +101,36 @@ test('a backup has the new names, and its links find the files by any of their n
   await rename(laptop, name, 'dog.png')
   const { path } = value(await backupsOn(laptop).create(await house.newDir()))
   const restored = await house.start('Restored', undefined, { restoreFrom: path })
-  expect(await listed(restored)).toEqual(['Maps/rome.png', 'b.png', 'c.png', 'dog.png'])
+  await committed(restored)
+  expect(await listed(restored)).toEqual(['Maps/rome.png', 'a.png', 'c.png', 'dog.png'])
+  await soon(() => textOf(restored, id)).toBe('![](Maps/rome.png) ![](a.png)')
   const found = await restored.files.resolveLinks(id, ['a.png', 'b.png', 'd.png', name])
   const contents = await Promise.all(found.map((file) => fileText(restored, file.path)))
-  expect(contents).toEqual(['Map', 'Soup', 'Map', 'Dog'])
+  expect(contents).toEqual(['Soup', 'Soup', 'Map', 'Dog'])
+})
+
+test('a backup has the waiting trashings and restorings, and the rename of a replaced file', async () => {
+  const { laptop, id } = await alone(['b.png'])
+  value(await run(laptop, 'files/mark', { path: 'b.png', as: 'kept', queue: true }))
+  await trash(laptop, 'c.png')
+  value(await laptop.files.put('a.png', [Buffer.from('New map')], { ms: 0 }, true))
+  await rename(laptop, 'a.png', 'rome.png')
+  const later = value(await laptop.notes.create({ body: '![](rome.png)' }, { ms: 0 })).id
+  // As a join leaves a file that it has brought from Trash.
+  const { name } = value(await laptop.files.add(null, 'dog.png', [Buffer.from('Dog')]))
+  const { attachments } = await laptop.member()
+  await attachments.pending.trash.add([attachments.at(name)])
+  const { path } = value(await backupsOn(laptop).create(await house.newDir()))
+
+  const restored = await house.start('Restored', undefined, { restoreFrom: path })
+  await committed(restored)
+  const saved = expect.stringMatching(/^a \(saved .*\)\.png$/)
+  expect((await listed(restored)).toSorted()).toEqual([saved, 'b.png', 'rome.png'])
+  expect((await restored.member()).attachments.at('c.png').state).toBe('trashed')
+
+  const other = await house.start('Other')
+  value(await other.backup.restore(path, [id, later]))
+  expect((await listed(other)).toSorted()).toEqual(['a.png', 'b.png', 'rome.png'])
 })
 
 test('importing a vault again finds a file that was renamed, and restores one that was deleted', async () => {
@@ -117,7 +147,7 @@ test('importing a vault again finds a file that was renamed, and restores one th
   const files = ['Vault/y.png', 'Vault/z.png', 'a.png', 'b.png', 'c.png']
   expect([await listed(laptop), await fileText(laptop, 'Vault/z.png')]).toEqual([files, 'New X'])
   const desktop = await startDesktop()
-  await until('all is committed', async () => !(await laptop.member()).attachments.pending.hasAny)
+  await committed(laptop)
   await soon(() => listed(desktop)).toEqual(files)
   await soon(() => fileText(desktop, 'Vault/z.png')).toBe('New X')
 })
