@@ -6,6 +6,7 @@ import { lostFile } from '../../core/cluster/lost-file.ts'
 import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
 import { unconfirmedFile } from '../../core/cluster/unconfirmed-members.ts'
 import { informedFile } from '../../core/cluster/unmet-members.ts'
+import { isSoleUserOfContents } from '../../core/data-dir/copies.ts'
 import { parentFile } from '../../core/data-dir/parent-file.ts'
 import { markUnsent, unsentMarkFile } from '../../core/data-dir/unsent-mark.ts'
 import { meaningsFile } from '../../core/link-keeping/meanings-file.ts'
@@ -90,7 +91,8 @@ export const stores: readonly Store[] = [
     required: pendingJsonFiles,
     open: ({ attachments }) => attachments.start(),
     read: ({ attachments }) => attachments.pending.open(),
-    whenErased: ({ attachments }) => attachments.purges.eraseDeleted(),
+    whenErased: ({ attachments, options }) =>
+      attachments.purges.eraseDeleted(() => isSoleUserOfContents(options.disk)),
   },
   {
     name: 'kept notes',

@@ -6,7 +6,12 @@
 import { foldCase } from '../../../src-shared/basics/fold.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
-import { type FileRecord, type NamedFile, validatePath } from '../../../src-shared/files/file.ts'
+import {
+  type FileRecord,
+  fileKey,
+  type NamedFile,
+  validatePath,
+} from '../../../src-shared/files/file.ts'
 import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
 import type { ByteChunks, Content } from '../../storage/contents/contents.ts'
@@ -145,10 +150,15 @@ export class FileWriter {
       await this.#parts.pending.replacements.add({ ...file, path }, baseHash)
     }
     const { contents } = this.#ports
+    const addMerged = (merged: BasedFile): Promise<void> => {
+      const hashes = { save: based.file.hash, result: merged.file.hash }
+      this.#parts.pending.replacements.lastMerges.set(fileKey(based.file), hashes)
+      return add(merged)
+    }
     const isMerged =
       active !== null &&
       mayMerge(based, active) &&
-      (await mergeAndStore(contents, based, active.hash, add))
+      (await mergeAndStore(contents, based, active.hash, addMerged))
     if (!isMerged) await add(based)
     return isMerged
   }

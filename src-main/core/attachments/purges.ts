@@ -1,6 +1,6 @@
 /**
  * Removes the bytes of purged (permanently deleted) files. If a pending edit on this device adds a link to such a file, or a pending change
- * restores it, the file is rescued instead: its name is added again.
+ * restores it, the file is rescued instead: its name is added again. Erasing also removes the texts that never got a name.
  */
 import { countsOf } from '../../../src-shared/basics/collections.ts'
 import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
@@ -27,6 +27,7 @@ import { createStatusReader } from '../../logic/edits/parcels/slots.ts'
 import { hasTextEdits } from '../../logic/edits/queue.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import type { Contents } from '../../storage/contents/contents.ts'
+import { nullIfDiskFailed } from '../../storage/disk/disk.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { readCanvasText } from './canvases.ts'
 import type { DataFiles } from './data-notes/data-files.ts'
@@ -98,16 +99,24 @@ export class Purges {
     for (const { hash } of purged) if (partials.has(hash)) this.add(hash)
   }
 
-  /** Removes the purged contents without waiting for a tick. False: some must stay for now, not counting those that a pending change needs. */
-  async eraseDeleted(): Promise<boolean> {
+  /**
+   * Removes the purged contents without waiting for a tick. False: some must stay for now, not counting those that a pending change needs.
+   * If `isSoleUser` finds that nothing outside this membership can name a content, the texts that never got a name go too.
+   */
+  async eraseDeleted(isSoleUser = async (): Promise<boolean> => false): Promise<boolean> {
     const { pending } = this.#parts
     await this.addEarlier()
     await Promise.allSettled(this.#removals.values())
+    const texts = await this.#findNamelessTexts(isSoleUser)
+    const nameless = this.#nameless(texts) // One may have got a name meanwhile.
+    for (const hash of nameless) this.add(hash)
     for (const hash of this.#removals.keys()) this.add(hash)
     this.#removals.clear()
     for (const { hash } of this.#named()) this.#purged.delete(hash)
     this.#removeUnnamed()
     const isDone = [...this.#purged].every((hash) => pending.needsContent(hash))
+    // A later tick must not remove them, because a join may have begun by then.
+    for (const hash of nameless) this.#purged.delete(hash)
     await Promise.all(this.#removals.values())
     return isDone
   }
@@ -151,6 +160,29 @@ export class Purges {
   #named(): readonly FileRecord[] {
     const { overlay, replacements } = this.#parts.pending
     return [...overlay.unchanged.namedRecords(), ...replacements.records]
+  }
+
+  /** Only saves of canvases and view specs are merged before they get a name, so other contents are left alone. */
+  async #findNamelessTexts(isSoleUser: () => Promise<boolean>): Promise<readonly string[]> {
+    const { contents, isProvisional } = this.#ports
+    const { here, pending } = this.#parts
+    if (isProvisional || pending.hasUnreadable) return []
+    const nameless = this.#nameless(here ?? [])
+    if (nameless.length === 0 || !(await isSoleUser())) return []
+    const texts: string[] = []
+    for (const hash of nameless) {
+      if ((await readCanvasText(contents, hash).catch(nullIfDiskFailed)) !== null) texts.push(hash)
+    }
+    return (await isSoleUser()) ? texts : [] // A join may have begun meanwhile.
+  }
+
+  /** Those that no file has, and that no writer may still name as its base. Purged contents follow their own rules. */
+  #nameless(hashes: Iterable<string>): readonly string[] {
+    const known = new Set(this.#named().map(({ hash }) => hash))
+    for (const { save, result } of this.#parts.pending.replacements.lastMerges.values())
+      if (known.has(result)) known.add(save)
+    for (const { hash } of this.#ports.state().files.values()) known.add(hash)
+    return [...hashes].filter((hash) => !known.has(hash) && !this.#purged.has(hash))
   }
 
   /** Whether the record has left the table only because its file was renamed or became a note. */

@@ -10,7 +10,7 @@ import { removeIfThere, syncFound } from '../../storage/disk/durable.ts'
 import { damagedDirIn } from '../../storage/history-files/history-file.ts'
 import { quarantineDir as notesQuarantine } from '../../storage/store/note-file.ts'
 import { quarantineDir as logQuarantine } from '../../storage/wal/repair.ts'
-import { draftsDir, inboxDir, intentFile, membershipDirs, oldDir } from './layout.ts'
+import { draftsDir, inboxDir, intentFile, joiningDir, membershipDirs, oldDir } from './layout.ts'
 import { parentFile } from './parent-file.ts'
 
 const idLength = 12
@@ -60,6 +60,14 @@ export async function findCopies(disk: Disk): Promise<readonly Copy[]> {
 /** Whether it is the folder of a former membership. */
 export function isArchive({ kind }: Pick<Copy, 'kind'>): boolean {
   return kind === 'former-group' || namedArchives.some((each) => each === kind)
+}
+
+/** Whether only the current membership can name a content: no former one, no log that was put aside, and none that is being prepared. */
+export async function isSoleUserOfContents(disk: Disk): Promise<boolean> {
+  const hasNames = (copy: Copy): boolean =>
+    isArchive(copy) || copy.kind === 'before-repair' || copy.kind === 'damaged-log'
+  if ((await findCopies(disk)).some(hasNames)) return false
+  return (await disk.names(joiningDir)).length === 0
 }
 
 /** Until a start has completed the switch, it may move more into `old/`. */

@@ -1,3 +1,5 @@
+import { mkdir, readdir, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { addText, readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
@@ -103,4 +105,62 @@ test('a removed device warns of its changed and new canvases, and brings them in
   await household.pair(other, removed)
   await shown(other, 'ab')
   expect((await listed(other)).filter((file) => file.path === 'New.canvas')).toHaveLength(1)
+})
+
+/** Erases, and returns the hashes of the contents that are left. */
+async function erase(device: Device, folder: string): Promise<readonly string[]> {
+  await until('it is erased', async () => (await (await device.member()).eraser.eraseNow()).ok)
+  return (await readdir(join(folder, 'files'))).filter((name) => name.length === 64)
+}
+
+/** Stores a content without a name, and returns its hash. */
+async function store(device: Device, bytes: Uint8Array, isPinned = false): Promise<string> {
+  const { attachments } = await device.member()
+  const { hash } = value(await attachments.store(path, [bytes]))
+  if (!isPinned) attachments.unpin(hash)
+  return hash
+}
+
+test('[ER1] a merged save stays as its writer’s base, and is erased with its canvas', async () => {
+  holdConversion()
+  const folder = await household.newDir()
+  const device = await household.start('Laptop', folder)
+  const member = await device.member()
+  value(await device.files.put(path, [Buffer.from(board('a'))], wait))
+  const baseHash = await shown(device, 'a')
+  await save(device, 'a', 'ab')
+  const { hash } = value(await replaceText(member, { path, text: board('ac'), baseHash }))
+  await shown(device, 'abc')
+  await until('all is committed', () => !member.attachments.pending.hasAny)
+  expect(await erase(device, folder)).toContain(hash)
+
+  for (const file of await listed(device)) value(await device.files.mark(file.path, 'purged'))
+  expect(await erase(device, folder)).toEqual([])
+})
+
+test('[ER1] erasing leaves a named text, one that is about to be named, and any picture', async () => {
+  const folder = await household.newDir()
+  const device = await household.start('Laptop', folder)
+  const named = value(await device.files.put('list.txt', [Buffer.from('Milk')], wait)).info.hash
+  const pinned = await store(device, Buffer.from(board('a')), true)
+  const picture = await store(device, Buffer.from('\x89PNG', 'latin1'))
+  await store(device, Buffer.from(board('b')))
+  expect((await erase(device, folder)).toSorted()).toEqual([named, pinned, picture].toSorted())
+})
+
+test.each([
+  ['a former group', 'old/before-recovery-1/wal/1-1', false],
+  ['a join', 'joining/invitation.json', false],
+  ['an unreadable pending replacement', 'names/replace-7', true],
+])('erasing leaves a text without a name while %s may have one', async (_, file, isReadAtStart) => {
+  const folder = await household.newDir()
+  let device = await household.start('Laptop', folder)
+  const hash = await store(device, Buffer.from(board('a')))
+  await mkdir(dirname(join(folder, file)), { recursive: true })
+  await writeFile(join(folder, file), 'unreadable')
+  if (isReadAtStart) {
+    await household.stop(device)
+    device = await household.start('Laptop', folder)
+  }
+  expect(await erase(device, folder)).toEqual([hash])
 })

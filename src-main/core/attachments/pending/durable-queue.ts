@@ -40,6 +40,7 @@ export class DurableQueue<Item> {
     for (const number of this.#format.numbersIn(listing)) {
       this.#nextNumber = Math.max(this.#nextNumber, number + 1)
       const item = await this.#format.read(disk, number)
+      if (item === null) this.#ports.onUnreadable()
       if (item !== null) load(number, item)
       else log.error(`files: ${this.#format.pathOf(number)} cannot be read, and is ignored`)
     }

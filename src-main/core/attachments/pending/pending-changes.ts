@@ -38,6 +38,8 @@ export class PendingChanges {
   readonly changes: ChangeQueue
   readonly scheduler: Scheduler
   readonly overlay: Overlay
+  /** Whether a stored item cannot be read. It may name any content. */
+  hasUnreadable = false
   readonly #ports: PendingPorts
   /** `naming` is last, because it consults the others when it opens. */
   readonly #stores: readonly Store[]
@@ -52,6 +54,9 @@ export class PendingChanges {
       isNamePending: (key) => this.naming.recordAt(key) !== null,
       formerlyAt: (key) => this.overlay.unchanged.formerlyAt(key),
       changedAt: (key) => this.overlay.changedAt(key),
+      onUnreadable: () => {
+        this.hasUnreadable = true
+      },
       updated: (update) => {
         this.overlay.update(update)
         ports.changed()

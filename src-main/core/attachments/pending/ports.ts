@@ -86,6 +86,8 @@ export interface StorePorts extends Omit<PendingPorts, 'changed'> {
   formerlyAt(key: string): FileRecord | null
   /** The file that has or had this `fileKey`, if it has pending renames, trashings or restorings. */
   changedAt(key: string): FileRecord | null
+  /** Called for an item that an earlier run has left, and that cannot be read. */
+  onUnreadable(): void
   /** A store calls this after each change of what it holds. */
   updated(update: Update): void
 }

@@ -48,6 +48,8 @@ export class Replacements implements Store {
   readonly #stored: DurableQueue<Replacement>
   /** By `fileKey`, oldest first. No queue is empty. */
   readonly #byName = new Map<string, Pending[]>()
+  /** By `fileKey`: the hashes of this run's last merged save and of its result. The writer's next save may name the former as its base. */
+  readonly lastMerges = new Map<string, { readonly save: string; readonly result: string }>()
   #lastTimestampMs = 0
   #hasReplayed = false
 
@@ -187,6 +189,7 @@ export class Replacements implements Store {
       if (isClosed() || parts.dataFiles.at(key)) return
       const replacement = { ...head.replacement, ...merged }
       await this.#stored.save(replacement, head.number)
+      this.lastMerges.set(key, { save: head.replacement.file.hash, result: merged.file.hash })
       queue[0] = pendingOf(head.number, replacement)
       updated({ kind: 'files', files: [committed] })
     }
