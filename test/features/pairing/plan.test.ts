@@ -252,7 +252,8 @@ test.each([
   ['lacks the note', {}, []],
   ['has not touched it', { theirs: [created] }, ['purge']],
   ['has not touched it, as far as we can tell', { theirs: [created], split: guessed }, ['trash']],
-  ['has tagged it', { theirs: [created, tagged] }, []],
+  ['has tagged it', { theirs: [created, tagged] }, ['trash']],
+  ['has edited it after the split', { theirs: [created, tea] }, []],
   [
     'has tagged it, perhaps before the split',
     { theirs: [created, tagged], split: guessed },
@@ -265,6 +266,13 @@ test.each([
   expect(summaryOf(planPurge(tombstoneAfter({ seq: 1, at }), theirs, theirSide, split))).toEqual(
     plan,
   )
+})
+
+test('[E25] our unsent permanent deletion leaves a note that the same group has edited since', () => {
+  const split = { ...known, indexMax: Number.POSITIVE_INFINITY }
+  const { theirs, theirSide } = factsOf({ theirs: [created, tea] })
+  const unsent = { id: noteId, index: Number.POSITIVE_INFINITY, client: '', seq: 0 }
+  expect(planPurge(unsent, theirs, theirSide, split)).toEqual([])
 })
 
 const filed = (notebook: string, ...tags: string[]) => create({ fields: { notebook }, tags })

@@ -43,7 +43,7 @@ export function planRecovered(facts: NoteFacts): Plan {
   return planResend(facts, []) ?? planNew(facts)
 }
 
-/** Repeats our permanent deletion, unless the group has edited the note since the split. In doubt, it goes to Trash [E25]. */
+/** Repeats our permanent deletion, unless the group has edited the words since the split. In doubt, or after another change, the note goes to Trash [E25]. */
 export function planPurge(
   purged: Purged,
   { id, note, wasBrought }: Theirs,
@@ -54,8 +54,11 @@ export function planPurge(
   const at = note.updatedAt
   const shared = lastIndexInPurged(purged, theirSide, split.index)
   if (note.index <= shared) return [{ kind: split.isKnown ? 'purge' : 'trash', id, at }]
-  if (split.isKnown || theirSide === null) return []
-  return judgeWrites(theirSide, purged, split) === 'edited' ? [] : [{ kind: 'trash', id, at }]
+  if (theirSide === null) return []
+  const verdict = judgeWrites(theirSide, purged, split)
+  // After a known split, a write in doubt came after it, and so is an edit.
+  const isEdited = split.isKnown ? verdict !== 'unchanged' : verdict === 'edited'
+  return isEdited ? [] : [{ kind: 'trash', id, at }]
 }
 
 /** Creates the note under `theirs.id`, with its versions if each fits into a command. */
