@@ -183,7 +183,7 @@ function filterEffective(renames: readonly Rename[], table: FileTable): readonly
 }
 
 /** Whether the path had this content until a replacement. */
-function wasReplaced(file: NamedFile, table: FileTable): boolean {
+export function wasReplaced(file: NamedFile, table: FileTable): boolean {
   return [...table.values()].some(
     (copy) => copy.hash === file.hash && copyKindOf(addressOf(copy), addressOf(file)) !== null,
   )

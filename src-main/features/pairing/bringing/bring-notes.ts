@@ -17,6 +17,7 @@ import { GroupHistories } from './group-histories.ts'
 import type { NewGroup, OldGroup } from './groups.ts'
 import { type LastState, lastStateOf } from './last-state.ts'
 import { planJoined, planNew, planPurge, planRecovered } from './plan.ts'
+import { trashPurgedFiles } from './purged-files.ts'
 import { findSplit, recordedIndex } from './split.ts'
 
 type Ancestors = Readonly<Record<'from' | 'to', readonly Ancestor[]>>
@@ -51,6 +52,7 @@ export async function bringNotes(
   const data = new DataNotes(join, all, groupSources)
   const since = { ...split, notes, newNotes, groupSources }
   await bringFiles(from, to, since, (lacking) => data.bring(lacking))
+  await trashPurgedFiles(join)
 
   const idOf = (id: NoteId): NoteId =>
     data.separated.get(id)?.newId ?? (isPurged(id) ? revivedId(id, to.selfId) : id)
