@@ -49,6 +49,8 @@ export interface EditExtent {
   readonly removed: number
   /** The longest unchanged stretch between two of its changes. */
   readonly gap: number
+  /** The length of the earlier text. */
+  readonly length: number
 }
 
 export interface HistoryPage extends Translatable<'loss'> {

@@ -3,7 +3,11 @@
 import type { EditExtent } from '../../../src-shared/ipc/history.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { type Changes, normalize } from '../../../src-shared/notes/replicated/splice.ts'
+import {
+  type Changes,
+  lengthBefore,
+  normalize,
+} from '../../../src-shared/notes/replicated/splice.ts'
 import { editsOf } from '../../../src-shared/rebasing/edit-pairs.ts'
 import { composeAll } from '../../logic/edits/text.ts'
 
@@ -34,6 +38,7 @@ export function extentOf(changes: Changes): EditExtent {
     ),
     added: all.reduce((sum, { insert }) => sum + insert.length, 0),
     removed: all.reduce((sum, { from, to }) => sum + to - from, 0),
+    length: lengthBefore(changes),
   }
 }
 

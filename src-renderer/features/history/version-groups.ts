@@ -19,6 +19,9 @@ export const pauseMs = 5 * 60_000
 export const togetherMs = 60_000
 /** Consecutive deletions of this many UTF-16 units start a new version group, so that the text before them is easy to find. */
 export const largeDeletionMin = 100
+/** So does removing this share of the text, however short the note is, unless that is only a key or two. */
+export const wipedShareMin = 0.75
+export const wipedLengthMin = 3
 
 /** `versions`, newest first, as version groups in the same order. */
 export function groupVersions(versions: readonly NoteVersion[]): readonly VersionGroup[] {
@@ -81,7 +84,17 @@ function isBoundary(
   if (version.isImported || version.pending !== later.pending) return true
   if (version.rev !== later.rev - 1 || gapMs(version, later) > pauseMs) return true
   if (deleted >= largeDeletionMin && version.shrank === 0) return true
+  if (beginsWipe(version, later, deleted)) return true
   return version.deviceId !== later.deviceId && !areAlternating(versions, at, later)
+}
+
+/** Whether `later`, alone or with the deletions that follow it, removes nearly all the text of `version`. */
+function beginsWipe(version: NoteVersion, later: NoteVersion, deleted: number): boolean {
+  const { extent, shrank } = later
+  const continuesDeletion = shrank > 0 && version.extent?.added === 0
+  if (extent === undefined || continuesDeletion) return false
+  const removed = Math.max(deleted, extent.removed)
+  return removed >= wipedLengthMin && removed >= extent.length * wipedShareMin
 }
 
 /** Whether the devices alternate: the author of `later` also edited shortly before. */

@@ -4,11 +4,15 @@ import { advance, needsLongMerge, withLaterTyping } from '../../../src-main/logi
 import { inheritPending } from '../../../src-main/logic/edits/inherit.ts'
 import { mergeWorkOf, wholeMergesLengthMax } from '../../../src-main/logic/edits/merge-versions.ts'
 import { versionPauseMs } from '../../../src-main/logic/edits/queue.ts'
-import { correctedBytesMax, correctedWordsMax } from '../../../src-main/logic/edits/versions.ts'
+import {
+  correctedBytesMax,
+  correctedLettersMax,
+  correctedWordsMax,
+} from '../../../src-main/logic/edits/versions.ts'
 import { stepsSince } from '../../../src-main/logic/edits/window-steps.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
-import { splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { cases } from '../../support/volume.ts'
 import { at, change, create, Log, one, two } from '../replicated/commands.ts'
 import { Desk } from './desk.ts'
@@ -30,6 +34,17 @@ class Writer extends Desk {
   write(text: string, afterMs = 1): this {
     this.time += afterMs
     return this.edit(diff(this.text, text))
+  }
+
+  /** Types at the end of the text, key by key. `⌫` is Backspace. */
+  press(keys: string): this {
+    for (const key of keys) {
+      const { length } = this.text
+      const isBack = key === '⌫'
+      this.time++
+      this.edit(replacing(length, isBack ? length - 1 : length, length, isBack ? '' : key))
+    }
+    return this
   }
 
   /** The text after each pending command. */
@@ -87,19 +102,66 @@ test.each([
 ])('[D9] deleting "%s" keeps the text before it: %s', (words, isKept) => {
   const typed = `Note: ${words}`
   const expected = isKept ? [typed, 'Note: '] : ['Note: ']
-  expect(Writer.on('').write(typed).write('Note: ').versions).toEqual(expected)
-  const byKeys = Writer.on('').write(typed)
-  while (byKeys.text !== 'Note: ') byKeys.write(byKeys.text.slice(0, -1))
+  const begin = () => Writer.on(words).type('', 'Note: ')
+  expect(begin().type('Note: ', '', words.length).versions).toEqual(expected)
+  const byKeys = begin()
+  while (byKeys.text !== 'Note: ') byKeys.press('⌫')
   expect(byKeys.versions).toEqual(expected)
 })
 
 test('corrections between typed words do not add up to a deletion', () => {
   const writer = Writer.on('')
   for (let count = 0; count < 30; count++) {
-    const { text } = writer
-    writer.write(`${text}teh`).write(`${text}t`).write(`${text}the `)
+    writer.press('teh⌫⌫he ')
   }
   expect(writer.versions).toEqual(['the '.repeat(30)])
+})
+
+test.each([
+  ['Monday⌫⌫⌫⌫⌫⌫Friday', ['On Monday', 'On Friday']],
+  ['15⌫⌫16', ['On 15', 'On 16']],
+  ['我们明天⌫⌫后天', ['On 我们明天', 'On 我们后天']],
+  [`Saturday${'⌫'.repeat(correctedLettersMax + 1)}`, ['On Saturday', 'On Satu']],
+  [`Saturday${'⌫'.repeat(correctedLettersMax)}`, ['On Satur']],
+  ['N⌫Mondya ⌫⌫⌫ay', ['On Monday']],
+])('[D15] the keys %s give the versions %j', (keys, versions) => {
+  expect(Writer.on('On ').press(keys).versions).toEqual(versions)
+})
+
+test('[D15] a number that is changed behind the cursor is kept, and a completed word makes no version', () => {
+  const changed = Writer.on('').press('Take 5 mg').type('Take ', '6', 1)
+  expect(changed.versions).toEqual(['Take 5 mg', 'Take 6 mg'])
+  expect(Writer.on('').press('See Pl').type('See ', 'Plan', 2).versions).toEqual(['See Plan'])
+})
+
+test('[D15] a short note that is wiped before its creation is sent keeps its text', () => {
+  const log = new Log()
+  const writer = new Writer(log, one, Desk.create(log, one, 'PIN').document)
+  expect(writer.press(' 4711').type('', 'x', 8).versions).toEqual(['PIN 4711', 'x'])
+})
+
+test('[D15] each typed word is in a version, and only a removed word starts one', async () => {
+  const action = fc.record({
+    word: fc.constantFrom('milk', 'eggs', 'at', '15', 'Monday', 'Zürich'),
+    kind: fc.constantFrom('type', 'typo', 'erase', 'replace', 'wipe'),
+  })
+  const holds = (actions: readonly { word: string; kind: string }[]) => {
+    const writer = Writer.on('List ')
+    const removedFrom: string[] = []
+    for (const { word, kind } of actions) {
+      writer.press(kind === 'typo' ? `q⌫${word}q⌫ ` : `${word} `)
+      if (kind === 'type' || kind === 'typo') continue
+      const { text } = writer
+      removedFrom.push(text)
+      const from = text.length - word.length - 1
+      if (kind === 'erase') writer.press('⌫'.repeat(word.length + 1))
+      else if (kind === 'wipe') writer.edit(replacing(text.length, 0, text.length, 'x '))
+      else writer.edit(replacing(text.length, from, text.length - 1, 'tea'))
+    }
+    expect(writer.versions).toEqual([...removedFrom, writer.text])
+    expect(writer.settle().log.note.body).toBe(writer.text)
+  }
+  await fc.assert(fc.property(fc.array(action, { minLength: 1, maxLength: 8 }), holds), cases(100))
 })
 
 test('[D9] a title that stood through a pause is not superseded', () => {

@@ -1,6 +1,5 @@
 import type { TestDevice } from '../../support/test-device.ts'
 
-/** Long enough that deleting it starts an entry in the version history. */
 export const weekend =
   'Weekend\n\nCall Anna about the keys.\n\nmilk\neggs\nmilk\n\nWe walk to the lake if it stays dry, and take the last boat home.'
 

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
+import { extentOf } from '../../../../src-main/features/history/replacements.ts'
 import {
   groupVersions,
   largeDeletionMin,
   pauseMs,
   togetherMs,
+  wipedLengthMin,
+  wipedShareMin,
 } from '../../../../src-renderer/features/history/version-groups.ts'
 import type { NoteVersion } from '../../../../src-shared/ipc/history.ts'
+import { replacing } from '../../../../src-shared/notes/replicated/splice.ts'
 
 const start = Date.parse('2026-01-01T10:00:00.000Z')
 
@@ -67,6 +71,38 @@ test('a large deletion starts a new group, whether made at once or key by key', 
     [1, 2],
   ])
   expect(revs(history(...typed, ...keys.slice(1)))).toHaveLength(1)
+})
+
+/** A note is created with `length` units. Each edit then replaces so many at its end by so many new ones. */
+function edited(length: number, ...edits: [removed: number, added: number][]): NoteVersion[] {
+  const [created, ...later] = history({ after: 0 }, ...edits.map(() => ({ after: 1 }))).toReversed()
+  let end = length
+  const versions = edits.map(([removed, added], at) => {
+    const extent = extentOf(replacing(end, end - removed, end, 'x'.repeat(added)))
+    end += added - removed
+    return { ...later[at], extent, shrank: Math.max(0, removed - added) }
+  })
+  return [created, ...versions].toReversed()
+}
+
+test('wiping a short note starts a new group: by a key, by a paste or by holding Backspace', () => {
+  const keys = Array.from({ length: 9 }, (): [number, number] => [1, 0])
+  expect(revs(edited(8, [0, 1], [9, 1], [0, 1])).at(-1)).toEqual([1, 2])
+  expect(revs(edited(10, [1, 0], [9, 50])).at(-1)).toEqual([1, 2])
+  expect(revs(edited(8, [0, 1], ...keys))).toEqual([
+    [3, 11],
+    [1, 2],
+  ])
+})
+
+test('a deletion below `wipedShareMin` or `wipedLengthMin` stays in its group', () => {
+  const counts = [
+    edited(40, [40 * wipedShareMin, 0]),
+    edited(40, [40 * wipedShareMin - 1, 0]),
+    edited(wipedLengthMin, [wipedLengthMin, 0]),
+    edited(wipedLengthMin - 1, [wipedLengthMin - 1, 0]),
+  ].map((versions) => revs(versions).length)
+  expect(counts).toEqual([2, 1, 2, 1])
 })
 
 test('a missing version ends a group', () => {
