@@ -12,6 +12,7 @@ import { withBothVersions } from './check/both-versions.ts'
 import { comparedSegments } from './check/compared.ts'
 import { withCopiesListed } from './check/copies.ts'
 import { withDoublesListed } from './check/doubles.ts'
+import { withExtractionsListed } from './check/extractions.ts'
 import { faultsIn } from './check/faults.ts'
 import { withLossesListed } from './check/losses.ts'
 import { withDisorderListed } from './check/order.ts'
@@ -62,7 +63,8 @@ export function mergeCanvas(base: string, theirs: string, ours: string): string 
 
 function mergeMarkdown(texts: Three<string>): MergedText {
   if (!areAllDifferent(texts)) return { text: pickChanged(texts), conflicts: [] }
-  return withLossesListed(texts, withRepeatingTasks(texts, mergeSettled))
+  const merged = withLossesListed(texts, withRepeatingTasks(texts, mergeSettled))
+  return withExtractionsListed(texts, merged)
 }
 
 /** The repeating tasks are merged by now, which may have made two of the texts equal. */

@@ -133,7 +133,7 @@ test('a merge is taken back if its source is typed in meanwhile', async () => {
   expect(await read(id)).toMatchObject({ trashed: false, text: `${trip}More\n` })
 })
 
-test('a phone extracts offline, and an edit of those words on the computer stays', async () => {
+test('a phone extracts offline, and an edit of those words on the computer stays, with a conflict', async () => {
   const { home, text, type } = await start()
   await home.sync()
   await home.leave()
@@ -144,6 +144,7 @@ test('a phone extracts offline, and an edit of those words on the computer stays
   expect(await text(food)).toBe(`${section}\n`)
   expect(await text(id)).toContain('Bring 12 eggs.')
   expect(await text(id)).toContain('[[Food]]')
+  expect((await home.computer()).machine.state.notes.get(id).conflicts).toHaveLength(1)
 })
 
 test('after a merge, a late edit of the source is reported, and a late link finds the target', async () => {
