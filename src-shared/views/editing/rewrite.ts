@@ -3,18 +3,21 @@
  *
  * [Y1] The new text reads as exactly the new data, or there is no new text.
  * [Y2] An entry whose data stays keeps its bytes, also when it moves. So do the comments between entries.
+ * [Y7] A list or map between brackets that stays keeps its comments, or there is no new text.
  */
 
 import {
   isMap,
   isScalar,
   isSeq,
+  Lexer,
   type ParsedNode,
   parseDocument,
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml'
 import { isFields } from '../../basics/json.ts'
+import { applyEdits } from '../../markdown/edits.ts'
 import type { Span } from '../../markdown/span.ts'
 import { withoutLoneCr } from '../../markdown/yaml/values.ts'
 import {
@@ -219,6 +222,8 @@ function entryText(source: Source, entry: Entry, was: unknown, is: unknown, anew
     return around(from, to, insert)
   }
   const end = endOf(source, node)
+  if (node !== null && hasInnerComment(source, node))
+    return around(node.range[0], end, flowText(source, node, was, is))
   if (node === null || end === 0 || isBlockNode(node) || node.tag !== undefined) return anew()
   if (isBlock(was) && isBlock(is))
     return around(node.range[0], end, flowText(source, node, was, is))
@@ -231,6 +236,9 @@ function entryText(source: Source, entry: Entry, was: unknown, is: unknown, anew
 function flowText(source: Source, node: ParsedNode | null, was: unknown, is: unknown): string {
   const spelling = ({ range }: ParsedNode) => source.text.slice(range[0], range[1])
   if (node?.range !== undefined && was !== null && isSameData(was, is)) return spelling(node)
+  // The old text does not read as the new data, so [Y1] rejects a change that has no place for the comments.
+  if (node !== null && hasInnerComment(source, node))
+    return withValuesReplaced(source, node, was, is) ?? spelling(node)
   if (isSeq(node) && Array.isArray(was) && Array.isArray(is)) {
     const item = (at: number, index: number) =>
       flowText(source, node.items[at] ?? null, was[at], is[index])
@@ -243,4 +251,37 @@ function flowText(source: Source, node: ParsedNode | null, was: unknown, is: unk
     return `${key}: ${flowText(source, pair?.value ?? null, fieldOf(was, name), is[name])}`
   })
   return `{${pairs.join(', ')}}`
+}
+
+function hasInnerComment({ text }: Source, node: ParsedNode): boolean {
+  if (!(isMap(node) || isSeq(node)) || node.flow !== true) return false
+  const tokens = [...new Lexer().lex(text.slice(node.range[0], node.range[1]))]
+  return tokens.some((token) => token.startsWith('#'))
+}
+
+/** Keeps all that stands between the values. Null if the items of a list move, which would part them from their comments. */
+function withValuesReplaced(
+  source: Source,
+  node: ParsedNode,
+  was: unknown,
+  is: unknown,
+): string | null {
+  const [start, end] = node.range
+  const replace = (value: ParsedNode | null, old: unknown, fresh: unknown) => {
+    if (value === null || isSameData(old, fresh)) return []
+    const [from, to] = value.range
+    return { from: from - start, to: to - start, insert: flowText(source, value, old, fresh) }
+  }
+  const text = source.text.slice(start, end)
+  if (isSeq(node) && Array.isArray(was) && Array.isArray(is)) {
+    if (was.length !== is.length || origins(was, is).some((at, index) => at !== index)) return null
+    const edits = node.items.flatMap((item, at) => replace(item, was[at], is[at]))
+    return applyEdits(text, edits)
+  }
+  if (!isMap(node) || !isFields(was) || !isFields(is)) return null
+  const edits = node.items.flatMap(({ key, value }) => {
+    const name = isScalar(key) ? String(key.value) : ''
+    return replace(value, fieldOf(was, name), fieldOf(is, name))
+  })
+  return applyEdits(text, edits)
 }

@@ -126,6 +126,33 @@ test('what cannot be changed in place is rejected', () => {
   expect(rewrite('views:\n  - &one\n    name: A\n  - *one\n', rename)).toBeNull()
 })
 
+const bracketed = `views:
+  - name: A
+    order: [
+      file.name, # first
+      # rarely known
+      year
+      ]
+    sort: [{property: year, # newest last
+      direction: ASC}]
+    tags: ['#a', "b #c"]
+`
+
+test('[Y7] a value between brackets is replaced beside its comments', () => {
+  expect(rewrite(bracketed, inView(0, sortBy('note.year', 'DESC')))).toBe(
+    bracketed.replace('ASC', 'DESC'),
+  )
+  expect(rewrite(bracketed, inView(0, setOption('order', ['file.name', 'age'])))).toBe(
+    bracketed.replace('      year\n', '      age\n'),
+  )
+  expect(rewrite(bracketed, inView(0, setOption('tags', ['#a'])))).toContain("tags: ['#a']\n")
+})
+
+test.each([[['year', 'file.name']], [['file.name']], [['file.name', 'year', 'age']], [[]], ['x']])(
+  '[Y7] a list with comments between its brackets does not become %j',
+  (order) => expect(rewrite(bracketed, inView(0, setOption('order', order)))).toBeNull(),
+)
+
 const texts = fc.oneof(
   fc.string({ unit: 'grapheme' }),
   fc.constantFrom(
@@ -205,6 +232,22 @@ async function check(sources: readonly string[], runs: number): Promise<void> {
 }
 
 test('[Y1] any changes give exactly the new data', () => check(forms, 150))
+
+test('[Y7] any change keeps the comments between brackets that stay, or is rejected', async () => {
+  const comments = { order: ['# first', '# rarely known'], sort: ['# newest last'] }
+  const keepsComments = (change: ViewSpecChange) => {
+    const text = rewrite(bracketed, inView(0, change))
+    if (text === null) return
+    const view = fieldsIn(viewsIn(readData(text) ?? {})[0])
+    const before = fieldsIn(viewsIn(readData(bracketed) ?? {})[0])
+    // A comment goes with the item that it stands in.
+    const isSorted = JSON.stringify(view.sort ?? []).includes('year')
+    expect(isSameData(view, change(before))).toBe(true)
+    if (view.order !== undefined) for (const each of comments.order) expect(text).toContain(each)
+    if (isSorted) for (const each of comments.sort) expect(text).toContain(each)
+  }
+  await fc.assert(fc.property(viewChanges, keepsComments), cases(100))
+})
 
 const folder = thirdParty('import/obsidian/kepano/Templates/Bases')
 
