@@ -1,7 +1,13 @@
 /** Builds the pending commands that create a note. */
 import { fitsInBytes } from '../../../src-shared/basics/utf8.ts'
-import type { ChangeNote, CreateNote } from '../../../src-shared/notes/replicated/command.ts'
+import { fieldNames, mergeRuleOf } from '../../../src-shared/notes/fields.ts'
+import type {
+  ChangeNote,
+  CreateNote,
+  SetField,
+} from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { isInsidePair, replacing } from '../../../src-shared/notes/replicated/splice.ts'
 import type { PendingNote } from './pending.ts'
 import { changeOf, withCommands } from './queue.ts'
@@ -17,6 +23,20 @@ export function pendingCreation(create: CreateNote): PendingNote {
   })
   const empty = { noteId: create.noteId, base: 0, baseText: '', commands: [], sentCount: 0 }
   return withCommands(empty, [{ ...create, body }, ...appends])
+}
+
+/**
+ * For a creation that meets another note of its id: the commands that give that note the fields which it lacks. Only the fields that
+ * users set go along. The others describe the creation's own text and history, and would be false of that note.
+ */
+export function missingFieldsOf(create: CreateNote, note: Note): readonly SetField[] {
+  const { noteId, client, at, seen } = create
+  const header = { noteId, client, seq: 0, at, ...(seen !== undefined && { seen }) }
+  return fieldNames.flatMap((field): SetField[] => {
+    const value = create.fields[field]
+    if (value === undefined || field in note.fields) return []
+    return [{ kind: 'note.set', ...header, field, value, merge: mergeRuleOf(field) }]
+  })
 }
 
 function splitIntoChunks(text: string): readonly string[] {

@@ -13,6 +13,7 @@ import type {
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { type Changes, isIdle } from '../../../src-shared/notes/replicated/splice.ts'
 import { trimConflictRecord } from './conflict-records.ts'
+import { missingFieldsOf } from './creation.ts'
 import { type CommonStart, commonFile, isFromFile } from './file-creation.ts'
 import { repeatsRescue, setsRescueMarks } from './parcels/rescue-marks.ts'
 import { mapOver } from './queue.ts'
@@ -95,6 +96,7 @@ function convertToEdits(walk: Walk, create: CreateNote, rest: readonly NoteComma
       remove: [],
     },
     { kind: 'note.title', ...header, title, before: null },
+    ...missingFieldsOf(create, note),
   ]
   const mapped = mapOver(rest, both.fromMine, create.body, kind)
   const hasEffect = (edit: NoteCommand) =>

@@ -54,7 +54,7 @@ test('a backup gives back a queue with parcels as it was', async () => {
 test('an alias leads to its device', () => {
   const authorOf = (name: string) => authorIn(members)({ client: aliasOf(name), at })
   const ofSeq = (seq: number) => keyOf({ client: '2', seq, at })
-  for (const name of ['2', `${ofSeq(1)} tags`, ofSeq(displacedSeqsMax)])
+  for (const name of ['2', `${ofSeq(1)} tags`, `${ofSeq(1)} icon`, ofSeq(displacedSeqsMax)])
     expect(authorOf(name)).toBe('2')
   expect(authorOf(ofSeq(displacedSeqsMax + 1))).toBe(aliasOf(ofSeq(displacedSeqsMax + 1)))
 })

@@ -2,11 +2,13 @@ import { expect, test } from 'vitest'
 import { advance, replayedSectionsMax } from '../../../src-main/logic/edits/advance.ts'
 import { stepsLengthMax, stepsMax } from '../../../src-main/logic/edits/document.ts'
 import { openDocument } from '../../../src-main/logic/edits/opening.ts'
+import { proposalFor } from '../../../src-main/logic/edits/parcels/proposal.ts'
 import { handleResult, rescuePurged } from '../../../src-main/logic/edits/rejected-commands.ts'
+import { templateMark } from '../../../src-main/logic/edits/template-creation.ts'
 import { push, stepsSince } from '../../../src-main/logic/edits/window-steps.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
-import { at, change, command, Log, noteId, one, two } from '../replicated/commands.ts'
+import { at, change, command, create, Log, noteId, one, two } from '../replicated/commands.ts'
 import { Desk } from './desk.ts'
 import { settled, started } from './document-scene.ts'
 
@@ -225,6 +227,33 @@ test('bringing a note whose id the group already has changes nothing if the text
     tags: ['x'],
     title: 'Shopping',
   })
+})
+
+const lateFields = { backupText: 'abc', icon: '🍞', notebook: 'Home', pinned: true }
+
+function withIcon(): Log {
+  const log = new Log()
+  log.apply(create({ body: 'milk\n', fields: { icon: '🥛' } }))
+  return log
+}
+
+test('a creation that meets another note of its id adds the user’s fields that the note lacks', () => {
+  const log = withIcon()
+  const late = Desk.create(log, two, 'bread\n', { fields: lateFields })
+  late.editMetadata({ kind: 'set', field: 'pinned', value: null }).settle()
+  expect(log.note.fields).toEqual({ icon: '🥛', notebook: 'Home' })
+})
+
+test.each([
+  ['with words adds the user’s fields', lateFields, { notebook: 'Home', pinned: true }],
+  ['from a template adds no field', { notebook: 'Home', ...templateMark('bread\n') }, {}],
+])('a late creation in a parcel %s', (_, fields, gained) => {
+  const log = withIcon()
+  const parcels = [{ command: create({ client: two, body: 'bread\n', fields }), clock: 1 }]
+  for (let round = 0; round < 5 && !(two in log.note.seqs); round++)
+    log.apply(proposalFor(log.note, { start: '', parcels }, null).command)
+  expect(log.note.seqs).toHaveProperty(two)
+  expect(log.note.fields).toEqual({ icon: '🥛', ...gained })
 })
 
 test('a creation found already applied after a crash is recognized as our own', () => {

@@ -4,6 +4,7 @@
  */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
 import type { MemberTable } from '../../../../src-shared/members/member.ts'
+import { fieldNames } from '../../../../src-shared/notes/fields.ts'
 import { keyOf, type Stamp } from './parcel.ts'
 import { aliasOf } from './slots.ts'
 
@@ -31,7 +32,9 @@ export function authorIn(members: MemberTable): AuthorOf {
 function findAuthor(ids: readonly DeviceId[], alias: DeviceId, at: string): DeviceId | undefined {
   const aliasNamesOf = (client: DeviceId): string[] => [
     // The aliases of `convertLateCreation` in proposal.ts.
-    ...['tags', 'title', 'restore'].map((what) => `${keyOf({ client, seq: 1, at })} ${what}`),
+    ...['tags', 'title', 'restore', ...fieldNames].map(
+      (what) => `${keyOf({ client, seq: 1, at })} ${what}`,
+    ),
     ...Array.from({ length: displacedSeqsMax }, (_, n) => keyOf({ client, seq: n + 1, at })),
   ]
   return (

@@ -34,6 +34,12 @@ export function rewritesAmong(note: Note | null, { parcels }: ParcelList): reado
   )
 }
 
+/** Whether a second creation is only a template, or the file or backup that the note began with. */
+export function isRepeatedCreation(beginning: NoteBeginning | null, create: CreateNote): boolean {
+  const isSameFile = beginning !== null && isFromFile(create) && beganWith(beginning, create.body)
+  return isSameFile || isBareTemplate(create)
+}
+
 /**
  * The text of a note that was created twice. A second text that is only a template, or the same file or backup, is dropped. Otherwise
  * there is no merge base, so both are kept. `spans` are the conflicts: in Markdown, the whole text.
@@ -43,8 +49,7 @@ export function mergeSecondCreation(
   beginning: NoteBeginning | null,
   create: CreateNote,
 ): { readonly text: string; readonly spans: readonly Span[] } {
-  const isSameFile = beginning !== null && isFromFile(create) && beganWith(beginning, create.body)
-  if (isSameFile || isBareTemplate(create)) return { text, spans: noSpans }
+  if (isRepeatedCreation(beginning, create)) return { text, spans: noSpans }
   const kind = dataKindOf((beginning ?? create).fields)
   if (kind !== null) {
     const merged = merge('', text, create.body, kind)
