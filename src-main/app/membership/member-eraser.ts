@@ -1,3 +1,4 @@
+import { isSoleUserOfContents } from '../../core/data-dir/copies.ts'
 import { Eraser, type NotErased } from '../../core/erasing/eraser.ts'
 import { LogScrubber, scrubbedFile } from '../../core/erasing/log-scrubber.ts'
 import type { FeatureParts } from './feature-parts.ts'
@@ -29,9 +30,10 @@ export function createEraser(parts: FeatureParts & GroupParts): Eraser {
 /** [ER1] Erases the stores of the membership and of the device, or waits until they have. False: one of them is busy. Rejects as the disk does. */
 async function eraseAll(parts: StoreParts): Promise<boolean> {
   const { conditions, options } = parts
+  const isSoleUser = () => isSoleUserOfContents(options.disk)
   let isOver = false
   const erasing = Promise.all([
-    ...stores.map(({ whenErased }) => whenErased?.(parts)),
+    ...stores.map(({ whenErased }) => whenErased?.(parts, isSoleUser)),
     eraseStores(parts),
     options.events.erasing?.(),
   ]).finally(() => {

@@ -6,7 +6,6 @@ import { lostFile } from '../../core/cluster/lost-file.ts'
 import { peerRecordsFile } from '../../core/cluster/peer-records.ts'
 import { unconfirmedFile } from '../../core/cluster/unconfirmed-members.ts'
 import { informedFile } from '../../core/cluster/unmet-members.ts'
-import { isSoleUserOfContents } from '../../core/data-dir/copies.ts'
 import { parentFile } from '../../core/data-dir/parent-file.ts'
 import { markUnsent, unsentMarkFile } from '../../core/data-dir/unsent-mark.ts'
 import { meaningsFile } from '../../core/link-keeping/meanings-file.ts'
@@ -41,8 +40,8 @@ interface Store {
   close?(parts: StoreParts): Promise<unknown> | undefined
   /** [ER1] Removes what was deleted permanently. False: not now. */
   erase?(parts: StoreParts): Promise<unknown> | undefined
-  /** For a store that erases by itself: waits for that. False: not now. */
-  whenErased?(parts: StoreParts): Promise<unknown>
+  /** For a store that erases by itself: waits for that. False: not now. `isSoleUser`: no other membership can name a content. */
+  whenErased?(parts: StoreParts, isSoleUser: () => Promise<boolean>): Promise<unknown>
   /** Gives the next membership what it takes unchanged. What depends on the other log goes along with the notes. */
   handOver?(from: Successive, to: Successive): Promise<unknown>
 }
@@ -91,8 +90,7 @@ export const stores: readonly Store[] = [
     required: pendingJsonFiles,
     open: ({ attachments }) => attachments.start(),
     read: ({ attachments }) => attachments.pending.open(),
-    whenErased: ({ attachments, options }) =>
-      attachments.purges.eraseDeleted(() => isSoleUserOfContents(options.disk)),
+    whenErased: ({ attachments }, isSoleUser) => attachments.purges.eraseDeleted(isSoleUser),
   },
   {
     name: 'kept notes',
