@@ -61,16 +61,20 @@ test('the next edit of the note keeps the recorded commit position', async () =>
   })
 })
 
-test('an edit undone before it was sent does not come back', async () => {
+test.each([
+  { what: 'a typo', undone: 'one twoo', versions: 0 },
+  // [D15] The word stays in History, so it takes a command to add it and one to remove it.
+  { what: 'a word', undone: 'one two three', versions: 2 },
+])('$what that is undone before it was sent does not come back', async ({ undone, versions }) => {
   const { desk, log, id } = await deskWithNote('one')
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   await turns()
   // The first command after a start travels alone, and this one waits behind it.
-  value(await desk.writes.putText(id, { body: 'one two three', baseRev: null }, now))
+  value(await desk.writes.putText(id, { body: undone, baseRev: null }, now))
   value(await desk.writes.putText(id, { body: 'one two', baseRev: null }, now))
   await turns()
   await desk.commit(log)
-  expect(desk.proposer.sizes.commands).toBe(0)
+  expect(desk.proposer.sizes.commands).toBe(versions)
   expect(visibleText(await restarted(desk, log), id)).toBe('one two')
 })
 
