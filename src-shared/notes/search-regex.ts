@@ -12,8 +12,10 @@ export const regexSizeMax = 1_000
 /** A long text is searched in pieces, so that the caller can pause. A piece costs at most about this many instructions. */
 const pieceStepsMax = 1_000_000
 const pieceLengthMin = 4_000
-/** Pieces overlap by this much, so a match of up to this length is never missed. */
+/** Pieces overlap by this much, so they find every match of up to this length. */
 export const matchLengthMax = 1_000
+/** If they find none, a second pass looks for a longer match. It takes this many instructions at a time, which is the whole of nearly every text. */
+export const longPieceStepsMax = 20_000_000
 
 const invalid = message('search.regex-invalid', 'This isn’t a valid regular expression.')
 const unsupported = message(
@@ -45,19 +47,38 @@ export function compileRegex(source: string): Outcome<SearchRegex, Text> {
   if (!compiled.ok) return compiled
   const program = compiled.value
   const pieceLength = Math.max(pieceLengthMin, Math.floor(pieceStepsMax / program.programSize()))
+  const longPieceLength = Math.floor(longPieceStepsMax / program.programSize())
+  const mayMatchLong = /[*+{]/.test(source)
   return ok({
     test: (line) => program.test(line),
     *scan(text) {
-      for (const { from, to } of piecesOf(text, pieceLength)) {
-        yield* matchesIn(program, text.slice(from, to), from)
+      let isFound = false
+      for (const piece of piecesOf(text, pieceLength, matchLengthMax)) {
+        for (const match of matchesIn(program, text, piece)) {
+          if (touchesCut(text, piece, match)) continue
+          isFound = true
+          yield match
+        }
+        yield null
+      }
+      if (isFound || !mayMatchLong || text.length <= pieceLength) return
+      for (const piece of piecesOf(text, longPieceLength, Math.floor(longPieceLength / 2))) {
+        yield* matchesIn(program, text, piece)
         yield null
       }
     },
   })
 }
 
+/** Where a piece cuts a line, `^`, `$` and `\b` match falsely. The overlap shows a true match there to the neighboring piece. */
+function touchesCut(text: string, piece: Span, { from, to }: Span): boolean {
+  const isAtStart = from === piece.from && from > 0 && text[from - 1] !== '\n'
+  const isAtEnd = to === piece.to && !/^(?:\r?\n|$)/.test(text.slice(to, to + 2))
+  return isAtStart || isAtEnd
+}
+
 /** They begin and end with a line where one is near, because `^` and `$` match at their edges. */
-function* piecesOf(text: string, length: number): Iterable<Span> {
+function* piecesOf(text: string, length: number, overlap: number): Iterable<Span> {
   const lineEndBefore = (at: number): number => {
     const found = text.slice(at - matchLengthMax, at).search(/\r?\n[^\n]*$/)
     return found < 0 ? at : at - matchLengthMax + found
@@ -66,19 +87,20 @@ function* piecesOf(text: string, length: number): Iterable<Span> {
   while (text.length - from > length) {
     const to = lineEndBefore(from + length)
     yield { from, to }
-    from = lineEndBefore(to - matchLengthMax)
+    from = lineEndBefore(to - overlap)
     from += /^\r?\n/.exec(text.slice(from, from + 2))?.[0].length ?? 0
   }
   yield { from, to: text.length }
 }
 
 /** Windows' line ends count as `\n`. */
-function* matchesIn(program: RE2JS, piece: string, offset: number): Iterable<Span> {
+function* matchesIn(program: RE2JS, source: string, { from, to }: Span): Iterable<Span> {
+  const piece = source.slice(from, to)
   const text = piece.replaceAll('\r\n', '\n')
   // Several times as fast as finding the place.
   if (!program.test(text)) return
   const inPiece = offsetsWithCr(piece)
-  const inSource = (at: number): number => offset + inPiece(at)
+  const inSource = (at: number): number => from + inPiece(at)
   const matcher = program.matcher(text)
   while (matcher.find()) yield { from: inSource(matcher.start()), to: inSource(matcher.end()) }
 }

@@ -16,6 +16,7 @@ import {
 import { excerptParseLengthMax } from '../../../src-shared/notes/search-passage.ts'
 import {
   compileRegex,
+  longPieceStepsMax,
   matchLengthMax,
   regexSizeMax,
 } from '../../../src-shared/notes/search-regex.ts'
@@ -537,6 +538,33 @@ test.each(['\n', '\r\n'])('pieces of a long text lose no match and add none, wit
     const from = lines(count).length
     expect([...new Set(spans)]).toEqual([`${from}-${from + matchLengthMax}`])
   }
+})
+
+test.each(['\n', '\r\n', ' '])('a long match is found wherever it lies, with %j', (end) => {
+  const { regex } = byRegex('begin[^!]*end|z{500}')
+  const lines = (count: number) => `filler${end}`.repeat(count)
+  for (const count of [200, 1_000, 2_000]) {
+    for (let before = 300; before < 900; before += 137) {
+      const match = `begin${lines(count)}end`
+      const from = lines(before).length
+      const text = `${lines(before)}${match}${lines(600)}`
+      expect(matchesOf([regex], text)).toEqual([{ from, to: from + match.length }])
+    }
+  }
+})
+
+test('a long match is found across the pieces of the second pass', () => {
+  const { regex } = byRegex('begin[^!]*end|z{900}')
+  const pieceLength = Math.floor(longPieceStepsMax / regexSizeMax)
+  const match = `begin${'.'.repeat(pieceLength / 2 - 8)}end`
+  const text = `${'.'.repeat(pieceLength - 1)}${match}${'.'.repeat(pieceLength)}`
+  const from = pieceLength - 1
+  expect(matchesOf([regex], text)).toEqual([{ from, to: from + match.length }])
+})
+
+test('a cut within a long line is no start or end of a line or a word', () => {
+  const { regex } = byRegex('^[filer ]{2}|[filer ]{2}$|\\b[iler]|[file]\\b|z{500}')
+  expect(matchesOf([regex], `! ${'filler '.repeat(3_000)}!`)).toEqual([])
 })
 
 test('a regular expression marks only its own matches, up to a limit', () => {
