@@ -11,7 +11,7 @@ const house = new Household()
 afterAll(() => house.close())
 
 /** The editor notes its file's path, runs `script` and returns. */
-async function encryptedPlace(script = '') {
+async function plainPlace(script = '') {
   const cwd = await house.newDir()
   const dir = join(cwd, 'notes')
   writeFileSync(join(cwd, 'key'), testPassphrase)
@@ -22,7 +22,6 @@ async function encryptedPlace(script = '') {
   const run = (line: string, options = {}) =>
     quire([...line.split(' '), '--data-dir', dir], { cwd, env, ...options })
   await run('add A wombat')
-  await encryptFolder(dir)
   const opened = () => readFileSync(join(cwd, 'opened'), 'utf8')
   const saving =
     (text: string, keys = '\n') =>
@@ -30,7 +29,13 @@ async function encryptedPlace(script = '') {
       writeFileSync(opened(), text)
       return keys
     }
-  return { cwd, run, opened, saving }
+  return { cwd, dir, run, opened, saving }
+}
+
+async function encryptedPlace(script = '') {
+  const place = await plainPlace(script)
+  await encryptFolder(place.dir)
+  return place
 }
 
 test('what is saved after the editor has returned reaches the note at Enter, and the file goes', async () => {
@@ -47,6 +52,13 @@ test('what is saved after the editor has returned reaches the note at Enter, and
   await run('today --edit', { typed: [saving('Fed the numbat')] })
   expect(existsSync(dirname(opened()))).toBe(false)
   expect((await run('today --raw')).stdout).toBe('Fed the numbat')
+})
+
+test('it waits for Enter in a folder that is not encrypted too', async () => {
+  const { run, opened, saving } = await plainPlace()
+  await run('edit A wombat', { typed: [saving('A wombat\ndigs')] })
+  expect((await run('show A wombat --raw')).stdout).toBe('A wombat\ndigs')
+  expect(existsSync(dirname(opened()))).toBe(false)
 })
 
 test('Ctrl+C while it waits saves the file too', async () => {

@@ -9,7 +9,7 @@ import { withDevice } from '../connection.ts'
 import { findEditor, runEditor } from '../editor.ts'
 import { findWritableNote, type Note, readNote, syncNotice, type Written } from '../notes.ts'
 import { quoteTitle } from '../printable.ts'
-import { waitForEnter } from '../prompt.ts'
+import { canAsk, waitForEnter } from '../prompt.ts'
 import { saveRecoveryCopy } from '../text-input.ts'
 
 /** An editor that ends sooner has probably handed the file to a window that is still open. */
@@ -46,8 +46,9 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
     const bytes = await readFile(file).catch(() => null)
     return bytes?.equals(Buffer.from(note.body)) ? null : bytes
   }
-  // The file is plain text, so it must not outlast the command.
-  if (isEncrypted && isQuick && (await readChanged()) === null)
+  // Only the user knows when such an editor is done. What it saves after this command has ended reaches no note.
+  const mayWait = canAsk(context)
+  if (mayWait && isQuick && (await readChanged()) === null)
     await waitForEnter(context, 'Save the note in your editor and close it. Then press Enter:')
   const bytes = await readChanged()
   // After a crash the folder may hold the editor's recovery file.
@@ -59,7 +60,7 @@ export async function editNote(context: Context, note: Note, editor: string): Pr
       `The editor has left a recovery file in ${folder}. Delete that folder soon: it isn’t encrypted.`,
     )
   if (bytes === null) {
-    const isDetached = isQuick && !isEncrypted
+    const isDetached = isQuick && !mayWait
     if (!mayRecover && !isDetached) await removeFolder()
     if (exitCode !== 0) throw new CommandError(editorFailure(editor, exitCode))
     const result = { id: note.id, title: note.title, state: 'unchanged' }
