@@ -7,6 +7,7 @@ import { classes } from '../ui/button.tsx'
 import { formatList } from '../ui/number-format.ts'
 import type { Provider } from '../ui/service.ts'
 import { useSelected } from '../ui/store.ts'
+import { useNow } from '../ui/time.ts'
 import { settledMs } from '../ui/use-settled.ts'
 import { overdueDays } from './unsent-edits.ts'
 import './badge.css'
@@ -181,10 +182,32 @@ export function Badge({ note: summary, now, full = false, quiet = false }: Badge
   )
 }
 
+/** For a change of an attachment that has been only on this device since this time. */
+export function PendingChangeBadge({ since }: { readonly since: string }) {
+  const now = useNow()
+  const label = t('Change saved here')
+  const isOverdue = overdueDays(since, now) !== null
+  return (
+    <span className={classes('badge', isOverdue && 'is-overdue')} title={label}>
+      <BadgeIcon
+        durability={{ state: 'saved', holders: 1, members: 1 }}
+        waits={now - Date.parse(since) > longWaitMs}
+      />
+      <span className="truncated">{label}</span>
+    </span>
+  )
+}
+
 /** Whether a list marks the note: until it is safe with its attachments, or saved with them on a lone device. */
 export function needsMark({ state, members, filesOn }: Durability): boolean {
   if (state === 'safe' || state === 'all') return false
   return state === 'unsaved' || members > 1 || filesOn !== undefined
+}
+
+/** Whether a list's mark names devices or counts attachments, and so leaves no room for other words in its row. */
+export function hasLongMark(durability: Durability): boolean {
+  const { carriedBy = [], filesOn } = durability
+  return carriedBy.length > 0 || (filesOn !== undefined && needsMark(durability))
 }
 
 /** Covers edits typed in this window. `id` is null for a tentative note. */

@@ -151,8 +151,8 @@ export class FileNames {
   readonly #titles = new Map<string, string>()
   #mention: RegExp | undefined
 
-  /** `leftKey`: the former `fileKey` of a file that is being renamed, until its links are rewritten. */
-  constructor(records: Iterable<FileRecord>, leftKey: string | null = null) {
+  /** `leftKeys`: the former `fileKey` of each file that is being renamed, until its links are rewritten. */
+  constructor(records: Iterable<FileRecord>, leftKeys: ReadonlySet<string> = new Set()) {
     const files = [...records].filter(({ state }) => state !== 'purged')
     this.files = files
     if (files.some(({ formerPaths }) => formerPaths?.length)) this.#withFormer = new PathIndex()
@@ -165,12 +165,12 @@ export class FileNames {
         const key = fileKey({ ...file, path })
         const isThere = (other: VaultPath): boolean => fileKey(other) === key
         if (!this.#index.findByName(fileNameOf(path)).some(isThere))
-          this.#add(path, { file, isFormer: true, isJustLeft: key === leftKey })
+          this.#add(path, { file, isFormer: true, isJustLeft: leftKeys.has(key) })
       }
     }
     if (files.some(hasPendingRename)) {
       const now = new Map(files.map((file) => [file.beforeChanges ?? file, file]))
-      this.#beforeRenames = { names: new FileNames(now.keys(), leftKey), files: now }
+      this.#beforeRenames = { names: new FileNames(now.keys(), leftKeys), files: now }
     }
   }
 

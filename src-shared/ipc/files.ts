@@ -20,8 +20,8 @@ export interface FileInfo {
   readonly holders: number
   readonly members: number
   readonly on: readonly string[]
-  /** It was renamed, deleted or restored on this device, and the group has not committed that yet. */
-  readonly isChangePending?: true
+  /** When it was first renamed, deleted or restored on this device, while the group has not committed that. ISO 8601 UTC. */
+  readonly changePendingSince?: string
   /** Its bytes are not fetched, because this device has no room for them. */
   readonly lacksRoom?: true
   /** Its bytes are fetched only when it is opened, because it is larger than this device's limit. */

@@ -59,6 +59,7 @@ test('files are renamed, deleted and restored at once, and the links follow at t
   const pending = tile('rome.svg').getByText('Change saved here', { exact: true })
   await expect(pending).toBeVisible()
   expect(await pending.evaluate((line) => line.scrollWidth <= line.clientWidth)).toBe(true)
+  await expect(tile('rome.svg').locator('.badge:not(.is-overdue) svg')).toBeVisible()
   await expect(tile('rome.svg')).toContainText('Trip')
   await tile('soup.svg').hover()
   await tile('soup.svg').getByRole('button', { name: 'Delete', exact: true }).click()

@@ -105,7 +105,9 @@ export class Whereabouts {
   info(record: FileRecord): FileInfo {
     const members = this.#ports.memberIds()
     const holders = members.filter((id) => this.#holds(id, record))
-    const { hash, size, type, state } = record
+    const { hash, size, type, state, beforeChanges } = record
+    const changePendingSince =
+      beforeChanges && this.#parts.pending.overlay.changed.since.get(fileKey(beforeChanges))
     const isHere = isDataFile(record) || (this.#parts.here?.has(hash) ?? false)
     const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
     return {
@@ -116,7 +118,7 @@ export class Whereabouts {
       isTrashed: state === 'trashed',
       isHere,
       ...(isDataFile(record) && { note: record.note }),
-      ...(record.beforeChanges !== undefined && { isChangePending: true }),
+      ...(changePendingSince !== undefined && { changePendingSince }),
       ...(!isHere && this.#parts.fetcher.backlog.lacksRoom(hash) && { lacksRoom: true }),
       ...(!isHere && this.#parts.isSkipped(hash) && { isSkipped: true }),
       ...(!isHere && this.#parts.fetcher.isAwaited(hash) && { isFetching: true }),

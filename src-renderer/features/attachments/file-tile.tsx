@@ -23,6 +23,7 @@ import {
 import { useBridge } from '../../bridge/bridge.ts'
 import { nameOf } from '../../editor/media/file-store.ts'
 import { formatSize, locationLabel } from '../../editor/media/file-widget.ts'
+import { PendingChangeBadge } from '../../notes/badge.tsx'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { classes, IconButton } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
@@ -84,7 +85,14 @@ export function FileTile({ file, versions }: UsesProps) {
       <b title={escapeBidi(file.path)} dir="auto">
         {nameOf(file)}
       </b>
-      <p title={info}>{info}</p>
+      {/* A tile has no room for both the badge and the size. */}
+      {file.changePendingSince === undefined ? (
+        <p title={info}>{info}</p>
+      ) : (
+        <p>
+          <PendingChangeBadge since={file.changePendingSince} />
+        </p>
+      )}
       <Uses file={file} versions={versions} />
       <div className="file-actions">
         {isAvailable(file) ? (
@@ -148,9 +156,7 @@ export function FileTile({ file, versions }: UsesProps) {
   )
 }
 
-function infoOf({ size, holders, members, isChangePending }: ListedFile): string {
-  // A tile has no room for both this and the size.
-  if (isChangePending) return t('Change saved here')
+function infoOf({ size, holders, members }: ListedFile): string {
   if (members <= 1 || holders >= members) return formatSize(size)
   const onSome = t('On {synced} of {total} devices', { synced: holders, total: members })
   return `${formatSize(size)} · ${onSome}`

@@ -29,13 +29,14 @@ export function countCarried({
   return count
 }
 
-/** When the oldest edit, or new content of a file, was made that no other member holds; null if there is none. */
+/** When the oldest edit, or change of a file, was made that no other member holds; null if there is none. */
 export function onlyHereSince(member: StatusParts): string | null {
   const { roster, proposer, attachments, selfId } = member
   const others = roster.memberIds().filter((id) => id !== selfId)
   const times = [
     ...Array.from(proposer.pending, ({ document }) => firstUncarriedAt(document.pending, others)),
     ...attachments.pending.replacements.pending.map(({ at }) => at),
+    ...Array.from(attachments.pending.changes.waiting(), ([, { at }]) => at),
     ...committedAloneAt(member, others),
   ]
   return times.filter((at) => at !== null).sort()[0] ?? null

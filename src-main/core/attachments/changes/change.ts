@@ -52,6 +52,8 @@ export class ChangedFiles {
   readonly #unchangedAt: FilesByKey['at']
   /** Each changed file as it is shown, by its *first key*: the one that it has without the changes. */
   readonly shown = new Map<string, FileRecord>()
+  /** When each changed file's first change was made, by its first key. */
+  readonly since = new Map<string, string>()
   /** For each change whose file was found: that file's first key. */
   readonly subjects = new Map<FileChange, string>()
   /** Every key that a change has looked up. What happens to other files leaves the result as it is. */
@@ -83,6 +85,7 @@ export class ChangedFiles {
     if (after === null || otherFileAt(this, file, after.path) !== null) return
     this.#firstKeys.set(fileKey(after), first)
     this.shown.set(first, after)
+    if (!this.since.has(first)) this.since.set(first, change.at)
   }
 }
 

@@ -17,7 +17,7 @@ export class Overlay {
   /** Null: the next reader applies the changes anew. */
   #changed: ChangedFiles | null = null
   #names: FileNames | null = null
-  #leftKey: string | null = null
+  #leftKeys: ReadonlySet<string> = new Set()
 
   constructor(unchanged: FileLookup, queue: ChangeQueue) {
     this.unchanged = unchanged
@@ -31,8 +31,10 @@ export class Overlay {
       this.#changed = null
   }
 
-  setLeftKey(key: string | null): void {
-    this.#leftKey = key
+  /** Says whether the links to this former `fileKey` of a renamed file are still to be rewritten. */
+  setJustLeft(key: string, isJustLeft: boolean): void {
+    const keys = new Set([key])
+    this.#leftKeys = isJustLeft ? this.#leftKeys.union(keys) : this.#leftKeys.difference(keys)
     this.#names = null
   }
 
@@ -56,7 +58,7 @@ export class Overlay {
 
   /** The index that resolves links to files. It is a new object after each update. */
   get names(): FileNames {
-    this.#names ??= new FileNames(this.records(), this.#leftKey)
+    this.#names ??= new FileNames(this.records(), this.#leftKeys)
     return this.#names
   }
 

@@ -100,8 +100,12 @@ export class AttachmentRenames {
 
   kind({ address, path }: Extract<Subject, { kind: 'file' }>): RenameKind {
     const { renames, pending } = this.#attachments
+    // Until the links are rewritten, a namesake in another folder must not take them over [P17].
+    const setJustLeft = (is: boolean): void => pending.overlay.setJustLeft(foldCase(address), is)
     return {
       untilPossible: async () => {
+        // The group may have the rename already, and the other devices may stay off for days.
+        setJustLeft(true)
         while ((await this.#ports.led()) && !(await renames.reachGroup())) {
           await sleep(this.#ports.clock, proposeAgainMs)
         }
@@ -114,11 +118,10 @@ export class AttachmentRenames {
         )
       },
       apply: () => {
-        // Until the links are rewritten, a namesake in another folder must not take them over [P17].
-        pending.overlay.setLeftKey(foldCase(address))
+        setJustLeft(true)
         return renames.rename(address, path)
       },
-      ended: () => pending.overlay.setLeftKey(null),
+      ended: () => setJustLeft(false),
     }
   }
 

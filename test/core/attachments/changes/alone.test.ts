@@ -4,6 +4,7 @@ import { pendingChangesMax } from '../../../../src-main/core/attachments/changes
 import { changeFiles } from '../../../../src-main/core/attachments/pending/formats.ts'
 import { salvageFiles } from '../../../../src-main/core/attachments/salvage-files.ts'
 import { errorOf, value } from '../../../app/support/devices.ts'
+import { run } from '../../../app/support/operations.ts'
 import { canvasText, fileCard } from '../../../support/canvases.ts'
 import { seedRange } from '../../../support/volume.ts'
 import { Pair } from './pair.ts'
@@ -48,7 +49,11 @@ test('a move is shown at once and over a restart, counts as waiting, and rewrite
     expect(await world.files()).toEqual(files)
     expect([await world.body(note), await world.embeds(note)]).toEqual([body, ['Map', 'Soup']])
     expect(await world.call('files/list', {})).toContainEqual(
-      expect.objectContaining({ path: 'Maps/rome.png', notes: [note], isChangePending: true }),
+      expect.objectContaining({
+        path: 'Maps/rome.png',
+        notes: [note],
+        changePendingSince: expect.any(String),
+      }),
     )
     expect(await world.done(world.host.device.status())).toMatchObject({ outbox: { files: 1 } })
     await world.restart()
@@ -382,4 +387,75 @@ test('no more than `pendingChangesMax` changes wait', async () => {
   await world.mark('a.png', 'kept')
   const refused = await world.refusal('files/mark', { path: 'b.png', as: 'trashed', queue: true })
   expect(refused.message).toContain('Too many changes')
+})
+
+test.each([
+  ['rename', (world: Pair) => world.rename('a.png', 'c.png')],
+  ['trashing', (world: Pair) => world.mark('a.png', 'trashed')],
+  ['restoring', (world: Pair) => world.mark('b.png', 'kept')],
+])('the status and the file tell since when a %s has been only here', async (_, change) => {
+  const world = await Pair.on(group)
+  const times = async () => {
+    const { steady } = await world.done(world.host.device.status())
+    const files = await world.call('files/list', {})
+    return [steady.onlyHereSince, ...files.flatMap((file) => file.changePendingSince ?? [])]
+  }
+  await world.mark('b.png', 'trashed')
+  await world.settle()
+  await world.switchOff()
+  expect(await times()).toEqual([undefined])
+  await change(world)
+  const [since] = await times()
+  expect(since).toEqual(expect.any(String))
+  await world.run(5_000)
+  const [{ path, isTrashed }] = (await world.call('files/list', {})).filter(
+    (file) => file.changePendingSince,
+  )
+  await world.mark(path, isTrashed ? 'kept' : 'trashed')
+  await world.restart()
+  await world.waitFor(async () => (await world.computer()).contact.isCutOff)
+  expect(await times()).toEqual([since, since])
+  await world.reunite()
+  expect(await times()).toEqual([undefined])
+})
+
+/** Kills the device when the group has its rename of a file with a namesake, and no link is rewritten yet. */
+async function killedInRename(): Promise<Pair> {
+  const world = await Pair.on(group)
+  await world.put('Other/b.png', 'Lake')
+  await world.settle()
+  const { renames } = (await world.computer()).attachments
+  const rename = renames.rename.bind(renames)
+  let isRenamed = false
+  renames.rename = async (address, path) => {
+    isRenamed = (await rename(address, path)).ok
+    return new Promise(() => {})
+  }
+  void run(world.host.device, 'files/rename', { path: 'b.png', to: 'c.png' })
+  await world.waitFor(() => isRenamed)
+  return world
+}
+
+test('after a kill within a rename, a bare name keeps its file while the other device is off', async () => {
+  const world = await killedInRename()
+  world.crash(world.other, Number.POSITIVE_INFINITY)
+  await world.restart()
+  for (const ms of [0, 60_000]) {
+    await world.run(ms)
+    expect(await world.embeds(note)).toEqual(['Map', 'Soup'])
+  }
+  await world.reunite()
+  for (const machine of world.machines)
+    expect(await world.embeds(note, machine)).toEqual(['Map', 'Soup'])
+  expect(await world.body(note)).toBe('![](a.png) and ![[c.png]]')
+})
+
+test('if the renaming device stays off, the other one repairs a bare name by itself', async () => {
+  const world = await killedInRename()
+  await world.switchOff(world.host)
+  await world.run(5_000)
+  expect(await world.embeds(note, world.other)).toEqual(['Map', 'Soup'])
+  await world.reunite()
+  expect(await world.body(note)).toBe('![](a.png) and ![[c.png]]')
+  expect(await world.problems()).toEqual([])
 })
