@@ -4,7 +4,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileHit } from '../../../src-shared/ipc/files.ts'
 import type { Highlight } from '../../../src-shared/notes/search-matches.ts'
-import { Badge } from '../../notes/badge.tsx'
+import { Badge, hasLongMark } from '../../notes/badge.tsx'
 import type { Row } from '../../notes/browse.ts'
 import { dragNotes, dragOut } from '../../notes/drag-out.ts'
 import { highlightMatches } from '../../notes/highlighted.tsx'
@@ -133,8 +133,7 @@ export const NoteRow = memo(function NoteRow(props: NoteRowProps) {
             <Archive size={12} aria-hidden /> {t('Archived')}
           </span>
         ) : null}
-        {/* A badge that names devices leaves no room. */}
-        {openOn === null || ('durability' in note && note.durability.carriedBy?.length) ? null : (
+        {openOn === null || ('durability' in note && hasLongMark(note.durability)) ? null : (
           <span
             className="note-row-open truncated"
             title={t('Open on {device}', { device: openOn })}
