@@ -14,7 +14,7 @@ import { neighbors } from '../../../shared/merging/neighbors.ts'
 import { splits } from '../../../shared/merging/splits.ts'
 import { tables } from '../../../shared/merging/tables.ts'
 import { Dice } from '../../../sim/editing/dice.ts'
-import { areShown } from '../../../support/shown-conflicts.ts'
+import { areShown, wordingsOf } from '../../../support/shown-conflicts.ts'
 import { scaledList, seedRange } from '../../../support/volume.ts'
 import { type Edits, ways } from './ways.ts'
 
@@ -33,10 +33,7 @@ function expectedOf(edits: Edits) {
     met: [text, text],
     parted: [last, last],
     texts: [last, last, last, last],
-    conflicts: conflicts.map(({ committed, ours }) => ({
-      first: first.slice(committed.from, committed.to),
-      second: second.slice(ours.from, ours.to),
-    })),
+    conflicts: conflicts.map((each) => wordingsOf(each, [base, first, second], text)),
   }
 }
 
@@ -51,7 +48,7 @@ async function expectOneResult(given: readonly Edits[]): Promise<void> {
       const label = `${way}: ${JSON.stringify(cases[at])}`
       firstShown[at] ??= outcome.conflicts
       expect.soft(outcome, label).toEqual({ ...expected[at], conflicts: firstShown[at] })
-      const isShown = areShown(sidesOf(expected[at].conflicts), sidesOf(outcome.conflicts))
+      const isShown = areShown(expected[at].conflicts, sidesOf(outcome.conflicts))
       expect.soft(isShown, `${label} ${JSON.stringify(outcome.conflicts)}`).toBe(true)
       const results = `${outcome.met[0]}\n${outcome.texts[0]}`
       expect.soft(inventedWords(results, [base, first, second]), label).toEqual([])

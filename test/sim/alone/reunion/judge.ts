@@ -4,7 +4,7 @@ import type { Review } from '../../../../src-shared/ipc/history.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
 import { locateItems } from '../../../../src-shared/merging/data-notes/located-items.ts'
 import { merge } from '../../../../src-shared/merging/merge.ts'
-import { areShown, type Conflict } from '../../../support/shown-conflicts.ts'
+import { areShown, type Conflict, wordingsOf } from '../../../support/shown-conflicts.ts'
 import type { Role } from './plan.ts'
 
 export interface Written {
@@ -178,10 +178,10 @@ export class Judge {
   #merge(theirs: string, mine: string): Result {
     const { base, kind, earlierConflicts = [] } = this.note
     const { text, conflicts } = merge(base, theirs, mine, kind)
-    const named = conflicts.map(({ committed, ours, merged }) =>
+    const named = conflicts.map((each) =>
       kind === 'canvas'
-        ? [cardAt(text, merged)]
-        : [theirs.slice(committed.from, committed.to), mine.slice(ours.from, ours.to)],
+        ? [cardAt(text, each.merged)]
+        : wordingsOf(each, [base, theirs, mine], text),
     )
     return { text, conflicts: [...earlierConflicts, ...named] }
   }
