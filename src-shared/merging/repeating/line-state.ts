@@ -28,6 +28,10 @@ export function haveOneState(one: string, other: string): boolean {
   return one === other || JSON.stringify(stateOf(one)) === JSON.stringify(stateOf(other))
 }
 
+export function haveSameDates(one: LineState, other: LineState): boolean {
+  return datedNames.every((name) => one[name] === other[name])
+}
+
 /** Part by part. A part that the sides have set differently stays so, and becomes a conflict in the merge by lines. */
 export function mergeLineState(states: Three<LineState>): Three<LineState> {
   return mapThree(states, (own) => {

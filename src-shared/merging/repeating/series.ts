@@ -3,6 +3,7 @@ import { compareCodeUnits } from '../../basics/compare.ts'
 import { areAllDifferent, mapThree, pickChanged, type Three } from '../three.ts'
 import {
   hasFloatingDates,
+  haveSameDates,
   type LineState,
   mergeLineState,
   stateOf,
@@ -14,7 +15,7 @@ import type { Occurrence } from './occurrences.ts'
 export interface Slot {
   /** The line of each version that becomes it. */
   readonly lines: Three<Occurrence | undefined>
-  /** They differ only if both sides reworded it or set one date differently, which is left to the merge by lines. */
+  /** They differ only if both sides reworded it or disagree about a date, which is left to the merge by lines. */
   readonly texts: Three<string>
 }
 
@@ -78,9 +79,30 @@ export function slotsOfOpen(
     const before = { ...stateOf(old.text), ...(isChecked ? unknownDates : {}) }
     const states = statesOf(before, areBothClosed ? [latest, latest] : remaining, settled)
     const wordings = mapBoth(open, (line) => line ?? old)
-    slots.push({ lines: [old, ...open], texts: textsOf([old, ...wordings], latest, states) })
+    const reviewed = withDatesOfChangedRule(states, old, wordings)
+    slots.push({ lines: [old, ...open], texts: textsOf([old, ...wordings], latest, reviewed) })
   }
   return slots.reverse()
+}
+
+/**
+ * A check takes the next dates from the old rule, and a day that was chosen by hand may not fit the new one. A side that has changed the
+ * rule meanwhile keeps its own dates here, so the merge by lines finds two changes of the open line, and lists a conflict.
+ */
+function withDatesOfChangedRule(
+  states: Three<LineState>,
+  old: Occurrence,
+  open: Both<Occurrence>,
+): Three<LineState> {
+  const hasOldRule = mapBoth(open, ({ rule }) => rule.toLowerCase() === old.rule.toLowerCase())
+  if (hasOldRule[0] === hasOldRule[1]) return states
+  const [unchanged, changed] = hasOldRule[0] ? open : [open[1], open[0]]
+  if (!states.every((state) => haveSameDates(state, stateOf(unchanged.text)))) return states
+  if (unchanged.day === '' || changed.day === '') return states
+  const { due, scheduled, start, alarm } = stateOf(changed.text)
+  return mapThree(states, (state, side) =>
+    side > 0 && hasOldRule[side - 1] ? state : { ...state, due, scheduled, start, alarm },
+  )
 }
 
 /** Whether checks alone may have led the sides to different days. */

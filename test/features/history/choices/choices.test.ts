@@ -192,6 +192,27 @@ test('either choice in a conflict of order gives that side’s order and keeps t
   expect(theirs).toBe(moved.replace('- copper', '- elm\n- copper'))
 })
 
+test('a check and a changed rule are reviewed in the open line, and the done line stays', async () => {
+  const open = (unit: string, day: number) => `- [ ] Pills 🔁 every ${unit} 📅 2027-03-0${day}\n`
+  const done = (unit: string) => `- [x] Pills 🔁 every ${unit} 📅 2027-03-01 ✅ 2027-03-01\n`
+  const texts = [open('day', 1), open('week', 1), open('day', 2) + done('day')] as const
+  expect(await outcomes(texts)).toMatchObject({
+    now: open('week', 2) + done('week'),
+    mine: open('week', 1) + done('week'),
+    theirs: open('day', 2) + done('week'),
+  })
+})
+
+test('choosing the side that left a line alone brings it back, if the other side joined it', async () => {
+  const own = 'Talk to Carl about it\nMilk\n'
+  const other = 'Talk to Bob about it, Milk\n'
+  expect(await outcomes(['Talk to Ann about it\nMilk\n', own, other])).toMatchObject({
+    places: [{ mine: own.trim(), theirs: other.trim() }],
+    mine: own,
+    theirs: other,
+  })
+})
+
 test('[M6] choosing a wording of a repeating task keeps its check and its next date', async () => {
   const open = (mg: number, day: number) => `- [ ] Take ${mg} mg 🔁 every day 📅 2027-03-0${day}\n`
   const done = '- [x] Take 15 mg 🔁 every day 📅 2027-03-01 ✅ 2027-03-01\n'

@@ -36,7 +36,8 @@ const family = (anna: string, ben: string) => `# Anna\n${anna}# Ben\n${ben}`
 const indented = (text: string) => text.replace(/^-/gm, '  -')
 const inQuote = (text: string) => text.replace(/^-/gm, '> -')
 const inTheEvening = (text: string) => text.replaceAll('09:00', '21:00')
-const weekly = base.replace('day', 'week')
+const byWeek = (text: string) => text.replaceAll('day', 'week')
+const weekly = byWeek(base)
 const morning = `- [ ] ${pills}\n`
 const evening = inTheEvening(morning)
 const trained = (day: number, on = day) => done(day, on, 'Gym 🔁 every week')
@@ -134,7 +135,24 @@ const clean: Record<string, Case> = {
     check(base.replace('\n', ' #am\n')),
   ],
   'a check and another time': against((text) => text.replaceAll('09:00', '08:00')),
-  'a check and another rule': against((text) => text.replaceAll('day', 'week')),
+  'another rule after the same check': [
+    base,
+    once,
+    byWeek(open(2)) + done(1),
+    byWeek(open(2)) + done(1),
+  ],
+  'another rule with another day, and a new block id': [
+    base,
+    byWeek(open(5)),
+    withId(base),
+    withId(byWeek(open(5))),
+  ],
+  'a check and another rule, without a date': [
+    undated,
+    check(undated),
+    byWeek(undated),
+    byWeek(check(undated)),
+  ],
   'a check and a new block id': against(withId),
   'a check and a new subtask': against((text) => `${text}  - [ ] Refill\n`),
   'a check and a new parent': against((text) => `- Health\n${text.replace(/^-/gm, '  -')}`),
@@ -275,6 +293,20 @@ const clean: Record<string, Case> = {
 const listed: Record<string, readonly [base: string, one: string, other: string, kept: RegExp]> = {
   'two rewordings': [base, worded(once), worded(base, 'Drops'), /\[ \] Drops.*03-02/],
   'a check and the end of the rule': [base, once, open(1, 'Pills ⏰ 09:00'), /\[ \].*03-02/],
+  'a check and another rule': [base, once, weekly, /\[ \].*week.*03-02/],
+  'a check that deletes its line, and another rule': [
+    fleeting,
+    check(fleeting),
+    byWeek(fleeting),
+    /\[ \].*week.*03-02/,
+  ],
+  'two checks, and another rule after the first': [
+    base,
+    twice,
+    byWeek(open(2)) + done(1),
+    /\[ \].*week.*03-03/,
+  ],
+  'another rule and another day': [base, open(5), weekly, /\[ \].*week.*03-05/],
   'a check and a cancellation': [base, once, base.replace('[ ]', '[-]'), /\[ \].*03-02/],
   'a block id on a day that is passed over': [gym(1), check(gym(1)), withId(gym(3)), /\^dose/],
   'two postponements': [base, postpone(base, '10:00'), postpone(base, '11:00'), /11:00/],
@@ -339,6 +371,15 @@ test('a disputed next day leaves one done line, and quotes the two open ones', (
   const { text, conflicts } = merge(base, open(2) + done(1, 3), open(9) + done(1, 2), null)
   expect(text).toBe(open(2) + open(9) + done(1, 2))
   expect(conflicts).toMatchObject([{ merged: { from: 0, to: 2 * base.length - 1 } }])
+})
+
+test('a date from an old rule is listed on the open line of its own task', () => {
+  const ben = '# Ben\n'
+  const sides = [family(byWeek(open(2)), once), family(byWeek(open(2)), weekly)]
+  const { text, conflicts } = merge(family(byWeek(open(2)), base), sides[0], sides[1], null)
+  expect(text).toBe(family(byWeek(open(2)), byWeek(once)))
+  const from = text.indexOf(ben) + ben.length
+  expect(conflicts).toMatchObject([{ merged: { from, to: from + weekly.length - 1 } }])
 })
 
 test('a check wins over a deletion', () => {
