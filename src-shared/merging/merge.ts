@@ -17,6 +17,7 @@ import { faultsIn } from './check/faults.ts'
 import { withLossesListed } from './check/losses.ts'
 import { withDisorderListed } from './check/order.ts'
 import { withOutdatedListed } from './check/outdated.ts'
+import { withRewrittenListed } from './check/rewritten.ts'
 import { mergeData } from './data-notes/merge-data.ts'
 import { isReadableData } from './data-notes/readable.ts'
 import { mergeDrawing } from './drawings/merge-drawing.ts'
@@ -91,7 +92,7 @@ function mergeEdits(texts: Three<string>, outline: GetOutline): MergedText {
   if (plain !== null) return plain
   const { text, conflicts } = mergeChecked(versions, outline)
   const segments = comparedSegments(outline(text), versions)
-  const checks = [withDoublesListed, withOutdatedListed, withDisorderListed]
+  const checks = [withDoublesListed, withOutdatedListed, withRewrittenListed, withDisorderListed]
   return { text, conflicts: checks.reduce((listed, check) => check(segments, listed), conflicts) }
 }
 

@@ -9,6 +9,9 @@ import { lowerCaseWordsIn } from '../tokens.ts'
 
 export type Segments = Readonly<Record<keyof MergeConflict, readonly Segment[]>>
 
+/** A stretch with more changes than this counts as rewritten. */
+export const changedSegmentsMax = 500
+
 export function comparedSegments(merged: Outline, versions: Three<Outline>): Segments {
   // A view merges by key, and one of its lines cannot be chosen without the others.
   const segmentsIn = ({ text, viewSpecs }: Outline) => outside(segmentsOf(text), viewSpecs)

@@ -112,7 +112,8 @@ function takeConflict(
     (each) => surplus.has(each) && committed.words.has(each) && ours.words.has(each),
   )
   const letters = [...base.words].join('').length
-  if (doubled.join('').length < Math.min(doubledLettersMin, letters / 3)) return null
+  const isShort = doubled.join('').length < Math.min(doubledLettersMin, letters / 3)
+  if (isShort && !identify(doubled, base, lines.base)) return null
   for (const each of doubled) {
     const left = (surplus.get(each) as number) - 1
     if (left > 0) surplus.set(each, left)
@@ -128,6 +129,13 @@ function takeConflict(
     ours: take('ours', ours),
     merged: take('merged', merged),
   }
+}
+
+/** Whether the words are all that tells the line from the others, as a name or a number does among nearly equal items. */
+function identify(words: readonly string[], line: Line, lines: ReadonlySet<Line>): boolean {
+  const others = [...lines].filter((each) => each !== line)
+  const own = [...line.words].filter((word) => !others.some((each) => each.words.has(word)))
+  return own.length > 0 && own.every((word) => words.includes(word))
 }
 
 /** Of the most changed lines that have the word, the one with most of `words`. */

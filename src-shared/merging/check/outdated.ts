@@ -4,11 +4,8 @@ import { alignTexts } from '../align.ts'
 import type { MergeConflict } from '../merged-text.ts'
 import { type Segment, unnumberedText } from '../segments.ts'
 import { otherSide, type Side } from '../three.ts'
-import { outside, type Segments } from './compared.ts'
+import { changedSegmentsMax, outside, type Segments } from './compared.ts'
 import { type Positions, withSegmentsListed } from './order.ts'
-
-/** A stretch with more changes than this counts as rewritten. */
-const changedSegmentsMax = 500
 
 export function withOutdatedListed(
   segments: Segments,
