@@ -11,6 +11,7 @@ import { reveal, type State } from './state-actions.ts'
 import { states } from './states.ts'
 import { buildWindow } from './support/build.ts'
 import { findTestBrowser } from './support/chromium.ts'
+import { savePicture } from './support/save-picture.ts'
 import { TestDevice } from './support/test-device.ts'
 
 /**
@@ -112,9 +113,7 @@ async function illustrate(picture: Picture): Promise<void> {
     const input = picture.onPhone
       ? await phoneScreens(device, picture.onPhone)
       : await windowScreen(page, device, picture)
-    // A palette of 256 colors makes the file much smaller.
-    const file = join(root, 'docs', `${picture.name}.png`)
-    execFileSync('convert', ['-', '-strip', '+dither', '-colors', '256', `PNG8:${file}`], { input })
+    savePicture(join(root, 'docs', `${picture.name}.png`), input)
   } finally {
     await page.close()
     await device.close()

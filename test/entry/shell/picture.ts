@@ -1,7 +1,9 @@
 /** Takes the README's picture: the desktop app in a group of three. After `npm run build`: `node test/entry/shell/picture.ts`. */
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { someNotes } from '../../e2e/support/sample-library.ts'
 import { showcase } from '../../e2e/support/sample-notes.ts'
+import { savePicture } from '../../e2e/support/save-picture.ts'
 import { TestDevice } from '../../e2e/support/test-device.ts'
 import { screenSize } from './support/display.ts'
 import { Machine } from './support/machine.ts'
@@ -30,7 +32,9 @@ try {
   await page.getByText('All notes are on all 3 devices.').first().waitFor()
   await page.locator('.md-diagram img').first().waitFor()
   await page.screenshot() // waits for a frame
-  await display.screenshot(join(root, 'docs/window.png'))
+  const file = join(root, 'docs/window.png')
+  await display.screenshot(file)
+  savePicture(file, readFileSync(file))
 } finally {
   await machine.close()
   await laptop.close()
