@@ -218,7 +218,11 @@ test('on a real local disk, the probe and a file in a notebook are reported', as
   const patience = { timeout: 20_000 }
   const isComplete = async () => {
     await watcher.during(async () => {
-      for (const each of ['', 'Trip']) await watcher.enter(each)
+      for (const each of ['', 'Trip']) {
+        await watcher.enter(each)
+        // A scan lists each folder, and Wine reports nothing from one that was never opened.
+        await folder.names(each)
+      }
       return []
     })
     return watcher.isComplete()
