@@ -12,7 +12,7 @@ import { isWithin, tagName } from './equality.ts'
 import { compilePattern } from './patterns.ts'
 import { namesInQuery, type Query, type QueryName } from './query-names.ts'
 import { patternLiteral } from './tasks/lines.ts'
-import { pathParts } from './tasks/task.ts'
+import { pathParts } from './tasks/path-parts.ts'
 
 /** A tag with its `#`; or a note's path, and its path in the vault that it was imported from, if queries find it by that too. */
 export type Spellings = readonly [own: string, inVault?: string]

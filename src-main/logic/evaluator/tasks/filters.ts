@@ -7,11 +7,11 @@ import { compilePattern, isMatch } from '../patterns.ts'
 import type { Scope } from '../scope.ts'
 import { type DayRange, readDayRange } from './day-range.ts'
 import { notUnderstood, patternLiteral, textLine } from './lines.ts'
+import { pathParts } from './path-parts.ts'
 import {
   type DateName,
   dateNames,
   daysOf,
-  pathParts,
   priorities,
   statusNames,
   statusTypes,

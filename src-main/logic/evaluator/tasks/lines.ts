@@ -4,7 +4,7 @@ import { Fault, overLimit, type Source, shorten } from '../../../../src-shared/v
 import { expressionLengthMax } from '../../../../src-shared/views/limits.ts'
 import { textOf } from '../text.ts'
 import { entryOf, isList, type VaultFile } from '../values.ts'
-import { pathParts } from './task.ts'
+import { pathParts } from './path-parts.ts'
 
 /** A filter on a text: the field, the verb, and what is wanted. */
 export const textLine =

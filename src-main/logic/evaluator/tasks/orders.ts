@@ -1,15 +1,8 @@
 /** What a `tasks` fence can sort and group by. */
 import { formatDate } from '../dates.ts'
 import type { DateValue, Value } from '../values.ts'
-import {
-  type DateName,
-  dateNames,
-  daysOf,
-  pathParts,
-  statusTypes,
-  type Task,
-  urgencyOf,
-} from './task.ts'
+import { pathParts } from './path-parts.ts'
+import { type DateName, dateNames, daysOf, statusTypes, type Task, urgencyOf } from './task.ts'
 
 /** The least comes first. */
 export type SortKey = (task: Task, now: DateValue) => Value

@@ -89,14 +89,6 @@ export function daysOf({ fields, doneOn }: Task, name: DateName): readonly strin
   return dates.flatMap((field) => field?.date ?? []).sort()
 }
 
-/** The parts of a note's path. A folder ends with a slash. */
-export const pathParts = {
-  path: (path: string): string => path,
-  folder: (path: string): string => path.slice(0, path.lastIndexOf('/') + 1) || '/',
-  root: (path: string): string => path.slice(0, path.indexOf('/') + 1) || '/',
-  filename: (path: string): string => path.slice(path.lastIndexOf('/') + 1),
-}
-
 const priorityScores = [9, 6, 3.9, 1.95, 0, -1.8]
 
 /** A due date scores from 2.4, until two weeks before it, to 12, from a week after it. */
