@@ -8,6 +8,9 @@ const tagCharacter = String.raw`[\p{L}\p{M}\p{N}\p{Extended_Pictographic}\p{Emoj
 /** The keycap emoji begins with `#` too. */
 const hashtag = new RegExp(String.raw`#(?!\p{M})(${tagCharacter}+)`, 'uy')
 
+/** A number such as `#42`, or a rule such as `#-----`. */
+const noName = /^(?:\p{Nd}+|[_/-]+)$/u
+
 /** `#travel/japan`, at the start of a line or after white space. */
 export const hashtags: MarkdownConfig = {
   defineNodes: [{ name: 'Hashtag', style: { 'Hashtag/...': tags.labelName } }, 'HashtagMark'],
@@ -17,7 +20,7 @@ export const hashtags: MarkdownConfig = {
       parse: (context, next, from) => {
         if (next !== 35 || !isSpaceAt(context, from - 1)) return -1
         const name = matchAt(context, hashtag, from)?.[1]
-        if (name === undefined || /^\p{Nd}+$/u.test(name)) return -1
+        if (name === undefined || noName.test(name)) return -1
         const mark = context.elt('HashtagMark', from, from + 1)
         return context.addElement(context.elt('Hashtag', from, from + 1 + name.length, [mark]))
       },
