@@ -195,6 +195,13 @@ export class Replica {
     return entriesAfter(this.#storage, index)
   }
 
+  /** Null if a snapshot has replaced it. */
+  entryAt(index: number): Entry | null {
+    if (index > this.#storage.lastIndex()) return null
+    const found = this.#storage.entries(index, index + 1, Number.POSITIVE_INFINITY)
+    return found.ok ? (found.value[0] ?? null) : null
+  }
+
   /** Tells raft that this entry is committed, as reported by any member or by a local file [R2]. */
   learnCommitted({ index, term, reporterTerm = term }: CommittedEntryId): void {
     this.#node.learnCommitted(term, index, reporterTerm)

@@ -8,7 +8,9 @@ import { fileNameOf } from '../../../../src-shared/basics/paths.ts'
 import { addLabel } from '../../../../src-shared/files/choosing.ts'
 import { type FileRecord, type FileTable, fileKey } from '../../../../src-shared/files/file.ts'
 import type { Moment } from '../../../../src-shared/ipc/past.ts'
+import type { Entry } from '../../../consensus/raft/entry.ts'
 import { shownFiles } from '../../../core/attachments/former-paths.ts'
+import { decodeEntry } from '../../../logic/replicated/command-codec.ts'
 import type { Dated } from './moments.ts'
 
 const replacedLabel = / \(replaced \d{4}-\d\d-\d\d\)(?:-\d+)?(?=(?:\.[^./]+)?$)/
@@ -67,4 +69,19 @@ export function replacementStamps(table: FileTable): readonly Dated[] {
       return isKnown ? [{ indexes: [copy.changedAt], times: [time] }] : []
     }),
   )
+}
+
+/** When attachments were deleted. The table keeps no such time, so it is known only while the log has the command. */
+export function deletionStamps(
+  table: FileTable,
+  entryAt: (index: number) => Entry | null,
+): readonly Dated[] {
+  return shownFiles(table).flatMap(({ state, changedAt }) => {
+    const entry = state === 'trashed' ? entryAt(changedAt) : null
+    const decoded = entry?.data ? decodeEntry(entry.data) : null
+    if (!decoded?.ok || decoded.value.kind !== 'command') return []
+    const { command } = decoded.value
+    if (command.kind !== 'files.mark') return []
+    return [{ indexes: [changedAt], times: [Date.parse(command.at)] }]
+  })
 }

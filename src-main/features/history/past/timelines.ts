@@ -22,6 +22,7 @@ import {
   stateOf,
   stepsIn,
 } from '../../../core/notes/reading/note-state.ts'
+import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import type { History } from '../../../storage/history-files/history.ts'
@@ -29,7 +30,7 @@ import { lengthOf } from '../../../storage/history-files/waiting-steps.ts'
 import { walkSlices } from '../past-texts.ts'
 import { actionOf } from './actions.ts'
 import { convertedNotes } from './converted-notes.ts'
-import { replacementStamps } from './file-versions.ts'
+import { deletionStamps, replacementStamps } from './file-versions.ts'
 import { type Arrivals, broughtUntil, lateNotes } from './late-notes.ts'
 import { mergesOf, type NameTrace, nameTraceOf } from './merges.ts'
 import {
@@ -51,6 +52,7 @@ const readersMax = 16
 export interface TimelinePorts {
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly history: Pick<History, 'frames' | 'framesOfEach' | 'adoptions'>
+  readonly replica: Pick<Replica, 'entryAt'>
   readonly clock: Clock
   isClosed(): boolean
 }
@@ -80,7 +82,7 @@ export class Timelines {
   readonly #ports: TimelinePorts
   readonly #byId = new Map<NoteId, Timeline>()
   #merges: readonly PlacedMerge[] = []
-  #replacements: readonly Dated[] = []
+  #fileChanges: readonly Dated[] = []
   #keptLength = 0
   /** The applied index, and the count of fetched histories, that the timelines cover. */
   #covered = { index: -1, adoptions: 0 }
@@ -101,7 +103,7 @@ export class Timelines {
       const now = Date.parse(this.#ports.clock.wall())
       const chosen =
         'at' in when
-          ? positionAt([...all, ...this.#replacements], Date.parse(when.at), now)
+          ? positionAt([...all, ...this.#fileChanges], Date.parse(when.at), now)
           : when.index
       const position = Math.min(chosen, this.#covered.index)
       const collection =
@@ -166,7 +168,9 @@ export class Timelines {
       if (ids.length === 0) await slice()
     }
     this.#merges = mergesOf([...this.#byId.values()])
-    this.#replacements = replacementStamps(machine.state.files)
+    const { files } = machine.state
+    const deletions = deletionStamps(files, (index) => this.#ports.replica.entryAt(index))
+    this.#fileChanges = [...replacementStamps(files), ...deletions]
     this.#covered = covered
   }
 
@@ -239,7 +243,7 @@ export class Timelines {
       if (state !== null) byId.set(id, state)
     }
     return {
-      moment: momentOf([...all, ...this.#replacements], position),
+      moment: momentOf([...all, ...this.#fileChanges], position),
       notes: [...byId.values()].sort(byAge),
       byId,
     }

@@ -104,6 +104,20 @@ test('deleted and replaced attachments come back, those that are gone are named,
   expect(await all()).toEqual(today)
 })
 
+test('a time brings back only the attachments that were deleted after it', async () => {
+  const { clock, device, put, mark, add, restore } = await started()
+  for (const path of ['cat.png', 'dog.png', 'owl.png']) await put(path, path)
+  await add('![](cat.png) ![](dog.png)')
+  await atRest(device)
+  const times = []
+  for (const path of ['cat.png', 'owl.png', 'dog.png']) {
+    await mark(path, 'trashed')
+    times.push(clock.wall())
+  }
+  const { index } = value(await run(device, 'past/moment', { at: times[1] }))
+  expect((await restore(index)).preview).toEqual(['dog.png deleted'])
+})
+
 test('a note brings back only its own attachments, also a renamed one, and Undo keeps a later content', async () => {
   const { device, put, mark, shown, add, restore } = await started()
   for (const path of ['cat.png', 'dog.png']) await put(path, path)
