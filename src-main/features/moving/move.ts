@@ -11,7 +11,6 @@ import type { Moved, MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { movedAwayField } from '../../../src-shared/notes/edited-in-trash.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
-import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { type ReadNote, readDocument } from '../../core/link-index/note-reader.ts'
 import {
@@ -52,6 +51,10 @@ export async function moveNotes(
   const { previewed, notebook } = request
   if (previewed !== undefined && previewed !== (await previewOf(parts, departure.value)).digest)
     return failWith('not-now', notAsPreviewed)
+  // The parsers of views are loaded on first use, because they would slow every start.
+  const { refile } = await import('./refiling.ts')
+  const refiled = await refile(notes, notebook, parts.links.slices())
+  if (!refiled.ok) return refiled
   try {
     const { stream } = parts.attachments.forExport
     const paths = new Map<FileRecord, string>()
@@ -59,8 +62,8 @@ export async function moveNotes(
       paths.set(file, (await target.addFile(fileNameOf(file.path), stream(file))).path)
     // A move that is repeated finds its copies, and a copy never does.
     const salt = request.isCopy ? newEpoch(random) : parts.selfId
-    const filed = notebook === undefined ? notes : notes.map((each) => inNotebook(each, notebook))
-    await compare(target, notes, await target.addNotes(arrivingNotes(filed, paths, salt)))
+    const sent = refiled.value
+    await compare(target, sent, await target.addNotes(arrivingNotes(sent, paths, salt)))
   } catch (error) {
     return failWith(
       'not-now',
@@ -73,11 +76,6 @@ export async function moveNotes(
   const ids = new Set(request.ids)
   const chosen = notes.filter(({ note }) => ids.has(note.id))
   return trashOriginals(parts, chosen)
-}
-
-function inNotebook(leaving: LeavingNote, notebook: string | null): LeavingNote {
-  const fields = withField(leaving.note.fields, { field: 'notebook', value: notebook })
-  return { ...leaving, note: { ...leaving.note, fields } }
 }
 
 function arrivingNotes(

@@ -10,6 +10,7 @@ import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import { distinctTags } from '../../../src-shared/markdown/tags.ts'
 import type { TextFacts } from '../../core/derived/derive-text.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
+import { vaultFolderOf } from '../../core/notes/note-home.ts'
 import { memoize } from '../../logic/evaluator/memoized.ts'
 import { naturalKey } from '../../logic/evaluator/ordering.ts'
 import { readProperties } from '../../logic/evaluator/properties.ts'
@@ -21,7 +22,6 @@ import {
   type ObjectValue,
   type VaultFile,
 } from '../../logic/evaluator/values.ts'
-import { vaultFolderOf } from './queried-names.ts'
 
 const none: readonly never[] = []
 const noProperties: ObjectValue = { kind: 'object', entries: new Map() }

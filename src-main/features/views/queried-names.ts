@@ -1,11 +1,10 @@
 /** The names by which queries find tags and notes. */
 import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
-import { notebookOfPath } from '../../../src-shared/notes/file-names.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook, isSameName, isUnderTag } from '../../../src-shared/notes/scope.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { afterChange, type Renaming } from '../../core/link-index/name-changes.ts'
-import { homeOfNote } from '../../core/notes/note-home.ts'
+import { homeOfNote, vaultFolderOf } from '../../core/notes/note-home.ts'
 import type { QueriedNames, Spellings } from '../../logic/evaluator/renamed-queries.ts'
 
 export interface RenamedNames {
@@ -13,13 +12,6 @@ export interface RenamedNames {
   readonly change?: NameChange
   /** `change` takes back a rename whose tags in texts are restored already. */
   readonly isUndo?: boolean
-}
-
-/** A file's folder in its vault, if that was imported into a notebook and the file is still there. `written`: its folder in the import. */
-export function vaultFolderOf(folder: string, written: string): string | null {
-  if (written === '' || written === folder) return null
-  const origin = notebookOfPath(`${written}/`) ?? ''
-  return notebookOfPath(`${folder}/`)?.endsWith(`/${origin}`) ? origin : null
 }
 
 /** Before and after the rename. Those in Trash count, since they may return. */

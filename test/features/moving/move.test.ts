@@ -10,6 +10,7 @@ import { canvasText, card, fileCard, nodeValues } from '../../support/canvases.t
 import { drawingText, words } from '../../support/drawing-samples.ts'
 import type { LyingDisk } from '../../support/lying-disk.ts'
 import { scaledList } from '../../support/volume.ts'
+import { importVault } from '../import/vault.ts'
 import { type Collection, Collections } from './collections.ts'
 
 let all: Collections
@@ -144,6 +145,50 @@ test('canvases, bases and drawings arrive as what they are, with their pictures'
   expect(route.text).toBe((await home.read(ids[2])).text.replace('tent.png', 'tent-2.png'))
   expect(readDrawing(route.text)).toMatchObject({ ok: true })
 })
+
+const booksIn = (notebook: string) =>
+  `filters: file.inFolder("${notebook}")\nviews:\n  - type: table\n    name: Books\n`
+
+test('views and queries follow their notes into the chosen notebook', async () => {
+  const page = (notebook: string) =>
+    [
+      'Shelf of Books ![[Books.base]]',
+      `\`\`\`base\n${booksIn(notebook)}\`\`\``,
+      `\`\`\`dataview\nLIST FROM "${notebook}" OR "Films"\n\`\`\``,
+      `\`\`\`tasks\nfolder includes ${notebook}/\n\`\`\``,
+    ].join('\n\n')
+  await home.add(booksIn('Books'), { title: 'Books', dataKind: 'base' })
+  const ids = [await home.add(page('Books')), await home.add('Dune', { notebook: 'Books/Read' })]
+  const { result, copies } = await home.send(work.target, ids, false, { notebook: 'Club' })
+  expect(value(result)).toEqual({ changed: [] })
+  const texts = await Promise.all(copies.map(async (id) => (await work.read(id)).text))
+  expect(texts).toEqual([page('Club'), 'Dune', booksIn('Club')])
+  expect(await home.texts()).toEqual([booksIn('Books')])
+})
+
+test('a filter by the folder of an imported vault gets the notebook’s whole name', async () => {
+  await importVault(home.device, { 'Books/Dune.md': 'Dune', 'Up.md': 'Up' }, { notebook: 'Old' })
+  const base = await home.add(booksIn('Books'), { title: 'Books', dataKind: 'base' })
+  const ids = [...new Set([base, ...(await home.notes()).map(({ id }) => id)])]
+  const { copies } = await home.send(work.target, ids)
+  expect((await work.read(copies[0])).text).toBe(booksIn('Old/Books'))
+})
+
+test.for(['Club', null])(
+  'a move into the notebook %s is refused if a filter could not tell its notes from the others',
+  async (notebook) => {
+    const ids = [
+      await home.add(booksIn('Books'), { title: 'Shelf', dataKind: 'base' }),
+      await home.add('Dune', { notebook: 'Books' }),
+      await home.add('Up', { notebook: 'Films' }),
+    ]
+    const { result } = await home.send(work.target, ids, false, { notebook })
+    expect(errorOf(result).message).toContain('“Shelf” picks notes by the notebook “Books”')
+    expect([await work.texts(), (await home.texts()).length]).toEqual([[], 3])
+    const { copies } = await home.send(work.target, ids)
+    expect((await work.read(copies[0])).text).toBe(booksIn('Books'))
+  },
+)
 
 test('an imported note keeps its title, its file name and the picture of its own vault', async () => {
   await home.import('One', { 'a/z1.md': '---\ntitle: Bees\n---\n![](../p.png)', 'p.png': 'bee' })
