@@ -16,6 +16,7 @@ import { isFileValue } from '../../../../src-shared/markdown/link.ts'
 import type { MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import {
   nameKey,
+  PathIndex,
   pathFrom,
   resolveInFolder,
   type VaultPath,
@@ -42,6 +43,7 @@ export function placeKey({ source, path }: VaultPath): string {
 
 export class ChangedPaths {
   readonly #paths = new Map<string, string>()
+  readonly #notes = new PathIndex<VaultPath>()
   readonly #offload: Offload
   readonly #attachments: FileNames | undefined
 
@@ -55,6 +57,11 @@ export class ChangedPaths {
     return this.#paths.size === 0
   }
 
+  /** A wiki link may name this note of the export from any folder. */
+  addNote(inExport: VaultPath): void {
+    this.#notes.add(inExport, inExport)
+  }
+
   set(inExport: VaultPath, path: string): void {
     if (path !== inExport.path) this.#paths.set(placeKey(inExport), path)
   }
@@ -66,7 +73,7 @@ export class ChangedPaths {
       .flatMap((link) => {
         const file =
           this.#attachments === undefined
-            ? fileBeside(note, link)
+            ? (this.#noteNamedBy(note, link) ?? fileBeside(note, link))
             : this.#attachments.resolve(link, homeOf(note.source, note.path))
         return file === null ? [] : [{ link, target: placeKey(file), folder: folderOf(file.path) }]
       })
@@ -96,6 +103,12 @@ export class ChangedPaths {
     }
     const isSame = nodes.every((card, at) => card === canvas.nodes[at])
     return isSame ? text : writeCanvas({ ...canvas, nodes })
+  }
+
+  #noteNamedBy(note: Linking, link: MarkdownLink): VaultPath | null {
+    if (link.kind !== 'wiki' || note.converted !== undefined || isFileValue(link)) return null
+    const paths = [link.path, `${link.path}.md`]
+    return this.#notes.find(paths, homeOf(note.source, note.path), 'root-first')
   }
 
   async #relinkText(note: Linking, text: string): Promise<string> {

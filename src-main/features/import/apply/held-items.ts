@@ -35,7 +35,7 @@ export interface HeldAttachment {
   readonly hasNewName?: boolean
 }
 
-/** A file that is as at its last import. Its links change if their attachments get other paths. */
+/** A file that is as at its last import. Its links change if their attachments or twins get other paths. */
 interface UnchangedNote extends HeldNote {
   readonly note: KnownNote
 }
@@ -46,40 +46,41 @@ export class HeldItems {
   readonly unchanged: UnchangedNote[] = []
   /** Whether all notes so far that may link to an attachment are here. */
   hasAllLinks = true
-  #length = 0
-  #unchangedLength = 0
+  /** Unchanged texts have room of their own, so that they take none from the files that cannot be matched yet. */
+  readonly #lengths = { changed: 0, unchanged: 0 }
 
   /** False if there is no room for it. */
   hold(
     { text, ...file }: KnownFile & Pick<HeldNote, 'claim' | 'identity'>,
     converted: Converted | undefined,
     reread: (() => Promise<string>) | undefined,
+    isUnchanged = false,
   ): boolean {
-    const fits = this.#length + text.length <= heldLengthMax
-    const read = fits ? constant(text) : reread
+    const read = this.#keep(text, isUnchanged ? 'unchanged' : 'changed') ?? reread
     if (read === undefined) return false
-    if (fits) this.#length += text.length
     this.notes.push({ ...file, converted, text: read })
     return true
   }
 
-  /** For an import with a listing. These texts have room of their own, so that they take none from the files that cannot be matched yet. */
+  /** For an import with a listing. */
   holdUnchanged(
     { text, ...file }: KnownFile,
     note: KnownNote,
+    converted: Converted | undefined,
     reread: (() => Promise<string>) | undefined,
   ): void {
     if (!/\][(:]|\[\[|<\w/.test(text)) return
-    const fits = this.#unchangedLength + text.length <= heldLengthMax
-    const read = fits ? constant(text) : reread
-    if (fits) this.#unchangedLength += text.length
+    const read = this.#keep(text, 'unchanged') ?? reread
     if (read === undefined) this.hasAllLinks = false
-    else this.unchanged.push({ ...file, note, converted: undefined, text: read })
+    else this.unchanged.push({ ...file, note, converted, text: read })
   }
-}
 
-function constant(text: string): () => Promise<string> {
-  return async () => text
+  /** Null if the text does not fit. */
+  #keep(text: string, room: 'changed' | 'unchanged'): (() => Promise<string>) | null {
+    if (this.#lengths[room] + text.length > heldLengthMax) return null
+    this.#lengths[room] += text.length
+    return async () => text
+  }
 }
 
 /** The addresses that a file of the import may have: in each of the vaults, and then its own. */

@@ -162,11 +162,12 @@ export class NoteImporter {
     await tasks.end()
   }
 
-  async #relinkUnchanged(paths: ChangedPaths, report: Report): Promise<void> {
+  async #relinkUnchanged(attachments: ChangedPaths, report: Report): Promise<void> {
+    const twins = this.#places.paths
     const slice = turns()
-    for (const held of paths.isEmpty ? [] : this.#held.unchanged) {
+    for (const held of attachments.isEmpty && twins.isEmpty ? [] : this.#held.unchanged) {
       await slice()
-      const { hash, text } = await paths.relink(held)
+      const { hash, text } = await twins.relink(await attachments.relink(held))
       if (hash === held.hash) continue
       const same = { note: held.note, isChanged: true, base: await held.text() } as const
       report.retractUnchanged(held.path)
@@ -182,6 +183,7 @@ export class NoteImporter {
     const { warnings, ...text } = decoded.value
     report.warn(path, warnings)
     const file = { source: this.#source, path, modifiedAt, ...text, entry, metadata }
+    this.#places.paths.addNote({ source: this.#source, path })
     await this.#text(file, report, undefined, reread)
   }
 
@@ -207,8 +209,11 @@ export class NoteImporter {
       if (this.#held.hold({ ...file, claim: identity }, converted, undefined)) return
       identity = this.#keyed.identifyNow(identity)
     }
-    const mustWait = this.#places.dependsOnRest(file, text, identity)
-    if (mustWait && this.#held.hold({ ...file, identity }, converted, undefined)) return
+    if (this.#places.dependsOnRest(file, identity)) {
+      const known = identity.kind === 'known' ? this.#known.get(identity.id) : undefined
+      const isUnchanged = known?.origin?.imported.text === hash
+      if (this.#held.hold({ ...file, identity }, converted, undefined, isUnchanged)) return
+    }
     const place = this.#places.ofKeyed(file, identity, title)
     await this.#keyedNote(file, identity, report, converted, place)
   }
@@ -289,7 +294,8 @@ export class NoteImporter {
     const same = await matcher.identify(file)
     if (same !== null) {
       this.#control.done++
-      if (mayWait && this.#listing !== null) this.#held.holdUnchanged(file, same.note, reread)
+      if (mayWait && this.#listing !== null)
+        this.#held.holdUnchanged(file, same.note, converted, reread)
       return this.#writer.update(file, same, report, converted)
     }
     if (file.keyedId !== undefined) return this.#write(file, null, report, converted)

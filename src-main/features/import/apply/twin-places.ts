@@ -7,7 +7,7 @@ import type { KnownNote } from '../../../core/note-files/reading/known-note.ts'
 import { inNotebook } from '../../../core/note-files/reading/moved-note.ts'
 import { type ChangedPaths, placeKey } from './changed-paths.ts'
 import type { Identity } from './keyed-notes.ts'
-import type { FileName, KnownFiles } from './known-files.ts'
+import type { KnownFile, KnownFiles } from './known-files.ts'
 import { isRenamed, withoutCounter } from './twins.ts'
 
 export class TwinPlaces {
@@ -33,10 +33,9 @@ export class TwinPlaces {
     }
   }
 
-  /** Whether the text is to be written, and may link to a twin that comes later in the export. */
-  dependsOnRest({ source, hash }: FileName, text: string, identity: Identity): boolean {
-    if (identity.kind === 'deleted' || !this.#sources.has(source)) return false
-    return this.#known.get(identity.id)?.origin?.imported.text !== hash && text.includes('.md')
+  /** Whether the text may link to a twin that comes later in the export. Also an unchanged link may mean another twin by now. */
+  dependsOnRest({ source, text }: KnownFile, identity: Identity): boolean {
+    return identity.kind !== 'deleted' && this.#sources.has(source) && text.includes('.md')
   }
 
   /** The place of a note with a key. */

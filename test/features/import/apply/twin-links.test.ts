@@ -5,7 +5,9 @@ import { text } from 'node:stream/consumers'
 import * as fc from 'fast-check'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { ExportedNote } from '../../../../src-main/core/note-files/export-paths.ts'
+import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { linksOf } from '../../../../src-shared/markdown/links.ts'
+import { PathIndex } from '../../../../src-shared/markdown/paths.ts'
 import { Household, value } from '../../../app/support/devices.ts'
 import { ImportBench } from '../../../app/support/import-bench.ts'
 import { cases } from '../../../support/volume.ts'
@@ -124,6 +126,43 @@ describe.each(Object.entries(exporters))('%s', (_, exporter) => {
       endOnFailure: true,
     })
   })
+})
+
+/** Exports whose index has the same text, however the twins are numbered. */
+const withOneIndex = (path: string, link: string): Exporter => {
+  const bills = each((topic, name) => ({ [`Home/${name}.md`]: `${topic}\n` }))
+  return (some) => ({ [path]: `Index ${link}\n`, 'Soup.md': 'Leeks', ...bills(some) })
+}
+
+test.each(
+  Object.entries<Exporter>({
+    'a Markdown link': withOneIndex('Home/All.md', '[second](Bill-1.md)'),
+    'a wiki link': withOneIndex('Home/All.md', '[[Bill-1]]'),
+    'a name in another folder': withOneIndex('Lists/All.md', '[[Bill-1]]'),
+    'a path from the top': withOneIndex('Lists/All.md', '[[Home/Bill-1]]'),
+    'a link by id': (some) => ({
+      ...joplinItem('a', 1, `All\n\nIndex [second](:/${idOf(some[1]).repeat(32)})`),
+      ...each((topic) => joplinItem(idOf(topic), 1, `Bill\n\n${topic}`))(some),
+    }),
+  }),
+)('%s in an unchanged file reaches the twin that it means in each export', async (_, exporter) => {
+  const bench = await ImportBench.open()
+  const exports = [
+    ['Fuel', 'Rent', 'Milk'],
+    ['Rent', 'Milk'],
+    ['Water', 'Fuel', 'Milk'],
+    ['Fuel', 'Rent', 'Milk'],
+  ]
+  for (const some of exports) {
+    await importFiles(bench, exporter(some))
+    const paths = new PathIndex<string>()
+    for (const { origin, body } of bench.notes()) paths.add({ source: '', path: origin.path }, body)
+    const { origin, body } = bench.notes().find((note) => note.body.includes('Index'))
+    const [{ path }] = linksOf(body)
+    const home = { source: '', folder: folderOf(origin.path) }
+    expect(paths.find([path, `${path}.md`], home, 'root-first'), body).toContain(some[1])
+    expect(await importFiles(bench, exporter(some))).toMatchObject({ imported: 0 })
+  }
 })
 
 test.each(['Notes', ''])(
