@@ -67,6 +67,19 @@ test.for([
   },
 )
 
+test('a base that was renamed and changed keeps its filters when a new one gets its name', async (context) => {
+  const device = await household(context).start('Laptop')
+  const books = 'filters: file.hasTag("book")\nviews:\n  - type: table\n    name: Shelf\n'
+  const films = 'filters: file.hasTag("film")\nviews:\n  - type: table\n    name: Table\n'
+  const changed = `${books}    limit: 20\n`
+  await bring(device, {}, { 'Untitled.base': books })
+  const id = await noteAt(device, 'Vault/Untitled.base')
+  await bring(device, {}, { 'Untitled.base': films, 'Books.base': changed })
+  expect(await noteAt(device, 'Vault/Books.base')).toBe(id)
+  expect(await fileText(device, 'Vault/Books.base')).toBe(changed)
+  expect(await fileText(device, 'Vault/Untitled.base')).toBe(films)
+})
+
 test('an undo gives a canvas its name back, and the import can be made again', async (context) => {
   const { device, id } = await withUntitled(context)
   const vault = { Holiday: 'abc', Untitled: 'z' }

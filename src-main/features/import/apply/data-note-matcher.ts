@@ -1,5 +1,6 @@
 /** [I49] Says which canvas or view spec in Quire a file is. README.md has the order of the rules. */
 import { countsOf, pushTo } from '../../../../src-shared/basics/collections.ts'
+import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { readCanvas } from '../../../../src-shared/canvas/canvas.ts'
 import { wordsOf } from '../../../../src-shared/canvas/cards.ts'
@@ -31,6 +32,9 @@ export interface DataNoteToMatch {
 /** Apps give cards random ids of 16 digits, and scripts count them. A shorter id is the same card only with the same words. */
 export const randomIdLengthMin = 12
 
+/** The share of a file that has a note's very content. It is more than all of the note's parts. */
+const sameContent = 2
+
 export function matchDataNotes<F extends DataFileToMatch, N extends DataNoteToMatch>(
   files: readonly F[],
   notes: readonly N[],
@@ -52,7 +56,9 @@ export function matchDataNotes<F extends DataFileToMatch, N extends DataNoteToMa
       const isReused = withReusedName.has(note)
       if (!isReused && !file.vaults.includes(note.source)) continue
       const share = evidence.shareOf({ file, note })
-      if (isReused ? share > 0 : share >= 1 / 2) moved.push({ file, note, share })
+      // Unrelated view specs have lines in common, so where no name is reused, only the same content counts.
+      const shareMin = dataKindOfPath(note.key) === 'base' ? sameContent : 1 / 2
+      if (isReused ? share > 0 : share >= shareMin) moved.push({ file, note, share })
     }
   }
   moved.sort(
@@ -113,34 +119,43 @@ function rankOf(
   return isOfVault && note.hasMoved ? null : 3
 }
 
-/** Reads a canvas only if the hashes don't tell, and then once. */
+/** Reads a text only if the hashes don't tell, and then once. */
 class Evidence {
   readonly #notes: readonly DataNoteToMatch[]
-  readonly #cards = new Map<string, ReadonlySet<string>>()
+  readonly #parts = new Map<string, ReadonlySet<string>>()
   #counts: ReadonlyMap<string, number> | undefined
 
   constructor(notes: readonly DataNoteToMatch[]) {
     this.#notes = notes
   }
 
-  /** The share of the note's own cards that the file has, or more than 1 for the same content. A template's cards are nobody's own. */
+  /** The share of the note's own parts that the file has, or `sameContent`. A template's parts are nobody's own. */
   shareOf({ file, note }: Pair<DataFileToMatch, DataNoteToMatch>): number {
     if (file.hash === null) return 0
-    if (note.hashes.includes(file.hash)) return 2
-    this.#counts ??= countsOf(this.#notes.flatMap(({ text }) => [...this.#cardsIn(text)]))
-    const own = [...this.#cardsIn(note.text)].filter((card) => this.#counts?.get(card) === 1)
-    const cards = this.#cardsIn(file.text)
-    return own.filter((card) => cards.has(card)).length / Math.max(1, own.length)
+    if (note.hashes.includes(file.hash)) return sameContent
+    this.#counts ??= countsOf(this.#notes.flatMap(({ text }) => [...this.#partsIn(text)]))
+    const own = [...this.#partsIn(note.text)].filter((part) => this.#counts?.get(part) === 1)
+    const parts = this.#partsIn(file.text)
+    return own.filter((part) => parts.has(part)).length / Math.max(1, own.length)
   }
 
-  #cardsIn(text: string): ReadonlySet<string> {
-    const known = this.#cards.get(text)
-    if (known !== undefined) return known
-    const cards = (readCanvas(text)?.nodes ?? []).map((card) =>
-      card.id.length >= randomIdLengthMin ? card.id : `${card.id}\n${wordsOf(card)}`,
-    )
-    const distinct = new Set(cards)
-    this.#cards.set(text, distinct)
-    return distinct
+  #partsIn(text: string): ReadonlySet<string> {
+    const parts = this.#parts.get(text) ?? new Set(partsOf(text))
+    this.#parts.set(text, parts)
+    return parts
   }
+}
+
+/** What any view spec may say: a key without a value, a setting from a short list, or something about all files. */
+const commonLine =
+  /^(?:|\S+:|(?:type|direction|limit): .*|name: Table|(?:property: )?file\.\w+|file\.ext\b.*)$/
+
+/** The cards of a canvas, or the telling lines of a view spec. */
+function partsOf(text: string): readonly string[] {
+  const cards = readCanvas(text)?.nodes.map((card) =>
+    card.id.length >= randomIdLengthMin ? card.id : `${card.id}\n${wordsOf(card)}`,
+  )
+  if (cards !== undefined) return cards
+  const lines = text.split('\n').map((line) => line.trim().replace(/^- /, ''))
+  return lines.filter((line) => !commonLine.test(line))
 }

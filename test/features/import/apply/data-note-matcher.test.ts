@@ -41,3 +41,29 @@ test('renamed copies of one canvas each keep the note of their folder', () => {
   const matches = matchDataNotes(files, notes)
   expect(files.map((file) => matches.get(file))).toEqual(notes.toReversed())
 })
+
+function base(filter: string, ...columns: string[]): string {
+  const order = ['file.name', 'file.mtime', ...columns].map((column) => `      - ${column}\n`)
+  const view = `views:\n  - type: table\n    name: Table\n    order:\n${order.join('')}`
+  return `filters:\n  and:\n    - file.ext == "md"\n    - file.hasTag("${filter}")\n${view}`
+}
+
+test.for([
+  ['a new one has its name', { Untitled: base('film'), Books: base('book', 'year') }, 'Books'],
+  ['an empty one has its name', { Untitled: '', Books: base('novel', 'author') }, 'Books'],
+  [
+    'a copy was made',
+    { Untitled: base('book', 'year'), Copy: base('book', 'author', 'a') },
+    'Untitled',
+  ],
+  ['another was added', { Untitled: base('novel'), Films: base('film') }, 'Untitled'],
+  ['it was deleted, and another has its columns', { Films: base('film', 'author') }, undefined],
+] as const)('a changed base keeps its own file if %s', ([, vault, expected]) => {
+  const note = noteAt('Untitled.base', base('book', 'author'))
+  const files = Object.entries(vault).map(([name, text]) => ({
+    name,
+    ...fileAt(`${name}.base`, text),
+  }))
+  const [file] = matchDataNotes(files, [note]).keys()
+  expect(file?.name).toBe(expected)
+})
