@@ -21,6 +21,9 @@ export interface Vault {
   readonly isNamed: boolean
 }
 
+/** Roam names each zip after its time, and not after its graph. */
+const datedExport = /^Roam-Export-\d+$/
+
 export class Vaults {
   readonly #source: string
   readonly #top: string
@@ -51,6 +54,7 @@ export class Vaults {
     const vault = { source, inFile: '', inOrigin: '', isNamed: false }
     if (`${source}/` === top) return { ...vault, inFile: top, isNamed: true }
     if (source === own) return { ...vault, isNamed: own !== '' }
+    if (datedExport.test(source) && datedExport.test(own)) return vault
     if (top !== '' && path.startsWith(top)) return vault
     if (own === '' || source === mirrorSource) return { ...vault, inFile: top }
     if (path.startsWith(`${own}/`)) return { ...vault, inOrigin: `${own}/` }

@@ -110,6 +110,30 @@ test('Logseq, which has no keys, brings its changed tags too', async () => {
   expect(bench.notes()).toMatchObject([{ tags: ['food', 'vegan'] }])
 })
 
+test.each([
+  ['Graph', 'Graph'],
+  ['Roam-Export-1612137600000', 'Roam-Export-1614556800000'],
+])('Roam: a renamed page keeps its note from %s to %s', async (...sources) => {
+  const bench = await ImportBench.open()
+  const page = ({ title, lines }) => ({
+    title,
+    'edit-time': 1.6e12,
+    children: lines.map((string) => ({ string })),
+  })
+  const bring = (at, notes) => {
+    const zip = zipOf({ 'Graph.json': JSON.stringify(notes.map(page)) })
+    return bench.importZip(Readable.from([zip]), sources[at], `${sources[at]}.zip`)
+  }
+  await bring(0, [soup, rome])
+  const { id } = bench.note('Soup')
+  await bring(1, [{ ...soup, title: 'Stew', lines: [...soup.lines, 'Add cream'] }, rome])
+  expect(bench.titles).toEqual(['Rome', 'Stew'])
+  expect(bench.note('Stew').id).toBe(id)
+  const otherGraph = ['Taxes', 'Garden'].map((title) => ({ title, lines: [`About ${title}`] }))
+  await bring(1, [{ title: 'Rome', lines: ['A film by Fellini'] }, ...otherGraph])
+  expect(bench.titles).toEqual(['Garden', 'Rome', 'Rome', 'Stew', 'Taxes'])
+})
+
 test('without a record of the last import, tags are only added, and the next import has one', async () => {
   const bench = await benchWith([soup])
   const { id } = bench.note('Soup')
