@@ -17,6 +17,7 @@ import { noteIdsIn, type Selection, selectionOf } from '../../features/export/se
 import { zipOfNotes } from '../../features/export/write-zip.ts'
 import type { ImportParts } from '../../features/import/apply/existing-notes.ts'
 import type { Importing, ImportOptions } from '../../features/import/apply/import.ts'
+import type { UndoPorts } from '../../features/import/apply/import-undo.ts'
 import type { Disk } from '../../storage/disk/disk.ts'
 
 /** What import and export need of the current membership. */
@@ -31,17 +32,17 @@ export class TransferApi {
   readonly #parts: () => Promise<TransferParts>
   readonly #disk: Disk
   readonly #options: ImportOptions
-  readonly #hasMirroredFile: (id: NoteId) => boolean
+  readonly #mirroredFiles: UndoPorts['mirroredFiles']
   #importing: Promise<Importing> | null = null
 
   constructor(
     parts: () => Promise<TransferParts>,
     disk: Disk,
-    hasMirroredFile: (id: NoteId) => boolean,
+    mirroredFiles: UndoPorts['mirroredFiles'],
     options: ImportOptions = {},
   ) {
     this.#options = options
-    this.#hasMirroredFile = hasMirroredFile
+    this.#mirroredFiles = mirroredFiles
     this.#parts = parts
     this.#disk = disk
   }
@@ -49,8 +50,7 @@ export class TransferApi {
   /** Loaded on first use, because the importers and their libraries would slow every start. */
   importing(): Promise<Importing> {
     this.#importing ??= import('../../features/import/apply/import.ts').then(
-      ({ Importing }) =>
-        new Importing(this.#parts, this.#disk, this.#hasMirroredFile, this.#options),
+      ({ Importing }) => new Importing(this.#parts, this.#disk, this.#mirroredFiles, this.#options),
     )
     return this.#importing
   }

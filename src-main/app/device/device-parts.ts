@@ -280,12 +280,7 @@ export class DeviceParts {
           ['notes', 'files', 'device'],
         ),
     })
-    this.transfer = new TransferApi(
-      member,
-      disk,
-      (id) => this.mirror.hasFoundFile(id),
-      ports.importing,
-    )
+    this.transfer = new TransferApi(member, disk, () => this.mirror.foundFiles(), ports.importing)
     this.clips = new ClipApi({
       files: this.files,
       notes: this.notes,

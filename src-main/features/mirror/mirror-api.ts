@@ -49,6 +49,8 @@ export class MirrorApi {
   /** Why a mirror that was asked for at the start does not run. */
   #failed: MirrorStatus | null = null
   #unsubscribe: () => void = () => undefined
+  /** It outlasts turning the mirror off and on. */
+  readonly #found = new Set<NoteId>()
   readonly #lock = new Lock()
 
   constructor(ports: MirrorApiPorts) {
@@ -70,9 +72,9 @@ export class MirrorApi {
     return stored?.folder ?? this.#mirror?.status.folder ?? null
   }
 
-  /** Whether the note's file was in the folder before the mirror wrote one. Known until the mirror stops, and assumed until it has taken in its folder. */
-  hasFoundFile(id: NoteId): boolean {
-    return this.#mirror?.mayHaveFound(id) ?? false
+  /** Tells whether a note's file was in the folder before the mirror wrote one. That is known until the device stops. */
+  async foundFiles(): Promise<(id: NoteId) => boolean> {
+    return (await this.#mirror?.foundFiles()) ?? (() => false)
   }
 
   /** Resumes the stored mirror, unless another folder is `requested`. A folder that cannot be used does not stop the device. */
@@ -242,6 +244,7 @@ export class MirrorApi {
     const { disk, clock } = this.#ports
     const { Records } = await import('./records.ts')
     const records = await new Records(disk, clock).load()
+    this.#found.clear()
     await removeJsonFile(disk, settingsFile)
     await records.leaveFolder()
     if (before !== null) await this.#removeKept(before.folder)
@@ -276,6 +279,7 @@ export class MirrorApi {
       folder: this.#open(settings.folder),
       marks: this.#marks(settings.folder),
       notes: () => this.#notes(settings.folder),
+      found: this.#found,
       adopted: () => this.#onAdopted(settings),
     }
     this.#running = settings.state === 'off' ? new StoppedMirror(ports) : new Mirror(ports)

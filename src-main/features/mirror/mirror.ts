@@ -60,6 +60,8 @@ export interface MirrorPorts extends HostPorts<'disk' | 'clock'> {
   changed(): void
   /** The files that the folder had when it was chosen are taken in. */
   adopted(): Promise<void>
+  /** Collects the existing notes that were matched with a file of the folder. */
+  readonly found?: Set<NoteId>
 }
 
 interface Open {
@@ -70,8 +72,7 @@ interface Open {
 }
 
 export class Mirror {
-  /** Existing notes that were matched with a file of the folder. */
-  readonly #found = new Set<NoteId>()
+  readonly #found: Set<NoteId>
   readonly #ports: MirrorPorts
   readonly #stopping = new AbortController()
   readonly #watcher: FolderWatcher
@@ -100,6 +101,7 @@ export class Mirror {
 
   constructor(ports: MirrorPorts) {
     this.#ports = ports
+    this.#found = ports.found ?? new Set()
     this.#isAdopting = ports.settings.state === 'adopting'
     this.#watcher = new FolderWatcher(ports.folder, ports.clock, () => this.#wake())
     this.#schedule = new ScanSchedule(this.#watcher, ports.clock)
@@ -167,8 +169,12 @@ export class Mirror {
     await this.#lock.run(async () => this.#open?.session.deleted.drop((path) => paths.has(path)))
   }
 
-  mayHaveFound(id: NoteId): boolean {
-    return this.#isAdopting || this.#found.has(id)
+  /** Waits until the folder is taken in. If that fails, any note may have a file there. */
+  async foundFiles(): Promise<(id: NoteId) => boolean> {
+    const { signal } = this.#stopping
+    while (this.#isAdopting && this.#error === null && !signal.aborted)
+      await new Promise<void>((resolve) => this.#ports.clock.after(settleMs, resolve))
+    return (id) => this.#isAdopting || this.#found.has(id)
   }
 
   /** The note that the file at this path has been written from or taken into. */

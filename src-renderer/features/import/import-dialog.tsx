@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
-import type { ImportFormat, ImportReport } from '../../../src-shared/ipc/imports.ts'
+import type { ImportFormat, ImportReport, ImportUndone } from '../../../src-shared/ipc/imports.ts'
+import { useStatus } from '../../bridge/status.ts'
 import { escapeBidi } from '../../ui/bidi.ts'
 import { Button } from '../../ui/button.tsx'
 import { Confirm } from '../../ui/confirm.tsx'
@@ -62,13 +63,14 @@ export function ImportDialog() {
             )}
           />
           <p>{t('Notes that you’ve edited since then are kept.')}</p>
+          <KeptByMirror />
         </Confirm>
       )
     }
     case 'undone': {
       const { trashed, reverted, kept } = state.undone
       return (
-        <Result title={t('Import undone')}>
+        <Result title={undoneTitle(state.undone)}>
           <Counted
             count={trashed}
             text={msg('{count, plural, one {# note was} other {# notes were}} moved to Trash.')}
@@ -97,6 +99,16 @@ export function ImportDialog() {
         </Result>
       )
   }
+}
+
+function undoneTitle({ trashed, reverted, kept }: ImportUndone): string {
+  if (kept.length === 0) return t('Import undone')
+  return trashed + reverted > 0 ? t('Import partly undone') : t('Import not undone')
+}
+
+function KeptByMirror() {
+  if (!useStatus()?.mirror) return null
+  return <p>{t('Notes whose original files are in the mirror folder are kept too.')}</p>
 }
 
 const titles = {

@@ -178,6 +178,23 @@ test.concurrent('undoing the import just after the mirror has started trashes no
   expect(textsIn(folder)).toEqual(files)
 })
 
+test.concurrent('undoing the import keeps the user’s files after the mirror was turned off and on', async (context) => {
+  const { device, folder, report, mirror } = await importedVault(context)
+  await mirror()
+  value(await device.mirror.choose(null))
+  await mirror()
+  expect(value(await run(device, 'imports/undo', { id: report.id })).trashed).toBe(0)
+  await mirror()
+  expect(textsIn(folder)).toEqual(files)
+})
+
+test.concurrent('undoing the import just after a mirror has started in an empty folder keeps nothing', async (context) => {
+  const { house, device, report } = await importedVault(context)
+  value(await device.mirror.choose(await house.newDir()))
+  const undone = value(await run(device, 'imports/undo', { id: report.id }))
+  expect(undone).toEqual({ trashed: 5, reverted: 0, kept: [] })
+})
+
 test.concurrent('a file is found in the mirror of another collection', async (context) => {
   const house = household(context)
   const work = await house.newDir()

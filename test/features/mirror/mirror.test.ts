@@ -199,7 +199,7 @@ test.for(['note', 'attachment'])(
     if (form === 'attachment') releaseConversion()
     const base = await noteAt(device, 'Vault/Books.base')
     // Events are batched, so the mirror may count as up to date before it hears of the conversion.
-    await until('the mirror knows the note', () => device.mirror.hasFoundFile(base))
+    await until('the mirror knows the note', async () => (await device.mirror.foundFiles())(base))
     await settled()
     expect(value(await (await device.transfer.importing()).undo(id)).trashed).toBe(0)
     await settled()

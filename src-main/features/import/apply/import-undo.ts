@@ -52,8 +52,8 @@ export interface UndoPorts {
   readonly writes: Pick<Writes, 'importFile' | 'editMetadata'>
   metadata(id: NoteId): NoteMetadata | null
   text(id: NoteId): Promise<string | null>
-  /** Whether the mirror has taken a file of the user's for this note's, so that an undo would remove or revert that file. */
-  hasMirroredFile(id: NoteId): boolean
+  /** Tells whether the mirror has taken a file of the user's for a note's, so that an undo would remove or revert that file. */
+  mirroredFiles(): Promise<(id: NoteId) => boolean>
   /** Gives moved attachments their former names back. */
   restoreFileNames(): Promise<void>
   /** The same for canvases and view specs. Returns those that had followed their files. */
@@ -99,6 +99,7 @@ export class ImportUndo {
       changes.push({ kind: 'created', id, path, hash })
       this.#metadata.set(id, serialize(metadata))
     }
+    const hasMirroredFile = await this.#ports.mirroredFiles()
     await this.#ports.restoreFileNames()
     const metadata = new Map(changes.map(({ id }) => [id, this.#readMetadata(id)]))
     const undone = { trashed: 0, reverted: 0, kept: [] as ReportLine[] }
@@ -106,7 +107,7 @@ export class ImportUndo {
       const isTrashedByImport = change.undo?.length && this.#metadata.get(change.id) === null
       if (metadata.get(change.id) === null && !isTrashedByImport) return
       const isSame = metadata.get(change.id) === this.#metadata.get(change.id)
-      const reason = this.#ports.hasMirroredFile(change.id)
+      const reason = hasMirroredFile(change.id)
         ? mirrored
         : await (change.kind === 'created'
             ? this.#trash(change, isSame)
@@ -116,19 +117,20 @@ export class ImportUndo {
     }
     for (let at = 0; at < changes.length; at += undoneAtOnceMax)
       await Promise.all(changes.slice(at, at + undoneAtOnceMax).map(undo))
-    undone.reverted += await this.#revertDataNotes(undone.kept)
+    undone.reverted += await this.#revertDataNotes(hasMirroredFile, undone.kept)
     return undone
   }
 
   /** Returns how many were reverted, and adds a line to `kept` for each of the others. */
-  async #revertDataNotes(kept: ReportLine[]): Promise<number> {
+  async #revertDataNotes(
+    hasMirroredFile: (id: NoteId) => boolean,
+    kept: ReportLine[],
+  ): Promise<number> {
     const reverted = new Set(await this.#ports.restoreNoteNames())
     for (const update of this.#ports.dataUpdates.toReversed()) {
       const { id, file } = update
       if (this.#readMetadata(id) === null) continue
-      const reason = this.#ports.hasMirroredFile(id)
-        ? mirrored
-        : await this.#ports.revertDataNote(update)
+      const reason = hasMirroredFile(id) ? mirrored : await this.#ports.revertDataNote(update)
       if (reason !== null) kept.push({ path: file.path, ...textField('reason', reason) })
       else reverted.add(id)
     }

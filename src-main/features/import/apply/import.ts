@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto'
 import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
-import type { NoteId } from '../../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { runStepsInSlices } from '../../../../src-shared/basics/time-slices.ts'
@@ -34,7 +33,7 @@ import {
   textOf,
 } from './existing-notes.ts'
 import { Report } from './import-report.ts'
-import { type ImportedChange, ImportUndo, type NewDataFile } from './import-undo.ts'
+import { type ImportedChange, ImportUndo, type NewDataFile, type UndoPorts } from './import-undo.ts'
 import { removeFormerNames, restoreFormerNames } from './moved-files.ts'
 import { type ImporterPorts, NoteImporter } from './note-importer.ts'
 import { previewedFiles } from './previewed-files.ts'
@@ -71,7 +70,7 @@ export class Importing {
   readonly staged: StagedImports
   readonly #parts: () => Promise<ImportParts>
   readonly #disk: Disk
-  readonly #hasMirroredFile: (id: NoteId) => boolean
+  readonly #mirroredFiles: UndoPorts['mirroredFiles']
   readonly #options: ImportOptions
   readonly #undoable = new UndoTable<{ readonly member: ImportParts; readonly undo: ImportUndo }>(
     undoableImportsMax,
@@ -81,12 +80,12 @@ export class Importing {
   constructor(
     parts: () => Promise<ImportParts>,
     disk: Disk,
-    hasMirroredFile: (id: NoteId) => boolean,
+    mirroredFiles: UndoPorts['mirroredFiles'],
     options: ImportOptions,
   ) {
     this.#options = options
     this.#parts = parts
-    this.#hasMirroredFile = hasMirroredFile
+    this.#mirroredFiles = mirroredFiles
     this.#disk = disk
     this.staged = new StagedImports({
       newScratch: () => this.#newScratch(),
@@ -155,7 +154,7 @@ export class Importing {
     const removed = await removeFormerNames(member, moved)
     const id = randomUUID()
     const undo = await ImportUndo.of(changes, {
-      hasMirroredFile: this.#hasMirroredFile,
+      mirroredFiles: this.#mirroredFiles,
       restoreFileNames: () => restoreFormerNames(member, removed),
       restoreNoteNames: () => dataNotes.undo(),
       findDataNotes: () => findDataNotes(member, dataFiles),
