@@ -1,11 +1,15 @@
 /** One round: find the links that may have been redirected since the last one, pin those without a pin, and repair. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { unsealedOf, writesText } from '../../logic/edits/queue.ts'
+import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
+import { filesOf } from '../attachments/linked-files.ts'
 import type { Baseline } from './baseline.ts'
 import { inferPins, pinsOfAllLinks } from './inference.ts'
 import type { Memory } from './memory.ts'
 import { indexedNames, isNameChange, keysOfNotes } from './name-changes.ts'
 import { hasPins, inferred, pinnedNotesMax } from './pins.ts'
+import type { KeepingPorts } from './ports.ts'
 import { repairNote } from './repairs.ts'
 import { findSuspects } from './suspects.ts'
 
@@ -74,6 +78,8 @@ async function pinUnsent(memory: Memory, earlier: readonly Baseline[]) {
     if (pins.length > 0) memory.addPins(id, pins)
   }
   memory.unsent.clear()
+  for (const id of linkersOfMirroredFiles(memory.ports, earlier))
+    if (isUnsent(id)) memory.unsent.add(id)
   const renamed = earlier
     .flatMap(({ view }) => [...view.notes])
     .filter(([id, before]) => id !== memory.typing && isNameChange(before, indexedNames(index, id)))
@@ -82,4 +88,19 @@ async function pinUnsent(memory: Memory, earlier: readonly Baseline[]) {
   await index.read(Array.from(documents.withPending(), ({ noteId }) => noteId))
   const keys = new Set(keysOfNotes(...renamed.map((id) => indexedNames(index, id))))
   for (const id of [...renamed, ...index.linkersWith(keys)]) if (isUnsent(id)) memory.unsent.add(id)
+}
+
+/** The notes with pending changes that link to a file which the mirror has just added. Another device may give its name to other content. */
+function linkersOfMirroredFiles(ports: KeepingPorts, earlier: readonly Baseline[]): NoteId[] {
+  const { attachments, documents, notes } = ports
+  const before = earlier[0]?.view.files
+  if (before === undefined || before === attachments.names) return []
+  const known = new Set(before.files.map(addressOf))
+  const isAdded = (file: FileRecord) => file.source === mirrorSource && !known.has(addressOf(file))
+  if (!attachments.names.files.some(isAdded)) return []
+  const pending = Array.from(documents.withPending(), ({ noteId }) => noteId)
+  if (pending.length > pinnedNotesMax) return []
+  return pending.filter((id) =>
+    filesOf(ports, id, () => notes.note(id)?.origin ?? null).some(isAdded),
+  )
 }

@@ -94,26 +94,35 @@ test('when two devices that are apart each make a Trip and an Ideas, each link o
     await expectAtRest(cast, meant)
   }))
 
-test('when an image.png is pasted into two mirrors that are apart, each note shows its own', () =>
-  withDevices(2, async (cast) => {
-    const { world, computers } = cast
-    const pictures = { w0: 'A cat', w1: 'A map' }
-    await cast.join(computers[1])
-    for (const computer of computers) await computer.chooseMirror()
-    await cast.rest()
-    world.apart.add(computers[1].machine)
-    for (const [at, computer] of computers.entries()) {
-      const word = `w${at}`
-      const root = rootOf(computer.machine)
-      world.files.save(`${root}/image.png`, pictures[word])
-      world.files.save(`${root}/Week ${at}.md`, textOf(`nWeek${at}`, { [word]: '![[image.png]]' }))
-      const isShown = async () => (await targetsOn(computer))[word] === hashOf(pictures[word])
-      await computer.waitFor('the pasted picture', isShown)
-    }
+test.for(['together', 'picture first', 'link first'])(
+  'when an image.png is pasted into two mirrors that are apart, each note shows its own: %s',
+  (order) =>
+    withDevices(2, async (cast) => {
+      const { world, computers } = cast
+      const pictures = { w0: 'A cat', w1: 'A map' }
+      await cast.join(computers[1])
+      for (const computer of computers) await computer.chooseMirror()
+      await cast.rest()
+      world.apart.add(computers[1].machine)
+      for (const [at, computer] of computers.entries()) {
+        const word = `w${at}`
+        const root = rootOf(computer.machine)
+        const files = [
+          ['image.png', pictures[word]],
+          [`Week ${at}.md`, textOf(`nWeek${at}`, { [word]: '![[image.png]]' })],
+        ]
+        for (const [path, content] of order === 'link first' ? files.toReversed() : files) {
+          world.files.save(`${root}/${path}`, content)
+          if (order !== 'together') await world.run(6_000)
+        }
+        const isShown = async () => (await targetsOn(computer))[word] === hashOf(pictures[word])
+        await computer.waitFor('the pasted picture', isShown)
+      }
 
-    await expectAtRest(cast, { w0: hashOf(pictures.w0), w1: hashOf(pictures.w1) })
-    for (const computer of computers) expect(picturesInMirror(computer)).toEqual(pictures)
-  }))
+      await expectAtRest(cast, { w0: hashOf(pictures.w0), w1: hashOf(pictures.w1) })
+      for (const computer of computers) expect(picturesInMirror(computer)).toEqual(pictures)
+    }),
+)
 
 /** The content that another editor shows for each link, by its word. */
 function picturesInMirror(computer: Computer): Record<string, string> {
