@@ -112,11 +112,10 @@ function choiceIfSeen(
   const proofs = news.filter((fact) => isSaved(fact) && !undone.has(fact.owner))
   const hasNews = proofs.length > news.length / 2
   if (hasNews && next.isRead && !returning.some(isItem)) return isFork ? unsure : sure
-  if (isFork) return null
-  // A program knows its own saves, and may undo them.
+  // A program knows its own saves, and may undo them or replace their cards.
   if (next.isRead && save.mayUndo && !lacking.some(({ key }) => save.fromQuire.has(key)))
-    return isCorrection(lacking, save) ? { ...unsure, doubted: choice.doubted } : unsure
-  if (returning.some(isItem)) return null
+    return !isFork && isCorrection(lacking, save) ? { ...unsure, doubted: choice.doubted } : unsure
+  if (isFork || returning.some(isItem)) return null
   // Both sides may have made the same change.
   if (hasNews)
     return undone.size > 0 ? { ...unsure, stale: choice.stale ?? choice.version } : unsure

@@ -191,6 +191,14 @@ describe('cards', () => {
     expect(text()).toBe(saved)
   })
 
+  test('a program that replaces its own newest card by another loses it, with a conflict', async () => {
+    await save(cards('Dose 5 mg', 'Buy milk', 'Call Ann'))
+    const saved = cards('Dose 5 mg', 'Buy milk', 'Pack').replace('"c2"', '"new"')
+    await save(saved)
+    expect([text(), file()]).toEqual([saved, saved])
+    expect(device.conflicts(id)).toEqual([expect.stringContaining('Call Ann')])
+  })
+
   test('a save without any of the cards lists them as removed', async () => {
     await save(board('x'))
     expect([device.ids(), conflicts()]).toEqual([[id], 1])
