@@ -14,9 +14,14 @@ import {
   targetOf,
 } from '../../../src-shared/files/links.ts'
 import { noteInLink, noteScheme } from '../../../src-shared/ipc/note-link.ts'
-import { destinationSource, fileLinkSource } from '../../../src-shared/links/link-spelling.ts'
+import {
+  attributeSource,
+  destinationSource,
+  fileLinkSource,
+} from '../../../src-shared/links/link-spelling.ts'
 import { encodeDestination, fragmentStart } from '../../../src-shared/markdown/destination.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
+import { escapeForQuote } from '../../../src-shared/markdown/front-matter-links.ts'
 import { isFileValue } from '../../../src-shared/markdown/link.ts'
 import { allLinksOf, eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
@@ -35,8 +40,11 @@ import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-file
 import { ExportNames, type SavedFile } from './export-names.ts'
 import type { ExportedNote, ExportPath } from './export-paths.ts'
 
-/** One link, as the export writes it and as the note has it: its target, or the whole link if the note has `<quire-note:ID>`. */
+/** One link, as the export writes it and as the note has it: its target, or the whole link if it is written as a Markdown link in place of another form. */
 export type ChangedLink = [written: string, original: string]
+
+/** A link's new target, or the relative path of a file that no wiki link can name, because it has `#`, `[` or `]`. */
+type NewTarget = string | { readonly unspellablePath: string }
 
 const noteAddress = new RegExp(`${noteScheme}:`, 'i')
 
@@ -86,73 +94,75 @@ export class ExportLinks {
     const { body, dataKind } = exported.note
     if (dataKind !== undefined) return { text: body, links: [] }
     const hasAddress = noteAddress.test(body)
-    const mayChange =
-      hasAddress ||
-      (body.includes('[') && this.#names.isAnyDiffering) ||
-      this.#inQuire.mayBeLinkedFrom(body)
+    const mayChange = hasAddress || this.mayMissNotes(body) || this.#inQuire.mayBeLinkedFrom(body)
     if (!mayChange) return { text: body, links: [] }
     const links = exported.note.parsedLinks ?? allLinksOf(body)
-    const autolinks = hasAddress ? this.#autolinkEdits(exported) : []
-    const edits = [...autolinks]
+    /** Edits that replace a whole link by a Markdown link. */
+    const replaced = hasAddress ? this.#autolinkEdits(exported) : []
+    const replacedLinks = new Set<number>()
+    const edits: Edit[] = []
     const written = new Map<number, string>()
     const changed = new Set<string>()
     for (const link of eachTarget(links)) {
-      const target = link.isExternal
-        ? this.#toNote(link, exported.path)
-        : (this.#toFile(link, exported) ?? this.#toName(link, exported))
+      const target = this.targetInExport(link, exported)
       if (target === null) continue
+      if (typeof target !== 'string') {
+        replaced.push(markdownLinkEdit(body, link, target.unspellablePath))
+        replacedLinks.add(link.from)
+        continue
+      }
       edits.push(targetEdit(link, target))
       written.set(targetOf(link).from, target)
       const [after, before] = changeOf(body, link, target)
       if (after !== before) changed.add(after)
     }
-    if (edits.length === 0) return { text: body, links: [] }
-    for (const { insert } of autolinks) changed.add(insert)
+    if (edits.length + replaced.length === 0) return { text: body, links: [] }
+    for (const { insert } of replaced) changed.add(insert)
     // Links that were written like a changed one are listed too, to tell them apart.
     const all = eachTarget(links)
+      .filter((link) => !replacedLinks.has(link.from))
       .flatMap((link) => {
         const { from } = targetOf(link)
-        return pairsOf(body, link, written.get(from), hasAddress)
+        return pairsOf(body, link, written.get(from), replaced.length > 0)
           .filter(([after]) => changed.has(after))
           .map((pair) => ({ from, pair }))
       })
       .toArray()
-    for (const { from, to, insert } of autolinks)
+    for (const { from, to, insert } of replaced)
       all.push({ from, pair: [insert, body.slice(from, to)] })
     return {
-      text: applyEdits(body, edits),
+      text: applyEdits(body, [...replaced, ...edits]),
       links: all.sort((a, b) => a.from - b.from).map(({ pair }) => pair),
     }
   }
 
-  /**
-   * The inverse of `textOf`, for a text that another program has saved. The links of `seen`, which it started from, get back what they were.
-   * A new one means the note whose file it leads to.
-   */
-  noteTextOf(
-    text: string,
-    saved: SavedFile,
-    seen: { readonly text: string; readonly links: readonly ChangedLink[] },
-  ): { text: string; links: ChangedLink[] } {
-    const links = [...seen.links]
-    if (text.includes('[') && this.#names.isAnyDiffering) {
-      const known = new Set(eachLink(seen.text).map(recordedTarget))
-      for (const [, original] of links) known.delete(original)
-      for (const [written] of links) known.add(written)
-      for (const link of eachTarget(eachLink(text))) {
-        const written = targetOf(link).text
-        const original = known.has(written) ? null : this.#fromName(link, saved)
-        if (original !== null) links.push([written, original])
-      }
-    }
-    return { text: withOriginalLinks(text, links), links }
+  /** False if each link of the text finds the same note in Quire and in another editor. Much faster than a parse. */
+  mayMissNotes(text: string): boolean {
+    return /\[|href/i.test(text) && this.#names.isAnyDiffering
   }
 
-  #fromName(link: MarkdownLink, saved: SavedFile): string | null {
+  /** Null: the link stays as it is. */
+  targetInExport(link: MarkdownLink, exported: ExportPath<ExportedNote>): NewTarget | null {
+    if (link.isExternal) return this.#toNote(link, exported.path)
+    return this.#toFile(link, exported) ?? this.#toName(link, exported)
+  }
+
+  /** The path for a canvas's card, if its own leads to another file than the one that it shows in Quire, or to none. */
+  cardPathInExport(link: MarkdownLink, exported: ExportPath<ExportedNote>): string | null {
+    const file = this.#inQuire.resolve(link, homeOfNote(exported.note.origin))
+    if (file === null) return this.#names.missedPath(link, exported)
+    const found = this.#inExport.resolve(link, homeOf('', exported.path))
+    return found?.hash === file.hash ? null : (this.#filePaths.get(file) ?? null)
+  }
+
+  /** For a new link in a saved file: the target by which Quire finds the note of the linked file. Null: the link stays. */
+  targetInQuire(link: MarkdownLink, saved: SavedFile): string | null {
     if (link.isExternal || this.#inExport.resolve(link, homeOf('', saved.path))) return null
     const path = this.#names.missedName(link, saved)
     if (path === null || link.kind === 'wiki') return path
-    return destinationSource(path, link.isAngled) + fragmentOf(link)
+    const target =
+      link.kind === 'html' ? attributeSource(path) : destinationSource(path, link.isAngled)
+    return target + fragmentOf(link)
   }
 
   #toNote({ destination, isAngled, kind }: MarkdownLink, from: string): string | null {
@@ -163,15 +173,16 @@ export class ExportLinks {
     return [target.replaceAll('|', '%7C'), ...fragment].join('#')
   }
 
-  #toName(link: MarkdownLink, exported: ExportPath<ExportedNote>): string | null {
+  #toName(link: MarkdownLink, exported: ExportPath<ExportedNote>): NewTarget | null {
     const path = this.#names.missedPath(link, exported)
     if (path === null) return null
     const relative = relativePath(exported.path, path)
     if (link.kind === 'wiki') {
       const name = isDotted(link.path) ? exactPath(relative) : path
-      return /[[\]#]/.test(name) ? null : name.replace(/\.md$/, '')
+      return /[[\]#]/.test(name) ? { unspellablePath: relative } : name.replace(/\.md$/, '')
     }
     const target = link.path.startsWith('./') ? exactPath(relative) : relative
+    if (link.kind === 'html') return attributeSource(target) + fragmentOf(link)
     return encodeDestination(target, link.isAngled) + fragmentOf(link)
   }
 
@@ -227,6 +238,16 @@ export class ExportLinks {
   }
 }
 
+/** Replaces a wiki link by a Markdown link to the path. */
+function markdownLinkEdit(body: string, link: MarkdownLink, path: string): Edit {
+  const part = link.block === null ? link.heading : `^${link.block}`
+  const label = (link.label ?? link.path).replace(/[\\[\]|`$%<]/g, '\\$&')
+  const target = [path, ...(part?.split('#') ?? [])].map(linkTo).join('#')
+  const source = escapeForQuote(`${link.isEmbed ? '!' : ''}[${label}](${target})`, link.quote)
+  const { from, to } = wholeSpanOf(link)
+  return { from, to, insert: body.slice(from, link.from) + source + body.slice(link.to, to) }
+}
+
 /** Whether the link was written for a place that its file has left. A move does not rewrite the links in Trash, for example. */
 function fitsFormerPath({ file, path: written }: FileMatch, folder: string): boolean {
   const ranking = pathRanking(nameKey(written), nameKey(folder), 'folder-first')
@@ -237,11 +258,11 @@ function fitsFormerPath({ file, path: written }: FileMatch, folder: string): boo
 /** Sets file values apart from links with the same words, which may mean a note. */
 const valueMark = ': '
 
-function recordedTarget(link: MarkdownLink): string {
+export function recordedTarget(link: MarkdownLink): string {
   return (isFileValue(link) ? valueMark : '') + targetOf(link).text
 }
 
-/** `written`: the link's new target, if any. An autolink may come out the same as a whole link, so `withWhole` lists that too. */
+/** `written`: the link's new target, if any. A replaced link may come out the same as this whole link, so `withWhole` lists that too. */
 function pairsOf(
   body: string,
   link: MarkdownLink,
@@ -249,14 +270,11 @@ function pairsOf(
   withWhole: boolean,
 ): readonly ChangedLink[] {
   const pair = changeOf(body, link, written ?? targetOf(link).text)
-  if (!withWhole || link.kind !== 'markdown' || link.isInFrontMatter) return [pair]
+  if (!withWhole || link.kind !== 'markdown') return [pair]
+  const { from, to } = wholeSpanOf(link)
   const edits = written === undefined ? [] : [targetEdit(link, written)]
-  const moved = edits.map((each) => ({
-    ...each,
-    from: each.from - link.from,
-    to: each.to - link.from,
-  }))
-  const whole = applyEdits(body.slice(link.from, link.to), moved)
+  const moved = edits.map((each) => ({ ...each, from: each.from - from, to: each.to - from }))
+  const whole = applyEdits(body.slice(from, to), moved)
   return [pair, [whole, whole]]
 }
 

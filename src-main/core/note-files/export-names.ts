@@ -8,6 +8,7 @@ import {
   type LinkName,
   NameTable,
 } from '../../../src-shared/links/name-table.ts'
+import { linkNameOf } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf, pathOf } from '../../../src-shared/links/note-names.ts'
 import { textNamesOf } from '../../../src-shared/links/text-names.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -75,9 +76,10 @@ export class ExportNames {
 
   /** The export path of the link's note, if another editor would not find it by the link. Otherwise null. */
   missedPath(link: MarkdownLink, { path, note }: ExportPath<ExportedNote>): string | null {
-    const from = this.#inQuire.get(note.id)
     const name = nameOf(link)
-    if (from === undefined || name === null) return null
+    if (name === null) return null
+    // No link finds a canvas as a note, so the table lacks it.
+    const from = this.#inQuire.get(note.id) ?? namesOfExported({ ...note, body: '' })
     const meant = this.#inQuire.resolve(from, name)
     if (meant === null) return null
     const { id } = meant.note
@@ -129,6 +131,6 @@ export function namesOfExported(note: ExportedNote): NoteNames {
   return namesOf({ ...note, fields, title }, { aliases: [], shortNames })
 }
 
-function nameOf({ kind, path, isLoose }: MarkdownLink): LinkName | null {
-  return isLoose || path === '' ? null : { form: kind === 'wiki' ? 'wiki' : 'markdown', name: path }
+function nameOf(link: MarkdownLink): LinkName | null {
+  return link.path === '' ? null : linkNameOf(link)
 }

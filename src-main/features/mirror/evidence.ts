@@ -4,7 +4,6 @@ import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { foldCase } from '../../../src-shared/basics/fold.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
-import { withOriginalLinks } from '../../core/note-files/export-links.ts'
 import { splitEnding } from '../../core/note-files/export-paths.ts'
 import { beginningOf } from '../../logic/matching/common-version.ts'
 import type { NoteToMatch } from '../../logic/matching/match-files.ts'
@@ -15,6 +14,7 @@ import type { NoteFile } from './note-files.ts'
 import type { Entry } from './record-codec.ts'
 import type { Difference } from './scanner.ts'
 import type { Session } from './session.ts'
+import { withNoteLinks } from './translated-links.ts'
 
 export interface Suspect extends NoteToMatch {
   readonly id: NoteId
@@ -87,7 +87,7 @@ export class Evidence {
   async #keepsWords(file: NoteFile): Promise<boolean> {
     const { now } = await this.#session.records.read(file.path)
     if (!now?.base) return false
-    return keepsWords(now.base.text, withOriginalLinks(await file.text(), now.base.links))
+    return keepsWords(now.base.text, withNoteLinks(file.path, await file.text(), now.base.links))
   }
 
   /** Where the file that `successor` has replaced is now, if it has got a longer name and further lines. */
@@ -155,7 +155,7 @@ export class Evidence {
     if (!entry?.base || entry.hash === file.hash || this.#session.layout.isTemplate(id))
       return false
     const { text, links } = entry.base
-    const saved = withOriginalLinks(await file.text(), links)
+    const saved = withNoteLinks(file.path, await file.text(), links)
     return (
       onlyAdds(dataKindOfPath(file.path), text, saved) &&
       !(await this.#isForm(id, text, false)) &&

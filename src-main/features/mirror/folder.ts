@@ -184,10 +184,11 @@ export class MirrorFolder {
     return { path, ...foundFile(await this.#files.lstat(file)) }
   }
 
-  async isStaged(target: string, hash: string): Promise<boolean> {
-    for (const dir of this.#stagingDirs)
-      if ((await this.#lstat(`${dir}/${stagedName(target, hash)}`)) !== null) return true
-    return false
+  /** Lists the staged files once. The result tells whether a content of `target` is among them. */
+  async listStaged(): Promise<(target: string, hash: string) => boolean> {
+    const names = await Promise.all(this.#stagingDirs.map((dir) => this.names(dir)))
+    const staged = new Set(names.flat().filter((name) => name.endsWith('.tmp')))
+    return (target, hash) => staged.size > 0 && staged.has(stagedName(target, hash))
   }
 
   /** What a sync client holds stays until the next time. */

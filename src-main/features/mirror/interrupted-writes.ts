@@ -11,9 +11,10 @@ export async function loadRecords(
   const interrupted: string[] = []
   // The scan lists an unreadable file. Should it have the old text after all, that counts as an old copy and changes nothing.
   const find = (path: string) => folder.find(path).catch(ignoreFileProblem)
+  const isStaged = await folder.listStaged()
   await records.load(async (path, now, before) => {
     signal.throwIfAborted()
-    if (await folder.isStaged(path, now.hash)) {
+    if (isStaged(path, now.hash)) {
       interrupted.push(path)
       return false
     }

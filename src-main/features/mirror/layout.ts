@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { pushTo } from '../../../src-shared/basics/collections.ts'
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { isOfferedAsTemplate } from '../../../src-shared/daily/templates.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
 import { noteScheme } from '../../../src-shared/ipc/note-link.ts'
@@ -16,17 +17,22 @@ import { foldName } from '../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { type ExportedFile, exportFiles } from '../../core/note-files/export-files.ts'
-import { type ChangedLink, ExportLinks } from '../../core/note-files/export-links.ts'
+import { ExportLinks } from '../../core/note-files/export-links.ts'
 import { namesOfExported, type SavedFile } from '../../core/note-files/export-names.ts'
 import {
   type ExportedNote,
   type ExportPath,
   preferredPath,
 } from '../../core/note-files/export-paths.ts'
+import { encodeMarkdown } from '../../core/note-files/markdown-file.ts'
 import { outlineOf } from '../../core/note-files/note-outlines.ts'
+import { sha256 } from '../../storage/contents/content-file.ts'
+import { readGroups } from '../../storage/disk/in-parallel.ts'
+import { canvasInFolder, canvasInQuire } from './canvas-links.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { copiesAmong, mirrorPaths, type OwnedPath } from './note-paths.ts'
 import type { Base } from './record-codec.ts'
+import { markdownInQuire } from './translated-links.ts'
 
 /** Which paths are in use. */
 export interface Owners {
@@ -49,6 +55,8 @@ export class Layout {
   readonly #targets = new Map<NoteId, string>()
   /** Notes that their first line names. */
   readonly #untitled = new Set<NoteId>()
+  /** The hash of the file of each note without links, from the note's first reading. It spares a start a second one. */
+  readonly #firstHashes = new Map<NoteId, string>()
   readonly #owners: Owners
   readonly #stale: Set<NoteId>
   #isPlanned = false
@@ -88,10 +96,13 @@ export class Layout {
 
   /** `pause` lets other work run. */
   async update(pause: () => Promise<void>): Promise<void> {
-    for (const id of [...this.#stale]) {
-      this.#stale.delete(id)
-      this.#update(id, await this.#notes.read(id))
-      await pause()
+    for (const ids of readGroups([...this.#stale], this.#notes.lengthOf)) {
+      for (const id of ids) this.#stale.delete(id)
+      const notes = await Promise.all(ids.map((id) => this.#notes.read(id)))
+      for (const [at, id] of ids.entries()) {
+        this.#update(id, notes[at] ?? null)
+        await pause()
+      }
     }
     if (this.#isPlanned) return
     this.#isPlanned = true
@@ -152,12 +163,26 @@ export class Layout {
     return this.#noteIds.has(path) || this.files.has(path)
   }
 
-  textOf(path: string, note: ExportedNote): { text: string; links: ChangedLink[] } {
-    return this.#links.textOf({ path, note })
+  /** Gives the hash that the note's file must have, once. Undefined: the note has to be read. */
+  takeFirstHash(id: NoteId): string | undefined {
+    const hash = this.#firstHashes.get(id)
+    this.#firstHashes.delete(id)
+    return hash
+  }
+
+  textOf(path: string, note: ExportedNote): Base {
+    return note.dataKind === 'canvas'
+      ? canvasInFolder(this.#links, { path, note })
+      : this.#links.textOf({ path, note })
   }
 
   noteTextOf(text: string, saved: SavedFile, seen: Base): Base {
-    return this.#links.noteTextOf(text, saved, seen)
+    const kind = dataKindOfPath(saved.path)
+    if (kind === null) return markdownInQuire(this.#links, text, saved, seen)
+    if (kind === 'base') return { text, links: [] }
+    const outline = this.#outlines.get(saved.noteId ?? '')
+    const { source } = outline === undefined ? saved : namesOfExported(outline)
+    return canvasInQuire(this.#links, text, { ...saved, source }, seen)
   }
 
   #update(id: NoteId, note: ExportedNote | null): void {
@@ -165,12 +190,13 @@ export class Layout {
     this.#linking.delete(id)
     this.#targets.delete(id)
     this.#untitled.delete(id)
+    this.#firstHashes.delete(id)
     if (note === null) {
       this.absent.add(id)
       if (this.#outlines.delete(id)) this.#isPlanned = false
       return
     }
-    const markdown = isMarkdown({ note }) ? note.body : ''
+    const markdown = asMarkdown(note.dataKind ?? null, note.body)
     if (note.title === null && note.origin === null) this.#untitled.add(id)
     const parsedLinks = allLinksOf(markdown)
     const outline = {
@@ -183,6 +209,8 @@ export class Layout {
     const internal = Iterator.from(parsedLinks).filter((link) => !link.isExternal)
     const targets = [...new Set(internal.map((link) => linkKey(link.path)))]
     if (targets.length > 0) this.#targets.set(id, copyString(targets.join('\n')))
+    if (before === undefined && targets.length === 0 && !this.#linking.has(id))
+      this.#firstHashes.set(id, sha256(encodeMarkdown(note.body, note.origin?.bom ?? false)))
     this.#outlines.set(id, outline)
     this.dirty.delete(id) // so that it becomes the latest
     this.dirty.add(id)

@@ -177,6 +177,8 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
       if (exists(id)) known.add(id)
       return capture(member.noteAccess, id)()
     },
+    /** Of the committed text, without reading it. */
+    lengthOf: (id: NoteId): number => member.noteAccess.note(id)?.body.length ?? 0,
     exists,
     /** [I24] Resolves when no power cut can make this device forget the group's changes so far. */
     saveApplied: (): Promise<void> => member.replica.saveApplied(),

@@ -9,7 +9,6 @@ import { tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { isDefaultData } from '../../core/attachments/data-notes/file-identity.ts'
-import { withOriginalLinks } from '../../core/note-files/export-links.ts'
 import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import type { FileToMatch } from '../../logic/matching/match-files.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
@@ -26,6 +25,7 @@ import type { SaveBase } from './mirrored-notes.ts'
 import type { Base } from './record-codec.ts'
 import type { NewEntry } from './records.ts'
 import type { Session } from './session.ts'
+import { withNoteLinks } from './translated-links.ts'
 
 const byteOrderMarkBytes = 3
 const noteBytesMax = mergedBodyBytesMax + byteOrderMarkBytes
@@ -198,7 +198,6 @@ function noteTextOf(
   noteId: NoteId | null,
   seen: Base | null,
 ): Base {
-  if (dataKindOfPath(path) !== null) return { text, links: [] }
   const isAt = (id: NoteId, at: string) => records.contents.get(at)?.noteId === id
   const leadsToNew = (link: MarkdownLink) => savedLinks.leadsToNew(link, path)
   const file = { path, noteId, source: mirrorSource, isAt, leadsToNew }
@@ -225,7 +224,7 @@ async function findSaveBase(
   // A file that was only moved, or put back with its time.
   if (same !== undefined && (same === last || same.stamp === saved.stamp))
     return { ...same, isUnsure: false }
-  const text = withOriginalLinks(saved.text, (same ?? last).links)
+  const text = withNoteLinks(path, saved.text, (same ?? last).links)
   const mayUndo = isLatest && !isOlderThan(last)
   const kind = dataKindOfPath(path)
   if (kind !== null) {
@@ -258,7 +257,7 @@ async function firstBase(
   const note = await notes.read(id)
   if (note === null) return { text: '', links: [] }
   const { links } = layout.textOf(path, note)
-  const text = withOriginalLinks(saved, links)
+  const text = withNoteLinks(path, saved, links)
   if (
     text === note.body ||
     note.origin?.imported.text === sha256(text) ||

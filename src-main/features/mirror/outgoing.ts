@@ -81,6 +81,8 @@ async function writeNote(
   const isLeft = (old: string) =>
     records.contents.get(old)?.noteId === noteId && (!skipped.has(old) || skipped.isUnreadable(old))
   if (!records.contents.has(path) && records.pathsOf(noteId).some(isLeft)) return 'behind'
+  const hash = layout.takeFirstHash(noteId)
+  if (hash !== undefined && records.holdsVerbatim(path, noteId, hash)) return 'current'
   const note = await notes.read(noteId)
   if (note === null) return 'behind'
   // [I6] A file keeps its name while its first line is the note's, so a new line must not get into a file of the old name.

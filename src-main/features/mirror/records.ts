@@ -10,12 +10,14 @@ import type { Disk } from '../../storage/disk/disk.ts'
 import {
   makeDurableDir,
   readIfThere,
+  readWhole,
   removeForGood,
   removeIfThere,
   replaceFile,
   syncDirOrFail,
   temporarySuffix,
 } from '../../storage/disk/durable.ts'
+import { filesAtOnce } from '../../storage/disk/in-parallel.ts'
 import {
   type Base,
   type Content,
@@ -67,14 +69,11 @@ export class Records {
       true,
   ): Promise<this> {
     await makeDurableDir(this.#disk, mirrorDir)
-    for (const { name, size } of await this.#disk.list(mirrorDir)) {
-      if (name.endsWith(`.record${temporarySuffix}`))
-        await removeForGood(this.#disk, `${mirrorDir}/${name}`)
-      if (!name.endsWith('.record')) continue
-      const record = decodeRecord(
-        await this.#disk.read(`${mirrorDir}/${name}`, 0, size),
-        this.#now(),
-      )
+    const files = (await this.#disk.names(mirrorDir)).map((name) => `${mirrorDir}/${name}`)
+    for (const file of files)
+      if (file.endsWith(`.record${temporarySuffix}`)) await removeForGood(this.#disk, file)
+    for await (const bytes of this.#readAll(files.filter((file) => file.endsWith('.record')))) {
+      const record = decodeRecord(bytes, this.#now())
       if (record === null) continue
       const { path, now, past, staged } = record
       this.#lastAt = Math.max(this.#lastAt, (now ?? past.at(-1))?.at ?? 0)
@@ -83,6 +82,13 @@ export class Records {
       else await this.write({ path, now: before, past: before === null ? past : past.slice(0, -1) })
     }
     return this
+  }
+
+  async *#readAll(files: readonly string[]): AsyncGenerator<Uint8Array> {
+    for (let from = 0; from < files.length; from += filesAtOnce) {
+      const some = files.slice(from, from + filesAtOnce)
+      yield* await Promise.all(some.map((file) => readWhole(this.#disk, file)))
+    }
   }
 
   async read(path: string): Promise<MirrorRecord> {
@@ -156,6 +162,12 @@ export class Records {
     const { now, past } = await this.read(path)
     if (now !== null && !isDeepStrictEqual(now.base, base))
       await this.write({ path, now: { ...now, base, historyFrom }, past })
+  }
+
+  /** Whether the path's record is of this note and these bytes, and has no link that is written otherwise than in the note. */
+  holdsVerbatim(path: string, noteId: NoteId, hash: string): boolean {
+    const content = this.contents.get(path)
+    return content?.noteId === noteId && content.hash === hash && !this.#relinked.has(path)
   }
 
   /** Adds a text that was never at the path under Quire's eyes. */

@@ -102,6 +102,35 @@ test('a link to a note whose title is no file name gets the name of the file', (
   )
 })
 
+test.each([
+  ['[[C plan?]]', '[C plan?](../Work/C%23%20plan.md)'],
+  ['![[C plan?#^b|200]]', '![200](../Work/C%23%20plan.md#^b)'],
+  [
+    '[[C plan?]] [C plan?](../Work/C%23%20plan.md)',
+    '[C plan?](../Work/C%23%20plan.md) [C plan?](../Work/C%23%20plan.md)',
+  ],
+  ['| a |\n|-|\n| [[C plan?\\|a]] |', '| a |\n|-|\n| [a](../Work/C%23%20plan.md) |'],
+  ['<a href="../Work/C%23%20plan%3F.md">a</a>', '<a href="../Work/C%23%20plan.md">a</a>'],
+])('an export writes %j as %j for a file with a # in its name', (body, text) => {
+  expect(exported(body, 'Work/C# plan.md', [], 'C# plan?')).toBe(text)
+})
+
+test('a wiki link in a property becomes a Markdown link within its quotes', () => {
+  const path = 'Journal/Monday.md'
+  const body = `---\nup: '[[C plan?|Al''s]]'\nnext: "[[C plan?]]"\nalso: "[C plan?](C%23%20plan.md)"\n---\n`
+  const noteOf = (id: string, title: string, text: string) =>
+    ({ id, title, body: text, origin: null, notebook: 'Journal' }) as ExportedNote
+  const monday = { path, note: noteOf('b', 'Monday', body) }
+  const plan = { path: 'Journal/C# plan.md', note: noteOf(noteId, 'C# plan?', '') }
+  const { text, links } = new ExportLinks([monday, plan], []).textOf(monday)
+  expect(text.split('\n').slice(1, 4)).toEqual([
+    `up: '[Al''s](C%23%20plan.md)'`,
+    'next: "[C plan?](C%23%20plan.md)"',
+    'also: "[C plan?](C%23%20plan.md)"',
+  ])
+  expect(withOriginalLinks(text, links)).toBe(body)
+})
+
 test('a wiki link to the only imported file of its name stays, and the file is not copied', () => {
   const file = { source: 'Vault', path: 'Bases/Map.base', hash: 'a', state: 'active' } as FileRecord
   const body = '![[Map.base]] [[map.base#Places|map]]'

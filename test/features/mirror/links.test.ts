@@ -9,6 +9,7 @@ import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { value } from '../../app/support/devices.ts'
+import { canvasText, card } from '../../support/canvases.ts'
 import { cases } from '../../support/volume.ts'
 import { MirroredDesk, root } from './support/mirrored-desk.ts'
 
@@ -60,6 +61,10 @@ describe('the older of two notes named Plan arrives second', () => {
     ['[[Plan]] [[Plan (2)]]', '[[Plan (2)]] [[Plan]]'],
     ['![[Plan#A|a]] ![[Plan (2)#^b]]', '![[Plan (2)#A|a]] ![[Plan#^b]]'],
     ['[a](Plan.md#A) [b](<Plan (2).md>)', '[a](Plan%20%282%29.md#A) [b](<Plan.md>)'],
+    [
+      '<a href="Plan.md#A">a</a> <a href=Plan%20%282%29.md>b</a>',
+      '<a href="Plan%20%282%29.md#A">a</a> <a href=Plan.md>b</a>',
+    ],
   ])('%s in Quire is %s in the folder, whoever writes it', async (inQuire, inFolder) => {
     await meet()
     await settled(device.put(log, `Log\n${inQuire}\n`))
@@ -122,6 +127,63 @@ describe('the older of two notes named Plan arrives second', () => {
     expect(device.note(log).text).toBe('Log\nSee [[Plan (2)]].\nMore words.\n')
   })
 
+  test('a further link like one that finds no note means the file, wherever it stands', async () => {
+    await settled(device.edit(budget, { kind: 'trash' }))
+    await meet()
+    await settled(device.put(log, 'Log\nOld [[Plan (2)]].\n'))
+    for (const [inFolder, inQuire] of [
+      ['Beans [[Plan (2)]].\nOld [[Plan (2)]].', 'Beans [[Plan]].\nOld [[Plan (2)]].'],
+      [
+        'Beans [[Plan (2)]].\nOld [[Plan (2)]].\nPeas [[Plan (2)]].',
+        'Beans [[Plan]].\nOld [[Plan (2)]].\nPeas [[Plan]].',
+      ],
+      ['Old [[Plan (2)]].\nPeas [[Plan (2)]].', 'Old [[Plan (2)]].\nPeas [[Plan]].'],
+      ['Peas [[Plan (2)]].', 'Peas [[Plan]].'],
+    ]) {
+      await settled(device.files.save(at('Log.md'), `Log\n${inFolder}\n`))
+      expect([device.note(log).text, read('Log.md')]).toEqual([
+        `Log\n${inQuire}\n`,
+        `Log\n${inFolder}\n`,
+      ])
+    }
+  })
+
+  describe('a canvas', () => {
+    const board = (...paths: string[]) =>
+      canvasText(
+        paths.flatMap((file, at) => [
+          { id: `f${at}`, type: 'file', file, subpath: '#A', x: 0, y: 300 * at },
+          card(`t${at}`, { text: `"See"\n[[${file.replace('.md', '')}|it]]`, y: 300 * at }),
+        ]),
+      )
+    let id = ''
+    const texts = () => [device.note(id).text, read('Board.canvas')]
+    beforeEach(async () => {
+      await settled(device.files.save(at('Board.canvas'), board('Plan.md')))
+      id = device.ids().at(-1)
+      await meet()
+    })
+
+    test('has its cards translated in both directions', async () => {
+      expect(texts()).toEqual([board('Plan.md'), board('Plan (2).md')])
+      await settled(device.files.save(at('Board.canvas'), board('Plan (2).md', 'Plan.md')))
+      expect(texts()).toEqual([board('Plan.md', 'Plan (2).md'), board('Plan (2).md', 'Plan.md')])
+      await settled(device.files.save(at('Board.canvas'), board('Plan.md', 'Plan.md')))
+      expect(texts()).toEqual([board('Plan (2).md', 'Plan (2).md'), board('Plan.md', 'Plan.md')])
+      expect(device.conflicts(id)).toEqual([])
+    })
+
+    test('that is moved after a start stays one note, with its text', async () => {
+      device.crash()
+      await settled(device.files.rename(at('Board.canvas'), at('Wall.canvas')))
+      expect([device.ids().length, device.note(id).text, read('Wall.canvas')]).toEqual([
+        4,
+        board('Plan.md'),
+        board('Plan (2).md'),
+      ])
+    })
+  })
+
   test('a link to a file that has just taken the name of another means the moved note', async () => {
     await meet()
     const diary = await arrive('Diary\n', 2004)
@@ -144,6 +206,17 @@ test('a link that prefers its own import gets the path of that file', async () =
   const log = device.ids().find((id) => device.note(id).origin?.path === 'Log.md')
   await settled(device.put(log, 'Some words\n[[Plan]]\n'))
   expect(read('Log.md')).toBe('Some words\n[[Work/Plan]]\n')
+})
+
+test('a wiki link that cannot hold the path of its file is a Markdown link in the folder', async () => {
+  await open()
+  await arrive('Plan\nCut the costs.\n', 2002, 'C#')
+  const log = await arrive('Log\n[[Plan#A b|a]]\n', 2003)
+  expect(read('Log.md')).toBe('Log\n[[Plan#A b|a]]\n')
+  await arrive('Plan\nSow the beans.\n', 2001, 'C#')
+  expect(read('Log.md')).toBe('Log\n[a](C%23/Plan%20%282%29.md#A%20b)\n')
+  await append('Log.md', 'More words.')
+  expect(device.note(log).text).toBe('Log\n[[Plan#A b|a]]\nMore words.\n')
 })
 
 /** The note that each link of the note means in Quire. */
@@ -233,11 +306,6 @@ test(
           } else {
             const before = meantBy(from)
             const written = step.spell(fileOf(from), fileOf(to))
-            // The README's edge case: the file has this target already, for a link that finds no note in Quire.
-            const isRepeated = linksOf(read(fileOf(from))).some(
-              ({ path }, at) => before[at] === null && path === linksOf(written)[0].path,
-            )
-            if (isRepeated) continue
             device.files.save(at(fileOf(from)), `${read(fileOf(from))}${written}\n`)
             const reached = reachedFrom(fileOf(from)).at(-1)
             await device.settle()

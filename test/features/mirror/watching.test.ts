@@ -47,6 +47,30 @@ async function watched(kind: WatchKind, system: Partial<MemoryWatches> = {}) {
   return { device, files, plan, scansDuring, isPolling, texts }
 }
 
+test('a start looks at an unchanged file once, and misses no change of a file or a note', async () => {
+  const { device, files, plan } = await watched('folders')
+  const list = await device.create('List\n\nMilk\n')
+  await device.create('Diary\n\nRain\n')
+  await device.settle()
+  const calls: string[] = []
+  files.before = (call, path) => calls.push(`${call} ${path}`)
+  device.crash()
+  await device.pass(pollMsMin / 2)
+  expect(device.mirror.status.isUpToDate).toBe(true)
+  expect(calls.filter((call) => /Diary|\.tmp$/.test(call))).toEqual([`lstat ${at('Diary.md')}`])
+
+  await device.mirror.close()
+  await device.put(list, 'List\n\nSalt\n')
+  files.save(at('Trip/Plan.md'), 'Plan\n\nRest\n\nLeave\n')
+  expect(files.text(at('List.md'))).toBe('List\n\nMilk\n')
+  device.crash()
+  await device.settle()
+  expect([files.text(at('List.md')), device.note(plan).text]).toEqual([
+    'List\n\nSalt\n',
+    'Plan\n\nRest\n\nLeave\n',
+  ])
+})
+
 describe.for(['folders', 'deep'] as const)('with watches for %s', (kind) => {
   test('one poll in forty scans, and the probe neither stays nor comes again', async () => {
     const { device, files, scansDuring } = await watched(kind)
