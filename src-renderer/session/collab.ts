@@ -16,7 +16,8 @@ import {
 } from '@codemirror/state'
 import type { StepConflict } from '../../src-shared/ipc/steps.ts'
 import { wholeLineInsertions } from '../../src-shared/rebasing/line-order.ts'
-import { mergeOnce } from './concurrent-steps.ts'
+import { mayTakeLines, movedLines } from '../../src-shared/rebasing/taken-lines.ts'
+import { mergeOnce, sliceable } from './concurrent-steps.ts'
 import { dataKindOfState } from './note-of.ts'
 import { mapOverRewrites } from './rewritten-links.ts'
 import { recordUndoGroup, restoration } from './undo-groups.ts'
@@ -130,10 +131,33 @@ export function receiveUpdates(
   const after = received.of({ author, version: version + steps.length, unconfirmed, confirmed })
   if (changes.empty) return state.update({ annotations: after })
   const annotations = [after, Transaction.addToHistory.of(isUndoable), Transaction.remote.of(true)]
-  const selection = belowNewLines(state, changes)
+  const selection = withMovedLines(state, changes) ?? belowNewLines(state, changes)
   const spec = { changes, selection, annotations, filter: false }
   if (!isUndoable) return state.update(spec)
   return recordUndoGroup(state, { before: state.doc, after: changes.apply(state.doc) }, spec)
+}
+
+/** A cursor, or a selection within a line, goes with its line if that is moved [D16]. Undefined if none is. */
+function withMovedLines(
+  { doc, selection }: EditorState,
+  changes: ChangeSet,
+): EditorSelection | undefined {
+  const isTouched = ({ head }: SelectionRange) =>
+    changes.touchesRange(doc.lineAt(head).from, doc.lineAt(head).to) !== false
+  if (!selection.ranges.some(isTouched) || !mayTakeLines(sliceable(doc), changes.toJSON()))
+    return undefined
+  const moved = movedLines(doc.toString(), changes.toJSON())
+  const lines = selection.ranges.map((range) =>
+    moved.find(({ from, to }) => from <= range.from && range.to <= to),
+  )
+  if (lines.every((line) => line === undefined)) return undefined
+  const ranges = selection.ranges.map((range, at) => {
+    const line = lines[at]
+    if (line === undefined) return range.map(changes)
+    const shift = line.newFrom - line.from
+    return EditorSelection.range(range.anchor + shift, range.head + shift)
+  })
+  return EditorSelection.create(ranges, selection.mainIndex)
 }
 
 /** A cursor stays on its line if lines arrive at that line's start. Undefined if none do: the usual mapping is right. */

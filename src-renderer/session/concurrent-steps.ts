@@ -3,6 +3,7 @@
 import { ChangeSet, type Text } from '@codemirror/state'
 import type { DataKind } from '../../src-shared/basics/data-kind.ts'
 import type { Span } from '../../src-shared/markdown/span.ts'
+import type { Sliceable } from '../../src-shared/rebasing/decision.ts'
 import { insertsFirst } from '../../src-shared/rebasing/line-order.ts'
 import { mergeLiveData } from '../../src-shared/rebasing/live-data.ts'
 
@@ -71,15 +72,15 @@ export function mergeOnce(
   remote: ChangeSet,
   kind: DataKind | null,
 ): { local: ChangeSet; remote: ChangeSet; needsReview: boolean } | null {
-  const parts = {
-    length: text.length,
-    slice: (from: number, to: number) => text.sliceString(from, to),
-  }
-  const merged = mergeLiveData(parts, local.toJSON(), remote.toJSON(), kind, 'theirs')
+  const merged = mergeLiveData(sliceable(text), local.toJSON(), remote.toJSON(), kind, 'theirs')
   if (merged === null) return null
   return {
     local: ChangeSet.fromJSON(merged.local),
     remote: ChangeSet.fromJSON(merged.foreign),
     needsReview: merged.hasConflict,
   }
+}
+
+export function sliceable(text: Text): Sliceable {
+  return { length: text.length, slice: (from, to) => text.sliceString(from, to) }
 }

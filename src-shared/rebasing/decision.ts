@@ -14,6 +14,7 @@ import { parseYaml } from '../merging/view-specs/yaml-parts.ts'
 import { type Changes, splice } from '../notes/replicated/splice.ts'
 import { mayRepeat } from '../tasks/fields.ts'
 import { editsOf, interleave, mixEdits, overlaps, type TwoChanges } from './edit-pairs.ts'
+import { editsTakenLine, mayTakeLines } from './taken-lines.ts'
 
 /**
  * How a change was made. `typing`: by somebody who sees the result at once. `changes`: a program has named the positions. `text`: it
@@ -41,7 +42,7 @@ type Texted = TwoChanges & { readonly text: string }
 
 interface Row {
   /** A cheap first test. `near` is the text around our change. */
-  mayApply(change: OwnChange, near: string): boolean
+  mayApply(change: OwnChange, near: string, theirs: Changes): boolean
   /** Whether mapping by characters would give something that neither side wrote. */
   isGarbled(changes: Texted): boolean
 }
@@ -69,6 +70,11 @@ const kindsOfText: Readonly<Record<string, Row>> = {
     mayApply: ({ text, ours }) => touches(ours, frontMatterSpan(text)),
     isGarbled: garblesFrontMatter,
   },
+  'a line that is deleted or moved': {
+    mayApply: ({ text, ours }, _, theirs) => mayTakeLines(text, ours) || mayTakeLines(text, theirs),
+    isGarbled: ({ text, ours, theirs }) =>
+      editsTakenLine(text, ours, theirs) || editsTakenLine(text, theirs, ours),
+  },
   'words that a program replaces': {
     mayApply: ({ method, ours }) => method !== 'typing' && editsOf(ours).some(isReplacement),
     isGarbled: replacesSameWords,
@@ -81,24 +87,25 @@ const kindsOfText: Readonly<Record<string, Row>> = {
 }
 
 export function needsMerge(changes: Concurrent): boolean {
-  const rows = rowsFor(changes)
+  const rows = rowsFor(changes, changes.theirs)
   if (rows.length === 0) return false
   const texted = { ...changes, text: wholeOf(changes.text) }
   return rows.some((row) => row.isGarbled(texted))
 }
 
-/** If not, `needsMerge` is false whatever the other side has changed, and does not read the whole text. */
-export function mayNeedMerge(change: OwnChange): boolean {
-  return rowsFor(change).length > 0
+/** If not, `needsMerge` is false for the other side's changes taken together, and does not read the whole text. */
+export function mayNeedMerge(change: OwnChange, theirs: readonly Changes[]): boolean {
+  const removesText = (changes: Changes) => editsOf(changes).some(({ from, to }) => from < to)
+  return theirs.some(removesText) || rowsFor(change, []).length > 0
 }
 
-function rowsFor(change: OwnChange): readonly Row[] {
+function rowsFor(change: OwnChange, theirs: Changes): readonly Row[] {
   const { text, ours } = change
   const keptLength = (section: Changes[number] = 0) => (typeof section === 'number' ? section : 0)
   const from = Math.max(0, keptLength(ours[0]) - fenceLengthMax)
   const to = Math.min(text.length, text.length - keptLength(ours.at(-1)) + fenceLengthMax)
   const near = text.slice(from, to)
-  return Object.values(kindsOfText).filter((row) => row.mayApply(change, near))
+  return Object.values(kindsOfText).filter((row) => row.mayApply(change, near, theirs))
 }
 
 export function wholeOf(text: Sliceable): string {

@@ -1,7 +1,6 @@
 /** Transforms two concurrent changes of one text, so that each applies after the other. */
 
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
-import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { isLineStart } from '../../../src-shared/merging/diff.ts'
 import {
   type Changes,
@@ -10,7 +9,6 @@ import {
   normalize,
   type Section,
 } from '../../../src-shared/notes/replicated/splice.ts'
-import { editsOf } from '../../../src-shared/rebasing/edit-pairs.ts'
 import { insertsFirst } from '../../../src-shared/rebasing/line-order.ts'
 import { mergeLiveData } from '../../../src-shared/rebasing/live-data.ts'
 import { map } from './text.ts'
@@ -43,7 +41,7 @@ export function mapByCharacters(text: string, local: Changes, foreign: Changes):
   const equal = equalReplacements(text, local, foreign)
   const [mine, theirs] =
     equal.size === 0
-      ? [preserveLines(text, local, foreign), preserveLines(text, foreign, local)]
+      ? [moveBelowNewLines(text, local, foreign), moveBelowNewLines(text, foreign, local)]
       : [dropReplacements(text, local, equal), dropReplacements(text, foreign, equal)]
   const isMineFirst = insertsFirst(mine, theirs) ?? true
   return { local: map(mine, theirs, isMineFirst), foreign: map(theirs, mine, !isMineFirst) }
@@ -64,45 +62,6 @@ export function changedRanges(changes: Changes): { from: number; to: number }[] 
     const from = to
     to += typeof section === 'number' ? section : section[0]
     return typeof section === 'number' ? [] : { from, to }
-  })
-}
-
-/** The same change, cut into sections so that mapping it over `other` joins fewer lines. */
-function preserveLines(text: string, changes: Changes, other: Changes): Changes {
-  return moveBelowNewLines(text, withLineEnds(text, changes, other), other)
-}
-
-/**
- * Replacing all of a line keeps its line break, and so does a diff. If the other side removes that line, the new text would be joined
- * to the next line. Such a replacement is therefore extended to replace the line break too.
- */
-function withLineEnds(text: string, changes: Changes, other: Changes): Changes {
-  const removed = lineRemovals(text, other).reverse()
-  if (removed.length === 0) return changes
-  let to = 0
-  let absorbed = 0
-  const sections = changes.map((section, at): Section => {
-    const from = to
-    to += typeof section === 'number' ? section : section[0]
-    if (typeof section === 'number') return section - absorbed
-    while ((removed.at(-1)?.to ?? Number.POSITIVE_INFINITY) <= to) removed.pop()
-    const [length, ...lines] = section
-    const end = /^\r?\n/.exec(text.slice(to, to + 2))?.[0] ?? ''
-    const next = changes[at + 1]
-    const isWholeLine = length > 0 && isLineStart(text, from)
-    const isRemoved = (removed.at(-1)?.from ?? Number.POSITIVE_INFINITY) <= to
-    const isEndRetained = typeof next === 'number' && next >= end.length
-    absorbed = isWholeLine && isRemoved && isEndRetained && lines.at(-1) ? end.length : 0
-    return absorbed === 0 ? section : [length + absorbed, insertedTextOf(section) + end]
-  })
-  return normalize(sections)
-}
-
-/** The ranges of whole lines that are deleted, or replaced by whole lines, in order. */
-function lineRemovals(text: string, changes: Changes): Edit[] {
-  return editsOf(changes).filter(({ from, to, insert }) => {
-    const leavesLines = insert === '' || insert.endsWith('\n')
-    return from < to && leavesLines && isLineStart(text, from) && isLineStart(text, to)
   })
 }
 

@@ -130,7 +130,7 @@ test('an insertion in a paragraph that the other deletes survives the paragraph'
   const [writer, deleter] = shared('keep\nold paragraph here\nkeep\n') as [Desk, Desk]
   writer.type('old paragraph', ' WITH NEW WORDS')
   deleter.type('keep\n', '', 'old paragraph here\n'.length)
-  expect(sync([deleter, writer])).toBe('keep\n WITH NEW WORDSkeep\n')
+  expect(sync([deleter, writer])).toBe('keep\nold paragraph WITH NEW WORDS here\nkeep\n')
 })
 
 test('10,000 edits made offline to one note merge with 10,000 made elsewhere, each of them once', () => {

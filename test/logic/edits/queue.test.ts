@@ -168,14 +168,17 @@ test('mapped changes fit their text, split no letter, and lead to one text', asy
 })
 
 test.each([
-  ['deleted', '', 'a\nnew\nd\n'],
-  ['replaced', 'other\n', 'a\nother\nnew\nd\n'],
-])('a rewritten line stays a line if the lines around it are %s meanwhile', (_, put, expected) => {
+  ['deleted', ''],
+  ['replaced', 'other\n'],
+])('a rewritten line stays a line if the lines around it are %s meanwhile', (_, put) => {
   const text = 'a\nb\nold\nc\nd\n'
   const rewritten = normalize([4, [3, 'new'], 5])
   const removed = normalize([2, [8, put], 2])
-  expect(inBothOrders(text, rewritten, removed)).toEqual([expected, expected])
-  expect(inBothOrders(text, removed, rewritten)).toEqual([expected, expected])
+  // The committed line comes first.
+  const below = `a\n${put}new\nd\n`
+  const above = `a\nnew\n${put}d\n`
+  expect(inBothOrders(text, rewritten, removed)).toEqual([below, below])
+  expect(inBothOrders(text, removed, rewritten)).toEqual([above, above])
 })
 
 test('a rewritten line gets no second line end if the other side only joins it to the next', () => {

@@ -87,7 +87,10 @@ export function planChanges(
     since !== null &&
     (since.kind === 'apart' ||
       since.rewrites.length > 0 ||
-      mayNeedMerge({ text: base, kind: since.dataKind, ours: changes, method: 'changes' }))
+      mayNeedMerge(
+        { text: base, kind: since.dataKind, ours: changes, method: 'changes' },
+        since.changes,
+      ))
   const length = isMerged ? weight + base.length : weight
   const finish = pushFrom('changes')
   return ok({ work: rebaseEdit, args: [document.text, changes, since], length, finish })

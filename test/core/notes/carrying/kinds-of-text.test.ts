@@ -24,6 +24,8 @@ interface Case {
 
 const fence = (yaml: string) => `Books\n\n\`\`\`base\n${yaml}\n\`\`\`\n`
 const view = (yaml: string) => `views:\n  - type: table\n    name: All\n${yaml}`
+const table = (...rows: string[]) =>
+  ['Item | Count', '--- | ---', ...rows].map((row) => `| ${row} |\n`).join('')
 const drawing = pluginFile([shape('box')])
 const pills = (day: number) => `- [ ] Pills 🔁 every day 📅 2027-03-0${day}\n`
 const checked = (doneDay: number) =>
@@ -35,6 +37,30 @@ const kinds: Record<string, Case> = {
     first: 'We meet on Tuesday.\n\nBring tea.\n',
     second: 'We meet on Monday.\n\nBring cake.\n',
     result: 'We meet on Tuesday.\n\nBring cake.\n',
+  },
+  'a line that is deleted while it is edited': {
+    base: '- tea\n- figs\n- soap\n',
+    first: '- tea\n- soap\n',
+    second: '- tea\n- ripe figs\n- soap\n',
+    result: '- tea\n- ripe figs\n- soap\n',
+  },
+  'a line that is edited while it is deleted': {
+    base: '- tea\n- figs\n- soap\n',
+    first: '- tea\n- figs, ripe\n- soap\n',
+    second: '- tea\n- soap\n',
+    result: '- tea\n- figs, ripe\n- soap\n',
+  },
+  'a table that is sorted while a row is edited': {
+    base: table('tea | 1', 'soap | 2', 'figs | 3'),
+    first: table('figs | 3', 'soap | 2', 'tea | 1'),
+    second: table('tea | 12', 'soap | 2', 'figs | 3'),
+    result: table('figs | 3', 'soap | 2', 'tea | 12'),
+  },
+  'a row that is edited while its table is sorted': {
+    base: table('tea | 1', 'soap | 2', 'figs | 3'),
+    first: table('teas | 1', 'soap | 2', 'figs | 3'),
+    second: table('figs | 3', 'soap | 2', 'tea | 1'),
+    result: table('figs | 3', 'soap | 2', 'teas | 1'),
   },
   'a new key of a `base` fence': {
     base: fence('a: 1'),
