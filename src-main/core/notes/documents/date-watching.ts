@@ -23,8 +23,16 @@ export function watchCommand(
   else watch.follow(command, note, isHeld(open, command), now)
 }
 
-export function watchSnapshot(open: OpenNote, note: Note | null): void {
-  if (note !== null) watchOf(open)?.accept(note)
+/** A snapshot has no commands. But if it has the date of a held command that it has applied, that command was the last to set it. */
+export function watchSnapshot(open: OpenNote, note: Note | null, now: string): void {
+  if (note === null) return
+  const { commands, carried } = open.document.pending
+  const held = carried?.parcels.map(({ command }) => command) ?? commands
+  const last = held.findLast(
+    ({ client, seq, at }) => at === note.updatedAt && seq <= (note.seqs[client]?.seq ?? 0),
+  )
+  if (last === undefined) watchOf(open)?.accept(note)
+  else watchOf(open)?.follow(last, note, true, now)
 }
 
 function watchOf(open: OpenNote): DateWatch | null {

@@ -99,7 +99,7 @@ export class LogFollower {
     for (const open of [...this.#notes.byId.values()]) {
       // Base -1 matches no revision, which forces a diff between the old text and the new one.
       const { document } = open
-      watchSnapshot(open, this.#notes.committedNote(document.noteId))
+      watchSnapshot(open, this.#notes.committedNote(document.noteId), this.#ports.clock.wall())
       if (isSuspect) open.document = { ...document, pending: { ...document.pending, base: -1 } }
       this.#catchUp(open, [])
     }

@@ -148,6 +148,24 @@ test('a device that restarts after it has learned of the later edit still correc
   await expectDate(stage, later)
 })
 
+test.each(Object.keys(edits))(
+  'a device that learns of the commit of its older %s from a snapshot corrects the date',
+  async (older) => {
+    const { stage, a, b } = await Stage.withNote(list)
+    await edits[older](stage, a)
+    await edits.text(stage, b)
+    const later = dateOn(b)
+    await stage.lead(b)
+    stage.isMailHeld = true
+    await stage.lead(a)
+    for (const entry of stage.mail.splice(0)) stage.log.append(entry)
+    expect(stage.note.updatedAt < later).toBe(true)
+    a.install(stage.log.length)
+    stage.isMailHeld = false
+    await expectDate(stage, later)
+  },
+)
+
 test('devices without a majority show the later date, and a carrier corrects it for the author', async () => {
   const { stage, a, b } = await Stage.withNote(list)
   await edits.text(stage, a)
