@@ -19,3 +19,8 @@ export function lineEnd(text: string, at: number): number {
   const end = text.indexOf('\n', at)
   return end < 0 ? text.length : end
 }
+
+/** An LF for each CR that stands alone. All offsets stay. */
+export function withoutLoneReturns(text: string): string {
+  return text.replace(/\r(?!\n)/g, '\n')
+}

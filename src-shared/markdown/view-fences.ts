@@ -1,10 +1,11 @@
 /** Finds the fences of views without a parse, also in quotes and lists. */
+import { withoutLoneReturns } from '../basics/line-break.ts'
 import type { Span } from './span.ts'
 
 /** From the start of its first line to the end of its last. */
 export interface ViewFence extends Span {
   readonly language: 'base' | 'dataview' | 'tasks'
-  /** Or the query. */
+  /** Or the query. Its lines end in LF or CR LF. */
   readonly yaml: string
 }
 
@@ -15,8 +16,9 @@ export function viewSpecFencesIn(text: string): readonly ViewFence[] {
 }
 
 /** The closed ones, outside other fences. */
-export function viewFencesIn(text: string): readonly ViewFence[] {
-  if (!/[`~]{3}[ \t]*(?:base|dataview|tasks)\s/i.test(text)) return []
+export function viewFencesIn(note: string): readonly ViewFence[] {
+  if (!/[`~]{3}[ \t]*(?:base|dataview|tasks)\s/i.test(note)) return []
+  const text = withoutLoneReturns(note)
   const fences: ViewFence[] = []
   let opening: RegExpExecArray | null = null
   for (const line of text.matchAll(fenceLine)) {

@@ -40,7 +40,10 @@ export function* eachQuery(note: string, parse: Parse = parseMarkdown): Generato
   for (const { from, to, language, yaml: source } of viewFencesIn(note)) {
     if (language === 'base') continue
     // A line of the source is the end of its line in the note, which may begin with the marks of quotes and lists.
-    const ends = Array.from(note.slice(from, to).matchAll(/\n/g), ({ index }) => from + index)
+    const ends = Array.from(
+      note.slice(from, to).matchAll(/\n|\r(?!\n)/g),
+      ({ index }) => from + index,
+    )
     const spanOf = (part: Span): Span => {
       const end = ends[source.slice(0, part.from).split('\n').length] ?? 0
       const shift = end - source.indexOf('\n', part.from)

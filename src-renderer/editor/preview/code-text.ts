@@ -3,6 +3,7 @@
  * tab.
  */
 import type { SyntaxNode } from '@lezer/common'
+import { withoutLoneReturns } from '../../../src-shared/basics/line-break.ts'
 import type { Read } from '../../../src-shared/markdown/span.ts'
 
 /** How far back the start of a line is looked for. UTF-16 units. */
@@ -10,7 +11,9 @@ const indentMax = 256
 const tabWidth = 4
 
 /** The code without its fences, its indentation, and the marks of enclosing quotes. */
-export function codeOf(read: Read, node: SyntaxNode): string {
+export function codeOf(readNote: Read, node: SyntaxNode): string {
+  // Only the next character tells whether a CR at the end stands alone.
+  const read: Read = (from, to) => withoutLoneReturns(readNote(from, to + 1)).slice(0, to - from)
   if (node.name === 'LongCode') {
     const text = read(node.from, node.to).replace(/^.*\r?\n|\r?\n {0,3}(?:`{3,}|~{3,})\s*$/g, '')
     return text.replace(/\r$/gm, '')

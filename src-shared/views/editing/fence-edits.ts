@@ -1,4 +1,5 @@
 /** Carries a change of a view spec's YAML into the lines of its fence, which may stand in quotes and lists. */
+import { lineBreakOrCrOf, withoutLoneReturns } from '../../basics/line-break.ts'
 import type { Edit } from '../../markdown/edits.ts'
 
 export interface FenceText {
@@ -14,10 +15,10 @@ export interface FenceText {
  * [Y3] Only whole lines between the two marks change, and a line that is in both texts keeps its bytes unless it has moved.
  */
 export function fenceEdits({ text, markAt }: FenceText, before: string, after: string): Edit[] {
-  const lines = text.split('\n')
+  const lines = withoutLoneReturns(text).split('\n')
   const starts = [0]
   for (const line of lines) starts.push((starts.at(-1) ?? 0) + line.length + 1)
-  const lineEnd = lines[0]?.endsWith('\r') ? '\r\n' : '\n'
+  const lineEnd = lineBreakOrCrOf(text)
   // A quote's mark takes one space behind it, which would be missing from the YAML's indentation.
   const prefix = text
     .slice(0, markAt)
