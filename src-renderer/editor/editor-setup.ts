@@ -41,6 +41,7 @@ import { livePreview } from './preview/live-preview.ts'
 import { isLocked, locked } from './preview/mode.ts'
 import { shortenLines } from './shortened-lines.ts'
 import { withRecurrence } from './task-checking.ts'
+import { typedChecks } from './typed-checks.ts'
 
 // On Android, CodeMirror would take input through an EditContext. The DOM then gets no composition events, on which the session, the
 // live preview and several guards depend.
@@ -86,6 +87,7 @@ export function textExtensions(nonce: string): Extension {
     shortenLines(),
     lineEnds(),
     lineDirections,
+    typedChecks,
     renumberLists(),
     indentAsWritten(),
     editorPhrases,
