@@ -1,5 +1,5 @@
 /** Brings English phrases into one spelling. */
-import { inOrder, oneToTwelve, type Rewrites, weekdays, word } from './rewrites.ts'
+import { inOrder, months, oneToTwelve, type Rewrites, weekdays, word } from './rewrites.ts'
 
 export const english: Rewrites = [
   [/,/g, ''],
@@ -17,6 +17,7 @@ export const english: Rewrites = [
   [word('this (morning|afternoon|evening)'), 'today $1'],
   [word('(?:in the|at) (morning|afternoon|evening|night|noon|midnight)'), '$1'],
   [word('on|by|the|of'), ''],
+  [new RegExp(`^in (${months.join('|')})$`, 'g'), '$1'],
   [word('(?:this )?coming'), 'this'],
   [word('day after tomorrow'), 'in 2 days'],
   [word('day before yesterday'), '2 days ago'],

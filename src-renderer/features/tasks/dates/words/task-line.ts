@@ -16,6 +16,17 @@ const words = new Intl.Segmenter(undefined, { granularity: 'word' })
 /** A date starts after a space, or within text that is written without spaces. */
 const beforeDate = /(?:^|[\s：\p{Script=Han}])$/u
 
+/** The names of months, in English and German, and "first". Without a day or a word such as "by", each may be a name or a plain word. */
+const monthOrName =
+  /^(?:(?:j[aä]n|feb|m[aä]r|mrz|apr|ma[iy]|ju[ln]|aug|sep|o[ck]t|nov|de[cz])\p{L}*|first)\b[.,]?/iu
+/** Short weekdays that are also plain words or names. */
+const weekdayOrWord = /^(?:sat|sun|wed|so|do|mo|di)\.?$/i
+const dueSign = / (?:due[:：]?|📅) ?$/iu
+/** What follows these words is the task's subject. */
+const beforeSubject = / (?:about|of|from|with|regarding|über|nach|von|vom|mit|wegen) $/i
+/** "the weekend" and "of Monday" read as dates only because the reader skips those words. */
+const subject = /^(?:the \p{L}+$|of )/iu
+
 /** The date is the longest end that reads as one, before any tags. */
 export function readTypedTask(typed: string, read: DateReader, now: Date): TypedTask {
   const whole = typed.replace(/\s+/g, ' ').trim()
@@ -27,12 +38,22 @@ export function readTypedTask(typed: string, read: DateReader, now: Date): Typed
   for (const { index, isWordLike } of words.segment(text)) {
     if (!isWordLike || text.length - index > dueDistanceMax) continue
     if (!beforeDate.test(text.slice(0, index))) continue
-    const [date] = read(text.slice(index), now)
+    const before = text.slice(0, index)
+    const phrase = text.slice(index)
+    const [date] = read(phrase, now)
     if (date === undefined) continue
-    if (index === 0) break
-    const rest = text.slice(0, index).replace(/ (?:due[:：]?|📅) ?$/iu, '')
+    if (!dueSign.test(before) && startsWithName(phrase, read, now)) continue
+    if (index === 0 || beforeSubject.test(before) || subject.test(phrase)) break
+    const rest = before.replace(dueSign, '')
     const change = { day: date.day, time: date.time ?? undefined, rule: date.rule ?? undefined }
     return { line, dated: { line: rescheduleLine(rest.trimEnd() + tags, change), date } }
   }
   return { line, dated: null }
+}
+
+/** As in "Call May" and "Call May at 3pm". */
+function startsWithName(phrase: string, read: DateReader, now: Date): boolean {
+  if (!monthOrName.test(phrase)) return weekdayOrWord.test(phrase)
+  const rest = phrase.replace(monthOrName, '')
+  return rest === '' || read(rest, now)[0]?.isTimeOnly === true
 }
