@@ -14,11 +14,15 @@ const wordsOf = ({ noteId, markdown }: ListedTask): string => `${noteId} ${markd
 
 let lastId = 0
 
-/** The rows for `open`, plus those of `before` for which `stays` holds, each after the row that it followed. */
+/**
+ * The rows for `open`, plus those of `before` for which `stays` holds, each after the row that it followed. `open` lacks the long notes
+ * that are `unread` after a change, so those keep their rows too.
+ */
 export function nextRows(
   open: readonly ListedTask[],
   before: readonly Row[],
   stays: (id: string) => boolean,
+  unread: readonly string[] = [],
 ): readonly Row[] {
   const rows = withIds(open, before, stays)
   const listed = new Set(rows.map(({ id }) => id))
@@ -27,6 +31,7 @@ export function nextRows(
   for (const row of before) {
     if (listed.has(row.id)) anchor = row.id
     else if (stays(row.id)) pushTo(behind, anchor, { ...row, isListed: false })
+    else if (unread.includes(row.noteId)) pushTo(behind, anchor, { ...row, isListed: true })
   }
   return [...(behind.get('') ?? []), ...rows.flatMap((row) => [row, ...(behind.get(row.id) ?? [])])]
 }

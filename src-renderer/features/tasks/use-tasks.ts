@@ -23,6 +23,7 @@ export interface Tasks {
   /** Open tasks beyond the limit. */
   readonly more: number
   readonly cutNotes: readonly string[] | undefined
+  /** The long notes that are still being read, and have no rows yet. */
   readonly unreadNotes: readonly string[] | undefined
   /** Changes when `rows` come to show another filter, or a task that was moved or repeated here. A plain tick moves no row. */
   readonly ownChanges: number
@@ -113,17 +114,19 @@ function useRows(request: TasksRequest) {
   const shown = useRef({ data: null as typeof data, pending, ownChanges: 0 })
   const [lock] = useState(() => new Lock())
   const rewrites = useRef(0)
-  // A row that was checked here may not pass another filter.
+  // A row that was checked here, or whose note is still being read, may not pass another filter.
   const filter = useRef(request.filter)
   if (filter.current !== request.filter && isAnswered) {
     filter.current = request.filter
     ticked.current.clear()
+    rows.current = rows.current.filter(({ noteId }) => !data?.unreadNotes?.includes(noteId))
     rewrites.current += 1
   }
   const hasWritten = shown.current.pending !== pending
   // During a write, a response may have the task's old key or its new one.
   if (pending.length === 0 && (hasWritten || shown.current.data !== data)) {
-    rows.current = nextRows(data?.tasks ?? [], rows.current, (id) => ticked.current.has(id))
+    const isTicked = (id: string): boolean => ticked.current.has(id)
+    rows.current = nextRows(data?.tasks ?? [], rows.current, isTicked, data?.unreadNotes)
     shown.current = { data, pending, ownChanges: rewrites.current }
   }
   const open = new Set(rows.current.filter(({ isListed }) => isListed).map(({ id }) => id))
@@ -145,12 +148,14 @@ function useRows(request: TasksRequest) {
       return outcome
     })
   }
+  const kept = rows.current.filter(({ noteId }) => data?.unreadNotes?.includes(noteId))
+  const missing = data?.unreadNotes?.filter((id) => !kept.some(({ noteId }) => noteId === id))
   return {
     rows: data === null ? null : rows.current,
-    total: data?.total ?? 0,
+    total: (data?.total ?? 0) + kept.filter(({ isListed }) => isListed).length,
     more: data === null ? 0 : data.total - data.tasks.length,
     cutNotes: data?.cutNotes,
-    unreadNotes: data?.unreadNotes,
+    unreadNotes: missing?.length ? missing : undefined,
     ownChanges: shown.current.ownChanges,
     isDone: ({ id }: Row) =>
       pending.findLast((change) => change.id === id)?.isDone ?? !open.has(id),

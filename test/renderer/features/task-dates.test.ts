@@ -180,6 +180,19 @@ describe('the rows of Tasks', () => {
     ])
   })
 
+  test('the rows of a long note stay while it is read again, and follow a tick and its undo', () => {
+    const ticked = nextRows([], before, (id) => id === first, ['home'])
+    expect(ticked).toMatchObject([
+      { id: first, isListed: false },
+      { id: second, isListed: true },
+    ])
+    expect(nextRows([], ticked, () => false, ['home'])).toEqual(before)
+    expect(nextRows(listed(2), ticked, (id) => id === first)).toMatchObject(
+      ticked.map(({ id, isListed }) => ({ id, isListed })),
+    )
+    expect(nextRows([], before, () => false, ['other'])).toEqual([])
+  })
+
   test('no row is taken over if two tasks could be meant', () => {
     expect([first, second]).not.toContain(nextRows(listed(3), before, () => false)[0]?.id)
   })
