@@ -117,7 +117,7 @@ export class TextMemo {
   hasOpenTask(text: string, parse: Parse = parseMarkdown): boolean {
     this.#use(text)
     this.#hasOpenTask ??=
-      /\[[\s/]\]/.test(text) && eachTask(text, parse).some(({ state }) => isOpen(statusOf(state)))
+      /\[[^xX-]\]/u.test(text) && eachTask(text, parse).some(({ state }) => isOpen(statusOf(state)))
     return this.#hasOpenTask
   }
 

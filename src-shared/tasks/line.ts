@@ -12,11 +12,11 @@ export interface TaskLine {
   readonly fields: TaskFields
 }
 
-/** `state` is what the box holds. */
+/** `state` is what the box holds. A mark such as `>` or `?` leaves the task open, so that none is missed. */
 export function statusOf(state: string): TaskStatus {
-  if (state.trim() === '') return 'open'
+  if (state === 'x' || state === 'X') return 'done'
   if (state === '/') return 'inProgress'
-  return state === '-' ? 'cancelled' : 'done'
+  return state === '-' ? 'cancelled' : 'open'
 }
 
 export function isOpen(status: TaskStatus): boolean {

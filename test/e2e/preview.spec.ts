@@ -92,9 +92,9 @@ test('lists have hanging indents, checkboxes tick, and quotes and rules show the
     expect(Math.abs((await editor.boxOf(words)).x - textEdge)).toBeLessThan(1)
   }
   const box = (name: string) => page.getByRole('checkbox', { name })
-  await expect(box('Tea')).toBeChecked()
+  await expect(box('Tea')).not.toBeChecked()
   for (const name of ['Milk', 'Eggs', 'Tea']) await box(name).click()
-  await expect.poll(editor.saved).toContain('- [x] Milk\n- [ ] Eggs\n- [ ] Tea')
+  await expect.poll(editor.saved).toContain('- [x] Milk\n- [ ] Eggs\n- [x] Tea')
   await expect(box('Milk')).toBeChecked()
   await editor.click('Milk')
   await expect(box('Milk')).toBeVisible()

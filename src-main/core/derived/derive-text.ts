@@ -26,7 +26,7 @@ import { openTasksOf, type TextTask } from './note-tasks.ts'
  * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 20
+export const rulesVersion = 21
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024

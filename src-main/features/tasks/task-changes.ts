@@ -23,8 +23,8 @@ function taskIn(text: string, key: string): KeyedTask | undefined {
 }
 
 /**
- * A repeated request finds the line that the first one checked, and changes nothing. A mark such as `>`, which counts as done in
- * a note but not in a query, is checked like an empty box.
+ * A repeated request finds the line that the first one checked, and changes nothing. Unchecking removes a mark such as `>`,
+ * although that counts as open.
  */
 export function checkTask(
   text: string,
@@ -36,9 +36,10 @@ export function checkTask(
   const task = tasks.find((each) => each.key === key) ?? checkedTask(tasks, key)
   if (task === undefined) return null
   const { state, stateSpan } = task
-  const countsAsOpen = isDone && !/^[x-]$/i.test(state)
-  const emptied = countsAsOpen ? [{ ...stateSpan, insert: ' '.repeat(state.length) }] : []
-  const edits = checkEdits(applyEdits(text, emptied), stateSpan, isDone, calendar)
+  const losesMark = !isDone && statusOf(state) === 'open' && state.trim() !== ''
+  const edits = losesMark
+    ? [{ ...stateSpan, insert: ' ' }]
+    : checkEdits(text, stateSpan, isDone, calendar)
   const today = (edits.length === 0 && fieldsIn(task.text).done?.date) || calendar.today
   const next = isDone ? nextOccurrence(task.text, { ...calendar, today }) : null
   const change = changeOf(text, task, edits, next)

@@ -38,7 +38,7 @@ export const tasks: Construct = {
     const chips = draw.mode === 'source' ? [] : placedChips(draw, task, box.to, isPending)
     for (const chip of chips) drawChip(draw, chip, line.to)
     if (isPending) markUnknownRule(draw, box.to, line.to)
-    else markWords(draw, { from: box.to, to: task.to }, chips, state)
+    else markWords(draw, { from: box.to, to: task.to }, chips)
     if (draw.isRevealed(from, box.to)) return draw.mark(box.from, box.to, 'md-box-source')
     const label = draw.text(box.to, Math.min(line.to, box.to + labelLengthMax)).trim() || t('Task')
     draw.replace(from, box.to, new Checkbox({ state, label, isMarker: from < box.from }))
@@ -111,12 +111,11 @@ class ChipWidget extends PropsWidget<Chip> {
 }
 
 /** Marks a task that is not open, except for its chips and the spaces beside them. */
-function markWords(draw: InlineDraw, task: Span, chips: readonly Span[], state: string): void {
-  const classes = /x|-/i.test(state) ? 'md-done md-struck' : 'md-done'
+function markWords(draw: InlineDraw, task: Span, chips: readonly Span[]): void {
   let start = task.from
   for (const { from, to } of [...chips, { from: task.to, to: task.to }]) {
     const words = draw.text(start, from)
-    draw.mark(from - words.trimStart().length, start + words.trimEnd().length, classes)
+    draw.mark(from - words.trimStart().length, start + words.trimEnd().length, 'md-done md-struck')
     start = to
   }
 }

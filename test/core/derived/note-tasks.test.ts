@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { openTasksOf, taskTextLengthMax } from '../../../src-main/core/derived/note-tasks.ts'
 import { checkTask } from '../../../src-main/features/tasks/task-changes.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
+import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
 import { nextDay } from '../../../src-shared/tasks/recurrence.ts'
 
 /** Ticks the nth open task of `listed` in the text as it is `now`. */
@@ -71,4 +72,12 @@ test('equal tasks are told apart by their parents', () => {
 test('a task with unique words has the key of earlier releases, under any parent', () => {
   const texts = ['- [ ] Milk\n', '# Shop\n- Ann\n  - [ ] Milk\n', '- Bob\n  - [ ] Milk\n']
   for (const text of texts) expect(openTasksOf(text)[0].key).toBe('af636e2042604d67')
+})
+
+test.each(
+  [...' />?!🔥'].map((mark) => [mark, true]).concat([...'xX-'].map((mark) => [mark, false])),
+)('a task marked [%s] is open in the agenda and in a search: %s', (mark, isOpen) => {
+  const text = `- [${mark}] Wash`
+  expect(openTasksOf(text)).toHaveLength(Number(isOpen))
+  expect(new TextMemo().hasOpenTask(text)).toBe(isOpen)
 })

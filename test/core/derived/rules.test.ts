@@ -13,6 +13,7 @@ const samples = [
   '# A *heading* #tag\n\nun**usual** _a_ ~~b~~ ==🟢c== `#code` $x^2$ \\* &eacute;&amp; <u>d</u><br> %% hidden %% <!-- e --> ^block',
   '[[Note]] [[Folder/Note#Heading|label]]s ![[Image.png|30]] [a](Other%20note.md#x "t") [b][ref] <https://example.org> www.example.org <a href="c.md">c</a> [^1] ^[inline]\n\n[ref]: ../Ref.md\n[^1]: A footnote',
   '- [/] only begun',
+  '- [>] only deferred',
   'Setext\n===\n\n- [ ] open **task** 📅 2030-01-02\n  - [x] done\n  - [/] half\n- [ ] timed due: 2030-01-02 9:30 pm ⏰ 20:00\n1. [ ] same\n2. [ ] same due:2030-02-30\n- [ ]',
   '> [!note]- Callout\n> quoted #nested/tag #123 a#b\n\n| a | b |\n|---|--:|\n| [[x\\|y]] | 2 |\n\n***\n\n```js\n- [ ] [[code]]\n```\n\n    indented\n\n$$\nmath\n$$\n\n<div>\nhtml\n</div>',
   'Résumé cafe\u0301 STRASSE Straße İı donʼt it’s snake_case 3.14 日本語のがくせい กับข้าว 한국어 שָׁלוֹם Ёж 😀\r\nnext',
@@ -36,7 +37,7 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    20,
+    21,
     '157d57e3e9e41ab2',
   ])
 })

@@ -85,9 +85,12 @@ test('a task repeats within its card of a canvas', () => {
   )
 })
 
-test('a task in progress reminds, and a cancelled one does not', () => {
+test('a task in progress or with another mark reminds, and a cancelled one does not', () => {
   const text = [...'/-x>'].map((state) => `- [${state}] Call ⏰ 2027-03-01 09:00`).join('\n')
-  expect(openTasksOf(text)).toMatchObject([{ status: 'inProgress', remindAt: '2027-03-01T09:00' }])
+  expect(openTasksOf(text)).toMatchObject([
+    { status: 'inProgress', remindAt: '2027-03-01T09:00' },
+    { status: 'open', remindAt: '2027-03-01T09:00' },
+  ])
 })
 
 test('times go before the fields of the Tasks plug-in, and a snooze that it copies has no effect', () => {

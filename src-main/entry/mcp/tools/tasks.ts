@@ -20,7 +20,7 @@ export const listTasks = tool({
   name: 'list_tasks',
   title: 'List open tasks',
   description:
-    'Lists the open tasks ("- [ ]" and "- [/]") outside templates and Trash, the earliest due date first. For done tasks, or to filter by a task’s own words or tags, use run_query with the language "tasks".',
+    'Lists the open tasks (all but "- [x]" and "- [-]") outside templates and Trash, the earliest due date first. For done tasks, or to filter by a task’s own words or tags, use run_query with the language "tasks".',
   effect: 'reads',
   input: {
     note: noteArgument.optional(),
