@@ -3,7 +3,7 @@
 import { ChangeSet, type Text } from '@codemirror/state'
 import type { DataKind } from '../../src-shared/basics/data-kind.ts'
 import type { Span } from '../../src-shared/markdown/span.ts'
-import type { Sliceable } from '../../src-shared/rebasing/decision.ts'
+import type { Sliceable } from '../../src-shared/rebasing/edit-pairs.ts'
 import { insertsFirst } from '../../src-shared/rebasing/line-order.ts'
 import { mergeLiveData } from '../../src-shared/rebasing/live-data.ts'
 

@@ -13,7 +13,14 @@ import { fenceLengthMax } from '../merging/view-specs/merge-view-spec.ts'
 import { parseYaml } from '../merging/view-specs/yaml-parts.ts'
 import { type Changes, splice } from '../notes/replicated/splice.ts'
 import { mayRepeat } from '../tasks/fields.ts'
-import { editsOf, interleave, mixEdits, overlaps, type TwoChanges } from './edit-pairs.ts'
+import {
+  editsOf,
+  interleave,
+  mixEdits,
+  overlaps,
+  type Sliceable,
+  type TwoChanges,
+} from './edit-pairs.ts'
 import { editsTakenLine, mayTakeLines } from './taken-lines.ts'
 
 /**
@@ -21,12 +28,6 @@ import { editsTakenLine, mayTakeLines } from './taken-lines.ts'
  * has sent a whole text, and the positions come from a diff.
  */
 export type EditMethod = 'typing' | 'changes' | 'text'
-
-/** A string, or an editor's text, which is costly to read whole. */
-export interface Sliceable {
-  readonly length: number
-  slice(from: number, to: number): string
-}
 
 /** Our change, and the text that it was made for. */
 interface OwnChange {

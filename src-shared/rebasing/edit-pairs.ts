@@ -4,6 +4,12 @@ import type { Edit } from '../markdown/edits.ts'
 import { type Changes, insertedTextOf } from '../notes/replicated/splice.ts'
 import { insertsFirst } from './line-order.ts'
 
+/** A string, or an editor's text, which is costly to read whole. */
+export interface Sliceable {
+  readonly length: number
+  slice(from: number, to: number): string
+}
+
 /** Two changes of one text. */
 export interface TwoChanges {
   readonly ours: Changes

@@ -7,8 +7,8 @@ import { merge } from '../merging/merge.ts'
 import type { MergedText } from '../merging/merged-text.ts'
 import type { Three } from '../merging/three.ts'
 import { type Changes, splice } from '../notes/replicated/splice.ts'
-import { hasScene, needsMerge, type Sliceable, wholeOf } from './decision.ts'
-import { editsOf, type TwoChanges } from './edit-pairs.ts'
+import { hasScene, needsMerge, wholeOf } from './decision.ts'
+import { editsOf, type Sliceable, type TwoChanges } from './edit-pairs.ts'
 
 /** Like `merge`, for people who see each other type: edits of different words in one sentence need no review. */
 export function mergeLive(texts: Three<string>, kind: DataKind | null): MergedText {

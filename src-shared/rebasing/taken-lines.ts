@@ -10,8 +10,7 @@ import type { Edit } from '../markdown/edits.ts'
 import type { Span } from '../markdown/span.ts'
 import { lineStart } from '../merging/outline.ts'
 import { type Changes, splice } from '../notes/replicated/splice.ts'
-import type { Sliceable } from './decision.ts'
-import { editsOf } from './edit-pairs.ts'
+import { editsOf, type Sliceable } from './edit-pairs.ts'
 
 export interface MovedLine extends Span {
   /** Where it starts after the change. */
