@@ -97,6 +97,7 @@ export function pairLinks<Earlier extends Anchor, Later extends Anchor>(
   const pairs = new Map<Later, Earlier>()
   const left = new Set(earlier)
   for (const parts of evidence) {
+    if (left.size === 0 || pairs.size === later.length) break
     const keyOf = ({ around }: Anchor) => parts.map((part) => around[part]).join()
     const candidates = Map.groupBy(left, keyOf)
     const unpaired = later.filter((each) => !pairs.has(each))

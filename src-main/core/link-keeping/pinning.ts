@@ -42,10 +42,12 @@ export function withNewPins(
     const origin = origins.get(site)
     const pin = origin && earlierPins.get(origin)
     const kept = pin && !pin.awaited ? { ...pin, ...anchor } : undefined
-    const target = targetOf(view.meaning(id, site.link))
+    const isSame = origin?.mark === site.mark
+    // Most links of a text have not changed, and need no look-up.
+    const mayChange = !isSame || write.kind === 'restoration'
+    const target = mayChange ? targetOf(view.meaning(id, site.link)) : null
     const isVoid = write.kind === 'restoration' && pin && target && pin.target !== target
-    if (origin?.mark === site.mark && !isVoid)
-      return pin && pins.own.includes(pin) ? kept : undefined
+    if (isSame && !isVoid) return pin && pins.own.includes(pin) ? kept : undefined
     if (origin === undefined || write.kind !== 'rewrite' || !pins.isRewrite(origin.mark, site.mark))
       return target || leftoverPins.has(site)
         ? { ...anchor, target, rank: pins.nextRank }

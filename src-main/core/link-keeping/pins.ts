@@ -67,7 +67,8 @@ export class NotePins {
   constructor(fields: FieldMap, selfId: DeviceId, unwritten: readonly Pin[] = []) {
     const graph = new RewriteGraph(rewritesIn(fields))
     // Each device has fields of its own, so that no pin is lost when two write at once.
-    const ownFields = fieldLetters.map((letter) => deviceField(prefix, selfId) + letter)
+    const ownPrefix = deviceField(prefix, selfId)
+    const ownFields = fieldLetters.map((letter) => ownPrefix + letter)
     const pinsIn = (names: readonly string[]) => names.flatMap((name) => decodePins(fields[name]))
     const pinFields = Object.keys(fields).filter((name) => name.startsWith(prefix))
     this.own = [...unwritten, ...pinsIn(ownFields)]
