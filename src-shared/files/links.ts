@@ -18,7 +18,7 @@ import { isFileValue } from '../markdown/link.ts'
 import { eachLink, type MarkdownLink } from '../markdown/links.ts'
 import { type LinkHome, nameKey, PathIndex, type VaultPath } from '../markdown/paths.ts'
 import type { Span } from '../markdown/span.ts'
-import { plainQuotes } from '../markdown/wiki-spelling.ts'
+import { plainSigns } from '../markdown/wiki-spelling.ts'
 import { type FileRecord, fileKey, sourceOf } from './file.ts'
 
 export type { LinkHome } from '../markdown/paths.ts'
@@ -255,7 +255,7 @@ export class FileNames {
 }
 
 function plainNameOf(path: string): string {
-  return plainQuotes(nameKey(fileNameOf(path)))
+  return plainSigns(nameKey(fileNameOf(path)))
 }
 
 /** A rename that was taken back counts too: the path in between has become a former one. */

@@ -1,12 +1,12 @@
 /** Ranks notes by how well one of their names matches what was typed, for the quick switcher and for completion. */
-import { plainQuotes } from '../markdown/wiki-spelling.ts'
+import { plainSigns } from '../markdown/wiki-spelling.ts'
 
-/** Ignores case, accents and the style of quotes. */
+/** Ignores case, accents and the style of quotes and spaces. */
 export function searchForm(text: string): string {
   const lower = text.toLowerCase()
   return /^[ -~]*$/.test(lower)
     ? lower
-    : plainQuotes(lower)
+    : plainSigns(lower)
         .normalize('NFD')
         .replace(/[\u0300-\u036f]/g, '')
 }

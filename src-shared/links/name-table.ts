@@ -5,7 +5,7 @@ import type { NoteId } from '../basics/ids.ts'
 import { fileNameOf } from '../basics/paths.ts'
 import { noteInLink } from '../ipc/note-link.ts'
 import { pathRanking } from '../markdown/paths.ts'
-import { plainQuotes } from '../markdown/wiki-spelling.ts'
+import { plainSigns } from '../markdown/wiki-spelling.ts'
 import { splitNoteEnding } from '../notes/file-names.ts'
 import { possibleIds, presentId } from '../notes/restored-id.ts'
 import { foldName } from '../notes/scope.ts'
@@ -23,7 +23,7 @@ export type LinkLocation = Pick<NoteNames, 'id' | 'source' | 'folder'>
 
 export interface Resolved {
   readonly note: NoteNames
-  /** `number`: as `Plan (2)`, the second of several notes with one path. A short name counts as a former one, and so does a name with other quotes. */
+  /** `number`: as `Plan (2)`, the second of several notes with one path. A short name counts as a former one, and so does a name with other quotes or spaces. */
   readonly by: Exclude<Kind, 'short'> | 'id' | 'number'
 }
 
@@ -54,13 +54,13 @@ export function keysOf(note: NoteNames): ReadonlySet<string> {
   return new Set([note.id, ...entriesOf(note).map(({ path }) => keyOf(path))])
 }
 
-/** The last segment without endings and numbers and with plain quotes, so that all spellings of a name share one key. */
+/** The last segment without endings and numbers and with plain quotes and spaces, so that all spellings of a name share one key. */
 function keyOf(path: string): string {
   return lastSegmentOf(path).replace(/(?:\.(?:md|markdown|mdown|mkd|txt)| \(\d{1,6}\)){1,8}$/, '')
 }
 
 function lastSegmentOf(path: string): string {
-  return plainQuotes(fileNameOf(path))
+  return plainSigns(fileNameOf(path))
 }
 
 export class NameTable {
@@ -140,9 +140,9 @@ export class NameTable {
     const name = foldName(link.name)
     const { form } = link
     const exact = this.#byName({ from, form, spell: (path) => path }, name)
-    const plain = exact === null ? plainQuotes(name) : ''
-    if (!/['"]/.test(plain)) return exact
-    const found = this.#byName({ from, form, spell: plainQuotes }, plain)
+    const plain = exact === null ? plainSigns(name) : ''
+    if (!/['" ]/.test(plain)) return exact
+    const found = this.#byName({ from, form, spell: plainSigns }, plain)
     return found && { note: found.note, by: found.by === 'alias' ? 'alias' : 'former' }
   }
 

@@ -7,7 +7,17 @@ export function withSpaces(name: string, marks: RegExp): string {
   return name.replace(marks, ' ').replace(/\s+/g, ' ').trim()
 }
 
-/** Keyboards and editors differ in the apostrophes and quotes that they type. The result has the same length. */
-export function plainQuotes(text: string): string {
-  return text.replace(/[‘’‚‛ʼ‹›]/g, "'").replace(/[“”„‟«»]/g, '"')
+const oddSpaces = /[\u00a0\u2000-\u200a\u202f\u3000]/g
+
+/** Keyboards and editors differ in the apostrophes, quotes and spaces that they type. The result has the same length. */
+export function plainSigns(text: string): string {
+  return text
+    .replace(/[‘’‚‛ʼ‹›]/g, "'")
+    .replace(/[“”„‟«»]/g, '"')
+    .replace(oddSpaces, ' ')
+}
+
+/** Whether the text has a space such as the no-break one, also percent-encoded. */
+export function hasOddSpace(text: string): boolean {
+  return text.search(oddSpaces) >= 0 || /%C2%A0|%E2%80%(?:8[\dA]|AF)|%E3%80%80|&nbsp;/i.test(text)
 }

@@ -34,6 +34,7 @@ import {
   resolveInFolder,
 } from '../../../src-shared/markdown/paths.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
+import { hasOddSpace } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-files.ts'
@@ -138,7 +139,7 @@ export class ExportLinks {
 
   /** False if each link of the text finds the same note in Quire and in another editor. Much faster than a parse. */
   mayMissNotes(text: string): boolean {
-    return /\[|href/i.test(text) && this.#names.isAnyDiffering
+    return /\[|href/i.test(text) && (this.#names.isAnyDiffering || hasOddSpace(text))
   }
 
   /** Null: the link stays as it is. */

@@ -13,7 +13,7 @@ import { type NoteNames, namesOf, pathOf } from '../../../src-shared/links/note-
 import { textNamesOf } from '../../../src-shared/links/text-names.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { exactPath, nameKey, PathIndex } from '../../../src-shared/markdown/paths.ts'
-import { plainQuotes } from '../../../src-shared/markdown/wiki-spelling.ts'
+import { hasOddSpace, plainSigns } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { notebookOfPath, splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
@@ -65,8 +65,9 @@ export class ExportNames {
     if (!isSame && path !== originPath(note)) this.#differing.add(note.id)
     this.#paths.set(note.id, path)
     this.#isAnyDiffering ||= !isSame || names.formerNames.length > 0 || names.shortNames.length > 0
-    // A link may have the other apostrophe or quotes.
-    this.#isAnyDiffering ||= /['"]/.test(plainQuotes(path + names.title))
+    // A link may have the other apostrophe, quotes or space.
+    this.#isAnyDiffering ||= hasOddSpace(path + names.title)
+    this.#isAnyDiffering ||= /['"]/.test(plainSigns(path + names.title))
   }
 
   /** False if every link to a note works as it is written. */

@@ -1,4 +1,4 @@
-/** Links whose apostrophes or quotes differ from those of the name. */
+/** Links whose apostrophes, quotes or spaces differ from those of the name. */
 
 import { afterEach, expect, test } from 'vitest'
 import { ExportLinks } from '../../../src-main/core/note-files/export-links.ts'
@@ -44,6 +44,10 @@ test.each([
   ['an exact alias before a title', ['Anna’s', "Plot=Anna's"], "Anna's", '1'],
   ['an exact title in a notebook first', ['Anna’s', "Old/Anna's"], "Anna's", '1'],
   ['an exact number first', ['Anna’s (2)', "Anna's", "Anna's"], "Anna's (2)", '2'],
+  ['a plain space for a no-break one', ['Work/Week 12'], 'Work/Week\u00a012', '0'],
+  ['a no-break space for a plain one', ['Week\u00a012'], 'Week 12', '0'],
+  ['a narrow no-break space', ['9\u202fAM'], '9\u00a0AM', '0'],
+  ['the exact space first', ['Week 12', 'Week\u00a012'], 'Week\u00a012', '1'],
   ['no quotes for an apostrophe', ['5” nails'], "5' nails", undefined],
   ['no apostrophe for none', ['Anna’s'], 'Annas', undefined],
 ])('a link finds %s', (_what, notes, name, id) => {
@@ -97,4 +101,28 @@ test('an export and the mirror spell the link as its file is named', () => {
   }))
   const { text } = new ExportLinks([diary, garden], []).textOf(diary)
   expect(text).toBe('[[Anna’s garden#Beds|hers]]')
+})
+
+test('links with a no-break space are backlinks, and follow a rename', async () => {
+  const device = await house.start('Laptop')
+  const week = await create(device, { title: 'Week 12', body: '' })
+  const diary = await create(device, { body: 'Diary\n[[Week\u00a012]] [x](Week%C2%A012.md)' })
+  expect(await reached(device, diary)).toEqual([week, week])
+  value(await linksOn(device).rename(week, 'March'))
+  expect(await linksOn(device).text(diary)).toBe('Diary\n[[March]] [x](March.md)')
+})
+
+test.each([
+  ['[[Week\u00a012]]', 'Week 12', '[[Week 12]]'],
+  ['[x](Week%C2%A012.md)', 'Week 12', '[x](Week%2012.md)'],
+  ['[[Week 12]]', 'Week\u00a012', '[[Week\u00a012]]'],
+])('an export gives %j the spaces of its file', (link, name, exported) => {
+  const [diary, week] = [
+    ['Diary', link],
+    [name, ''],
+  ].map(([title, body]) => ({
+    path: `${title}.md`,
+    note: { id: title, title, body, origin: null, notebook: null },
+  }))
+  expect(new ExportLinks([diary, week], []).textOf(diary).text).toBe(exported)
 })
