@@ -34,6 +34,11 @@ export async function withProgress<T>(
   }
 }
 
+/** Call before a line is printed while a bar is shown. */
+export function clearProgress(stream: OutputStream): void {
+  if (stream.isTTY === true) stream.write(clearLine)
+}
+
 function progressLine({ label, fraction, detail }: Progress, frame: number): string {
   if (fraction === null) {
     const range = barColumns - sliderColumns

@@ -1,4 +1,5 @@
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
+import { ApiClient, ApiError } from '../../../src-main/entry/serve/api-client.ts'
 import { Household } from '../../app/support/devices.ts'
 import { quire } from './support.ts'
 
@@ -31,4 +32,32 @@ test('replace lists its hits, changes them only with --yes, and takes them back'
   expect((await run(['replace', '(', 'b', '--regex'])).stderr).toContain('valid regular expression')
   expect((await run(['replace', '--undo', '--yes'])).stdout).toContain('in 1 note')
   expect(await text()).toBe(body)
+})
+
+test.each([
+  ['once notes have changed', 1, 'If this is interrupted, take it back with:'],
+  [
+    'when Quire is gone before any report',
+    0,
+    'If Activity lists this replacement, take it back with:',
+  ],
+])('replace names its undo %s, and does not wait for the end', async (_, done, advice) => {
+  const dataDir = await house.newDir()
+  await quire(['--data-dir', dataDir, 'add'], { stdin: 'Plan\nAcme' })
+  const applying = Promise.withResolvers()
+  const { call } = ApiClient.prototype
+  let reports = 0
+  const spy = vi.spyOn(ApiClient.prototype, 'call').mockImplementation(async function (...args) {
+    if (args[0].endsWith('/apply')) return applying.promise
+    if (args[0] !== 'GET /v1/replacements/{replacement}') return call.apply(this, args)
+    if (++reports === 3) applying.reject(new ApiError('disconnected', 'Gone.'))
+    return { progress: { done, total: 2 } }
+  })
+  onTestFinished(() => spy.mockRestore())
+  const { stderr } = await quire(['--data-dir', dataDir, 'replace', 'Acme', 'Z', '--yes'])
+  expect(stderr.split('\n')).toEqual([
+    expect.stringContaining(`${advice} quire replace --undo --yes --data-dir `),
+    'Gone.',
+    '',
+  ])
 })

@@ -1,11 +1,11 @@
 import type { PreviewHit, PreviewNote, ReplacePreview } from '../../../../src-shared/ipc/replace.ts'
 import type { Scope } from '../../../../src-shared/notes/scope.ts'
-import type { ApiClient } from '../../serve/api-client.ts'
+import { type ApiClient, ApiError } from '../../serve/api-client.ts'
 import { type Command, type Context, usageError } from '../command.ts'
-import { withDevice } from '../connection.ts'
+import { dataDirOption, withDevice } from '../connection.ts'
 import { displayId, pathOf, syncNotice } from '../notes.ts'
 import { formatCount, quoteTitle } from '../printable.ts'
-import { withProgress } from '../progress.ts'
+import { clearProgress, withProgress } from '../progress.ts'
 
 interface ReplaceOptions {
   caseSensitive?: boolean
@@ -77,7 +77,7 @@ export const replace: Command<ReplaceOptions> = {
       for (const { noteTitle } of done.unchangedQueries ?? [])
         out.notice(`Check the query in ${quoteTitle(noteTitle)}: it may find something else now.`)
       if (unsynced !== null) out.notice(unsynced)
-      if (done.replaced > 0) out.notice('To take it back, run: quire replace --undo --yes')
+      if (done.replaced > 0) out.notice(`To take it back, run: ${undoCommand(context)}`)
     }
     if (leftOut > 0) out.notice(`Left out: ${formatCount(leftOut, 'hit')}.`)
     for (const { title, titleProblem } of preview.notes)
@@ -98,18 +98,38 @@ function withAllChecked({ id, notes }: ReplacePreview): ReplacePreview {
   return { id, notes: notes.map((note) => ({ ...note, hits: note.hits.map(check) })) }
 }
 
-function apply({ out }: Context, api: ApiClient, { id, notes }: ReplacePreview, wait: number) {
+function undoCommand(context: Context): string {
+  return `quire replace --undo --yes${dataDirOption(context)}`
+}
+
+/** A kill leaves no time for advice, so the undo is named early. Before the first change it would take back an earlier replacement. */
+function apply(context: Context, api: ApiClient, { id, notes }: ReplacePreview, wait: number) {
+  const { out } = context
   const hits = notes.flatMap((note) => note.hits.flatMap((hit) => (hit.checked ? hit.id : [])))
-  return withProgress(out.streams.stderr, 'Replacing', (bar) => {
+  let isAdvised = false
+  const advise = (condition: string): void => {
+    if (isAdvised) return
+    isAdvised = true
+    clearProgress(out.streams.stderr)
+    out.notice(`${condition}, take it back with: ${undoCommand(context)}`)
+  }
+  return withProgress(out.streams.stderr, 'Replacing', async (bar) => {
     const follow = async (): Promise<void> => {
       const { progress } = await api.call('GET /v1/replacements/{replacement}', { replacement: id })
-      if (progress !== null) bar.fraction = progress.done / progress.total
+      if (progress === null) return
+      bar.fraction = progress.done / progress.total
+      if (progress.done > 0) advise('If this is interrupted')
     }
     // The other request reports a lost device.
-    const timer = setInterval(() => follow().catch(() => undefined), progressGapMs)
-    return api
-      .call('POST /v1/replacements/{replacement}/apply', { replacement: id, wait }, { hits })
-      .finally(() => clearInterval(timer))
+    using _timer = setInterval(() => follow().catch(() => undefined), progressGapMs)
+    try {
+      const params = { replacement: id, wait }
+      return await api.call('POST /v1/replacements/{replacement}/apply', params, { hits })
+    } catch (error) {
+      if (error instanceof ApiError && error.kind === 'disconnected')
+        advise('If Activity lists this replacement')
+      throw error
+    }
   })
 }
 
@@ -136,5 +156,6 @@ async function undoLatest(context: Context): Promise<void> {
       : `Took back the replacement in ${formatCount(notes.length, 'note')}.`,
   ])
   for (const { title, undo } of notes)
-    if (undo === 'conflict') out.notice(`Check ${quoteTitle(title)}: it was edited there since.`)
+    if (undo === 'conflict')
+      out.notice(`Check ${quoteTitle(title)}: it was edited there since, or its name is taken.`)
 }
