@@ -4,6 +4,7 @@ import { ok } from '../../../src-shared/basics/outcome.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
+import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { commonStart } from '../../../src-shared/merging/common-ends.ts'
@@ -24,6 +25,7 @@ import { hasPins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { repairedDocuments } from './repairs.ts'
 import { runRound } from './rounds.ts'
+import { pinUndoneRewrites, targetsBeforeUndo } from './undone-rewrites.ts'
 
 /** A round begins after this long without a change, or after `waitMsMax` if they do not stop. */
 const roundTimes = { quietMs: 300, waitMsMax: 5_000 }
@@ -37,6 +39,7 @@ export class LinkKeeper implements NoteObserver {
   /** The first write of each note whose links get their pins in the next round. */
   readonly #unpinned = new Map<NoteId, TextWrite>()
   #batches = 0
+  #isPaused = false
   /** The notes that they have created, with the names that their links were written for. */
   readonly #created = new Map<NoteId, NamedNote | null>()
   #isStarted = false
@@ -167,6 +170,30 @@ export class LinkKeeper implements NoteObserver {
     }
   }
 
+  /** Repairs the links that `work` redirects when it has ended, as edits of this connection. One at a time. */
+  async repairingFor<T>(connection: AssistantConnection, work: () => Promise<T>): Promise<T> {
+    // What earlier changes have redirected is not the connection's.
+    await this.#runRound()
+    this.#isPaused = true
+    try {
+      return await work()
+    } finally {
+      this.#isPaused = false
+      this.#memory.repairsFor = connection
+      if (this.#memory.hasOwnChanges) await this.#runRound()
+      this.#memory.repairsFor = undefined
+      this.wake()
+    }
+  }
+
+  /** `work` takes back edits of these notes. A link that it spells as before a rewrite keeps its target. */
+  async undoing(ids: readonly NoteId[], work: () => Promise<void>): Promise<void> {
+    const targets = await targetsBeforeUndo(this.#memory, ids)
+    await work()
+    await pinUndoneRewrites(this.#memory, targets)
+    if (targets.size > 0) await this.#runRound()
+  }
+
   #endBatches(): void {
     this.#memory.begin()
     for (const [id, named] of this.#created) this.#memory.remember(id, named)
@@ -246,7 +273,7 @@ export class LinkKeeper implements NoteObserver {
   /** Rounds take their turn with the renames, and wait for the end of a batch. */
   #runRound(): Promise<void> {
     const { runner, warn } = this.#ports
-    const isDue = () => this.#isStarted && this.#batches === 0
+    const isDue = () => this.#isStarted && this.#batches === 0 && !this.#isPaused
     if (!isDue()) return Promise.resolve()
     this.#nextRound ??= runner
       .inTurn(async () => {

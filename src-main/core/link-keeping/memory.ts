@@ -1,6 +1,7 @@
 /** What this device remembers for its links, and the file that holds it. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { isSameValue } from '../../../src-shared/basics/json.ts'
+import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { StoredList } from '../notes/stored-list.ts'
 import { Baseline } from './baseline.ts'
@@ -25,6 +26,8 @@ export class Memory {
   readonly unsent = new Set<NoteId>()
   /** The note in whose properties the last key was typed. It keeps its baseline, because half of an alias is no name. */
   typing: NoteId | null = null
+  /** The repairs are recorded for this connection, so that its undo takes them back. */
+  repairsFor: AssistantConnection | undefined
   readonly ports: KeepingPorts
   readonly file: StoredList<StoredItem>
   /** The save that has not begun yet. */

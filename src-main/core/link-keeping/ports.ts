@@ -1,6 +1,7 @@
 /** What the keeping of links on their targets needs from the rest of a device. */
 import type { Clock } from '../../../src-shared/basics/clock.ts'
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import type { Document } from '../../logic/edits/document.ts'
 import type { HistoryFrame } from '../../storage/history-files/frames.ts'
 import type { Outbox } from '../../storage/outbox/outbox.ts'
@@ -32,7 +33,7 @@ export interface KeepingPorts extends IndexedNotes, StoredListPorts {
     inTurn<T>(work: () => Promise<T>): Promise<T>
   }
   /** Resolves when the edit is saved here. */
-  write(id: NoteId, edit: Edit): Result<unknown>
+  write(id: NoteId, edit: Edit, by?: AssistantConnection): Result<unknown>
   writeBlocker(): ApiError | null
   /** Adds to an edit the record of the name that it takes from the note. */
   withFormerName(before: Document, after: Document, at: string): Document

@@ -5,6 +5,7 @@ import { sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { allLinksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { type Document, dataKindOfDocument, requireMerge } from '../../logic/edits/document.ts'
+import type { Edited } from '../notes/writes/planned-edit.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { withRepairs } from '../notes/writes/rewrites.ts'
 import { sitesIn } from './anchors.ts'
@@ -100,7 +101,7 @@ async function write(memory: Memory, { id, markdown }: NoteText, edits: readonly
   const { ports } = memory
   const countLinks = (text: string): number => [...allLinksOf(text)].length
   let result = 'changed' as 'done' | 'changed' | 'refused'
-  const written = await ports.write(id, (document, at) => {
+  const repair = (document: Document, at: string): Edited => {
     if (markdownOfDocument(document) !== markdown || ports.notes.note(id)?.trashed)
       return ok(document)
     const inSource = sourceEdits(dataKindOfDocument(document), document.text, edits)
@@ -115,6 +116,7 @@ async function write(memory: Memory, { id, markdown }: NoteText, edits: readonly
     const after = withNewPins(memory, new NameView(ports), named, rewrite, at)
     repairedDocuments.add(after)
     return ok(after)
-  })
+  }
+  const written = await ports.write(id, repair, memory.repairsFor)
   return written.ok ? result : 'changed'
 }

@@ -1,4 +1,6 @@
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import type { LinkIndex } from '../../core/link-index/link-index.ts'
+import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
@@ -14,7 +16,11 @@ export interface RecordedNotes {
   readonly machine: Pick<StateMachine, 'state'>
   readonly documents: Pick<Documents, 'pending'>
   readonly view: Pick<NotesView, 'metadata' | 'summary'>
-  readonly links: { settled(): Promise<void> }
+  readonly links: {
+    readonly index: LinkIndex
+    readonly keeper: Pick<LinkKeeper, 'undoing'>
+    settled(): Promise<void>
+  }
   readonly renames: Pick<BulkRenames, 'recent'>
   readonly history: { frames(id: NoteId): Promise<readonly HistoryFrame[]> }
   readonly offload: Offload

@@ -18,6 +18,8 @@ import {
   type UndoneChanges,
   type UndoResult,
 } from '../../../src-shared/ipc/assistants.ts'
+import type { NameTable } from '../../../src-shared/links/name-table.ts'
+import { isSamePath, type NoteNames } from '../../../src-shared/links/note-names.ts'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { displayTitleOf } from '../../../src-shared/notes/title.ts'
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
@@ -127,18 +129,31 @@ export class Review {
     const wanted = request.notes && new Set(request.notes)
     const chosen = standing.filter(({ id }) => wanted?.has(id) ?? true)
     const isAlone = chosen.length < standing.length
+    const { index, keeper } = member.links
+    await index.waitForNames()
+    const paths = new Map(chosen.map(({ id }) => [id, index.names.get(id)]))
     const notes: ChangedNote[] = []
     const errors: ApiError[] = []
-    for (let from = 0; from < chosen.length; from += batchSize) {
-      const batch = chosen.slice(from, from + batchSize).map(async (note) => ({
-        note,
-        result: await this.#undoNote(member, { connection: found.id, id: note.id }, isAlone),
-      }))
-      for (const { note, result } of await Promise.all(batch)) {
-        const title = member.view.summary(note.id)?.title ?? note.title
-        if (result.ok) notes.push({ ...note, title, undo: result.value })
-        else if (result.error.kind !== 'not-found') errors.push(result.error)
+    await keeper.undoing([...paths.keys()], async () => {
+      for (let from = 0; from < chosen.length; from += batchSize) {
+        const batch = chosen.slice(from, from + batchSize).map(async (note) => ({
+          note,
+          result: await this.#undoNote(member, { connection: found.id, id: note.id }, isAlone),
+        }))
+        for (const { note, result } of await Promise.all(batch)) {
+          const title = member.view.summary(note.id)?.title ?? note.title
+          if (result.ok) notes.push({ ...note, title, undo: result.value })
+          else if (result.error.kind !== 'not-found') errors.push(result.error)
+        }
       }
+    })
+    // Only now, because two notes may have swapped their names.
+    await index.waitForNames()
+    for (const [at, note] of notes.entries()) {
+      if (!isNameTaken(index.names, paths.get(note.id), found.since)) continue
+      notes[at] = { ...note, undo: 'conflict' }
+      const key = { connection: found.id, id: note.id }
+      await this.#mark(key, await this.records.inTurn((store) => store.read(key)), 'conflict')
     }
     this.#ports.changed()
     if (errors[0] !== undefined) return fail(errors[0])
@@ -167,14 +182,25 @@ export class Review {
     const edit: Edit = (document, at) => undo?.(document, at) ?? prepare()
     const written = await member.writes().change(key.id, edit, { ms: 0 })
     if (!written.ok) return written
+    await this.#mark(key, record, result)
+    return ok(result)
+  }
+
+  async #mark(key: RecordKey, record: NoteRecord | null, undo: UndoResult): Promise<void> {
     const marking = this.records.gathered<{ written?: Promise<void> }>(async (store) =>
       record && record.token === (await store.summary(key))?.token
-        ? store.stage(key, { ...record, undo: result })
+        ? store.stage(key, { ...record, undo })
         : {},
     )
     await marking.catch(this.#ports.warn)
-    return ok(result)
   }
+}
+
+/** Whether the undo has given the note a path that another note has got since that time. `before`: its names before the undo. */
+function isNameTaken(names: NameTable, before: NoteNames | undefined, since: string): boolean {
+  const now = before && names.get(before.id)
+  if (before === undefined || now === undefined || isSamePath(before, now)) return false
+  return names.at(now, now.ending).some((other) => other.id !== now.id && other.since >= since)
 }
 
 const noChanges: ApiError = userError(

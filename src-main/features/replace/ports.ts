@@ -5,6 +5,7 @@ import type { LocalMember } from '../../core/cluster/local-member.ts'
 import type { DerivedCache } from '../../core/derived/derived-cache.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import type { NameRequest } from '../../core/link-index/name-changes.ts'
+import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import type { Documents } from '../../core/notes/documents/documents.ts'
 import type { NotesView } from '../../core/notes/reading/notes-view.ts'
 import type { RenamePlan } from '../../core/notes/renaming/rename-job.ts'
@@ -30,6 +31,7 @@ export interface ReplacedNotes {
   readonly offload: Offload
   readonly links: IndexedNotes & {
     readonly renames: { actingFor(connection: AssistantConnection): Renames }
+    readonly keeper: Pick<LinkKeeper, 'repairingFor'>
     planRenames(requests: readonly NameRequest[]): Promise<RenamePlan>
   }
   writes(window: undefined, by: AssistantConnection): Writes

@@ -54,8 +54,11 @@ export class Replacing {
 
   /** Stops at the first error. */
   async run(wait: Wait): Result<Omit<Replaced, 'id' | 'skipped'>> {
+    const { keeper } = this.#member.links
     try {
-      const error = (await this.#editTexts()) ?? (await this.#rename())
+      // The links to a replaced alias are respelled, which Undo must take back too.
+      const editing = keeper.repairingFor(this.#options.connection, () => this.#editTexts())
+      const error = (await editing) ?? (await this.#rename())
       if (error !== null) return this.#stoppedBy(error)
     } finally {
       this.#releaseNames()

@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { ApiClient } from '../../../src-main/entry/serve/api-client.ts'
 import { Household, value, wait } from '../../app/support/devices.ts'
+import { linksOn } from '../../app/support/operations.ts'
 import { clientsOf, create, shown, undo } from './support.ts'
 
 const house = new Household()
@@ -159,4 +160,41 @@ test.each([
   expect((await person.call('GET /v1/activity')).events[0].sentence).toBe(
     `${cleaned} changed “Soup”`,
   )
+})
+
+test.each(['all', 'alone'])(
+  'undoing a rename (%s) is a conflict if another note has taken the name, and each link keeps its note',
+  async (how) => {
+    const { assistant, person, connection } = await clientsOf(device)
+    const title = `Budget ${how}`
+    const first = await create(device, '', { title })
+    const toFirst = await create(device, `Before\n[[${title}]]`)
+    await assistant.call('POST /v1/notes/{id}/rename', { id: first }, { name: `Old ${how}` })
+    const second = await create(device, '', { title })
+    const toSecond = await create(device, `After\n[[${title}]]`)
+    const results = await undo(device, connection, how === 'alone' ? [first] : undefined)
+    expect(results[first]).toBe('conflict')
+    const { connections } = await person.call('GET /v1/assistants')
+    expect(connections[0].notes.find(({ id }) => id === first).undo).toBe('conflict')
+    if (how === 'alone') await undo(device, connection)
+    const opened = async (id: string) => value(await linksOn(device).of(id)).links[0].noteId
+    await expect
+      .poll(() => Promise.all([toFirst, toSecond].map(opened)), { timeout: wait.ms })
+      .toEqual([first, second])
+  },
+)
+
+test('names that were swapped, or shared before, are no conflict of an undo', async () => {
+  const { assistant, connection } = await clientsOf(device)
+  const ids = []
+  for (const title of ['Left', 'Right', 'Twin', 'Twin'])
+    ids.push(await create(device, '', { title }))
+  for (const [at, name] of [
+    [0, 'Aside'],
+    [1, 'Left'],
+    [0, 'Right'],
+    [2, 'Single'],
+  ] as const)
+    await assistant.call('POST /v1/notes/{id}/rename', { id: ids[at] }, { name })
+  expect(Object.values(await undo(device, connection))).toEqual(['undone', 'undone', 'undone'])
 })

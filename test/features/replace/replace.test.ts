@@ -281,6 +281,27 @@ test('an alias starts unchecked if a link uses it', async () => {
   ])
 })
 
+test.each([
+  ['left out', 'linked', '[[Firm|Acme Inc]]'],
+  ['checked too', 'link', '[[Zenith Inc]]'],
+])('Undo gives back the links to a replaced alias that are %s [RP3]', async (_, place, link) => {
+  const { device } = await start()
+  const texts = ['---\naliases: [Acme Inc]\n---\nFirm']
+  // More than are written at a time.
+  for (let n = 0; n < 20; n++) texts.push(`Week ${n}\n[[Acme Inc]]`)
+  const ids = []
+  for (const text of texts) ids.push(await create(device, text))
+  const found = await preview(device)
+  const hits = hitsOf(found).filter((hit) => ['linked', place].includes(hit.place))
+  const chosen = hits.map(({ id }) => id)
+  expect(value(await apply(device, found, chosen)).skipped).toBe(0)
+  expect(await textsOf(device, ...ids)).toEqual(
+    texts.map((text) => text.replace('[[Acme Inc]]', link).replace(': [Acme', ': [Zenith')),
+  )
+  await undo(device)
+  expect(await textsOf(device, ...ids)).toEqual(texts)
+})
+
 test('a heading starts unchecked if a link leads to it, so that no link breaks', async () => {
   const { device } = await start()
   const headings = (name: string) =>

@@ -41,7 +41,7 @@ export function undoExplanation(connection: string, undo: UndoResult): string {
       return t('The assistant created this note. It was kept because it has been edited since.')
     case 'conflict':
       return t(
-        'Later edits changed the same text. They are kept, so part of the change may remain, or the older text may appear beside them. Check the result.',
+        'Later edits changed the same text, or gave its name to another note. They are kept, so part of the change may remain, or the older text may appear beside them. Check the result.',
       )
   }
 }
