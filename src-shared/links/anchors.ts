@@ -12,8 +12,13 @@ export interface Anchor {
   readonly block: string | null
 }
 
+/** False if no link in the text names a heading. Much faster than a parse. */
+export function mayNameHeading(text: string): boolean {
+  return /(?:\[\[|\]\(|\]:|href)[^#\n]{0,1000}#/.test(text)
+}
+
 /** Ignores case and punctuation, unless there is nothing else. */
-function headingKey(text: string): string {
+export function headingKey(text: string): string {
   return foldName(text).replace(/[^\p{L}\p{N}\p{M}]+/gu, '') || text.trim()
 }
 

@@ -43,6 +43,7 @@ export function derivedViews(member: FeatureParts): NoteObserver {
     member.derived,
     member.links.index,
     member.links.keeper,
+    member.links.lateHeadings,
     cacheObserver({ changed: () => member.pdfs.postpone(), replaced: () => undefined }),
     cacheObserver(member.view.searchIndex),
     cacheObserver({

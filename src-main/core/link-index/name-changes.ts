@@ -24,6 +24,15 @@ export interface Renaming {
   readonly notes: readonly NoteNames[]
   readonly before: NameTable
   readonly after: NameTable
+  /** The `notes` were merged into this one, which answers for them afterward. */
+  readonly mergedInto?: NoteId
+}
+
+/** The names that stand for this note after the rename. Undefined: it is in Trash. */
+export function namesAfter({ notes, after, mergedInto }: Renaming, id: NoteId) {
+  return after.get(
+    mergedInto !== undefined && notes.some((note) => note.id === id) ? mergedInto : id,
+  )
 }
 
 /** The path after the rename of a notebook. Any other change leaves it as it is. */

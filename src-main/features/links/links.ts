@@ -32,7 +32,9 @@ import type { Composer } from './composing/composer.ts'
 import { checkOuterLinks } from './outer-links.ts'
 import { AttachmentRenames } from './renaming/attachment-renames.ts'
 import { type FilePlanPorts, fileMovesOf } from './renaming/file-plan.ts'
+import { withHeadingLinks } from './renaming/heading-links.ts'
 import { HeadingRenames } from './renaming/heading-renames.ts'
+import { LateHeadings } from './renaming/late-headings.ts'
 import { type Namer, planAll } from './renaming/namers.ts'
 import { NoteRenames } from './renaming/note-renames.ts'
 import { AllRenames, type AllRenamesPorts } from './renaming/rename-all.ts'
@@ -49,6 +51,7 @@ export interface Links
   readonly titles: TypedTitles
   readonly allRenames: AllRenames
   readonly headings: HeadingRenames
+  readonly lateHeadings: LateHeadings
   readonly fileRenames: AttachmentRenames
   /** Loads on first use. */
   composer(): Promise<Composer>
@@ -131,9 +134,10 @@ export function createLinks(member: LinksPorts): Links {
     write: (id, edit, by) => member.writes(undefined, by).change(id, edit, { ms: 0 }),
     writeFile: (file) => replaceText(member, file),
     hashOf: (path) => member.attachments.at(path)?.hash,
-    withNamers: (first, things) => {
+    withNamers: async (first, things) => {
       const moves = fileMovesOf(member.attachments, things)
-      return planAll(namers, first, (namer) => namer.plan(things, moves))
+      const plan = await planAll(namers, first, (namer) => namer.plan(things, moves))
+      return { ...plan, repairs: await withHeadingLinks(ports, plan.repairs) }
     },
     planRestoring: (change) => planAll(namers, emptyPlan, (namer) => namer.planRestoring?.(change)),
     proposalBlocker: () => member.self.proposalBlocker(),
@@ -158,7 +162,9 @@ export function createLinks(member: LinksPorts): Links {
   }
   const runner = new RenameRunner(ports, kindOf)
   const renames = new NoteRenames(ports, runner)
-  const headings = new HeadingRenames(ports, runner, renames)
+  const isClosed = (): boolean => member.self.isClosed
+  const lateHeadings = new LateHeadings({ ...member, ...ports, isClosed }, runner)
+  const headings = new HeadingRenames(ports, runner, renames, lateHeadings)
   const allRenames = new AllRenames(ports, runner, renames)
   const fileRenames = new AttachmentRenames(ports, member.attachments, runner, renames)
   const { slices, write, isFile } = ports
@@ -168,7 +174,7 @@ export function createLinks(member: LinksPorts): Links {
     runner,
     withFormerName: (before, after, at) => withFormerName({ index }, before, after, at),
     isGuest: member.self.isGuest,
-    isClosed: () => member.self.isClosed,
+    isClosed,
   })
   return {
     index,
@@ -181,6 +187,7 @@ export function createLinks(member: LinksPorts): Links {
     renames,
     allRenames,
     headings,
+    lateHeadings,
     fileRenames,
     composer: async () => {
       const { Composer } = await import('./composing/composer.ts')
@@ -189,6 +196,7 @@ export function createLinks(member: LinksPorts): Links {
         runner,
         renames,
         vault: () => ({ names: index.names, files: member.attachments.names }),
+        planMerging: (renaming) => planAll(namers, emptyPlan, (it) => it.planMerging?.(renaming)),
         writes: () => member.writes(),
         newNoteId: () => newNoteId(random),
       })

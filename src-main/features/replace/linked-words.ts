@@ -1,7 +1,7 @@
 /** Finds the hits in an alias or a heading that a link uses. Replacing those alone would cost the link its words or its place. */
 
 import type { ReplaceQuery } from '../../../src-shared/ipc/replace.ts'
-import { followChain } from '../../../src-shared/links/anchors.ts'
+import { followChain, mayNameHeading } from '../../../src-shared/links/anchors.ts'
 import { namedHeadingsOf } from '../../../src-shared/links/heading-names.ts'
 import { linkKey } from '../../../src-shared/links/name-table.ts'
 import { anchorOf, linkNameOf } from '../../../src-shared/links/note-links.ts'
@@ -10,9 +10,6 @@ import type { Span } from '../../../src-shared/markdown/span.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
 import { findTitleHits, type Hit } from './hits.ts'
 import type { NoteHits } from './titles.ts'
-
-/** Much faster than a parse. */
-const mayNameHeading = /(?:\[\[|\]\(|\]:|href)[^#\n]{0,1000}#/
 
 /** The index must be current. */
 export async function linkedHitsOf(
@@ -41,7 +38,7 @@ async function linkedHeadingsOf(
   for (const linker of own ? new Set([id, ...index.allLinkersOf([own])]) : []) {
     const from = index.get(linker)?.names
     const markdown = (await notes.markdown(linker)) ?? ''
-    if (from === undefined || !mayNameHeading.test(markdown)) continue
+    if (from === undefined || !mayNameHeading(markdown)) continue
     for (const link of eachLink(markdown)) {
       const name = linkNameOf(link)
       const { heading } = anchorOf(link)

@@ -3,7 +3,7 @@ import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { isInNotebook, isSameName, isUnderTag } from '../../../src-shared/notes/scope.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
-import { afterChange, type Renaming } from '../../core/link-index/name-changes.ts'
+import { afterChange, namesAfter, type Renaming } from '../../core/link-index/name-changes.ts'
 import { homeOfNote, vaultFolderOf } from '../../core/notes/note-home.ts'
 import type { QueriedNames, Spellings } from '../../logic/evaluator/renamed-queries.ts'
 
@@ -36,7 +36,7 @@ export function queriedNames(
     return folder === null ? [path] : [path, pathOf({ ...names, folder }) + names.ending]
   }
   const paths = all.map(({ names }) => {
-    const after = renaming?.after.get(names.id) ?? afterChange(names, change)
+    const after = (renaming && namesAfter(renaming, names.id)) ?? afterChange(names, change)
     return [spellingsOf(names), spellingsOf(after)] as const
   })
   return { change, tags: [], notes: paths }

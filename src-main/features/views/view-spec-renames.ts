@@ -12,7 +12,7 @@ import type { Attachments } from '../../core/attachments/attachments.ts'
 import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
 import { planTexts } from '../../core/attachments/text-files.ts'
 import type { IndexedNotes } from '../../core/link-index/indexed-notes.ts'
-import type { Renaming } from '../../core/link-index/name-changes.ts'
+import { namesAfter, type Renaming } from '../../core/link-index/name-changes.ts'
 import { emptyPlan, type RenamePlan, type Repair } from '../../core/notes/renaming/rename-job.ts'
 import { UndoTable } from '../../core/undoing/undo-table.ts'
 import { eachQuery, type Query } from '../../logic/evaluator/query-names.ts'
@@ -82,6 +82,10 @@ export class ViewSpecRenames {
     return { ...plan, unchangedQueries }
   }
 
+  planMerging(renaming: Renaming) {
+    return this.plan({ renaming }, null)
+  }
+
   /** Takes a rename back in the view specs and queries that have not changed since. The reverse rename would not undo a merge. */
   async planRestoring(change: NameChange): Promise<RenamePlan> {
     const former = this.#former.take(keyOf(change))
@@ -141,13 +145,14 @@ export class ViewSpecRenames {
 }
 
 /** A link that no longer finds its note by its name gets the new one. `home`: the note of a query; a view spec's links start at the top. */
-function linkRenamer({ notes, before, after }: Renaming, home = ''): (name: string) => string {
+function linkRenamer(renaming: Renaming, home = ''): (name: string) => string {
+  const { notes, before, after } = renaming
   const top = { id: '', source: notes[0]?.source ?? '', folder: '' }
   const from = after.get(home) ?? top
   return (name) => {
     const like = { form: 'wiki', name } as const
     const meant = before.resolve(before.get(home) ?? top, like)
-    const note = meant && meant.by !== 'alias' && after.get(meant.note.id)
+    const note = meant && meant.by !== 'alias' && namesAfter(renaming, meant.note.id)
     if (!note || reaches(after, from, like, note)) return name
     if (note === meant.note && after.resolve(from, like)?.note === note) return name
     return name.includes('/')

@@ -2,7 +2,7 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Renamed } from '../../../src-shared/ipc/links.ts'
 import { type ErrorMessage, errorMessageOf } from '../../bridge/bridge.ts'
-import { withUpdatedLinks } from '../../notes/rename-notice.ts'
+import { withUnchangedQueries, withUpdatedLinks } from '../../notes/rename-notice.ts'
 import { type OutsideStep, recordOutsideStep, rewindHistory } from '../../session/outside-steps.ts'
 import { whenOpened } from '../../session/when-opened.ts'
 import { undoAction } from '../../ui/announce.ts'
@@ -19,8 +19,8 @@ export async function prepareUndo(
   await Promise.all([whenOpened(sessions.open(id)), waitUntilSent(sessions, id)])
   const owner = () => historyOwnerOf(sessions, id)
   const before = owner().state
-  return (done, { updated, undo }, about) => {
-    const text = withUpdatedLinks(done, updated)
+  return (done, { updated, undo, unchangedQueries }, about) => {
+    const text = withUnchangedQueries(withUpdatedLinks(done, updated), unchangedQueries)
     if (undo === null) return notices.notify(text, null, about)
     let isSpent = false
     const takeBack = async (): Promise<ErrorMessage> => {

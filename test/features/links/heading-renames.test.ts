@@ -1,14 +1,20 @@
 /** Renaming a heading: on a device, and its invariant (src-main/features/links/README.md) on random notes. */
 import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
-import { linkEdits, planHeading } from '../../../src-main/features/links/renaming/heading-plan.ts'
-import { followChain } from '../../../src-shared/links/anchors.ts'
+import {
+  anchorEdits,
+  lateAnchorEdits,
+  linkEdits,
+  planHeading,
+} from '../../../src-main/features/links/renaming/heading-plan.ts'
+import { followChain, headingKey } from '../../../src-shared/links/anchors.ts'
 import { namedHeadingsOf } from '../../../src-shared/links/heading-names.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
 import { linksOf } from '../../../src-shared/markdown/links.ts'
 import { headingsOf } from '../../../src-shared/markdown/structure.ts'
 import { applied, errorOf, Household, value, wait } from '../../app/support/devices.ts'
 import { linksOn, run } from '../../app/support/operations.ts'
+import { blank, Home, id, now } from '../../sim/guests/home.ts'
 import { cases } from '../../support/volume.ts'
 
 const house = new Household()
@@ -172,3 +178,76 @@ test('every link keeps its heading, and nothing else changes, unless the rename 
   await fc.assert(fc.property(scenario, holds), cases(200))
   expect(updates).toBeGreaterThan(0)
 })
+
+test('when several headings change, a link that is respelled, at once or late, reaches its own', async () => {
+  const words = fc.constantFrom('Notes', 'notes', 'With Anna', 'With Ann', 'C', 'C#', 'To do')
+  const heading = fc.tuple(
+    fc.constantFrom('# ', '## ', '### '),
+    words,
+    fc.option(words, { freq: 2 }),
+  )
+  const scenario = fc.tuple(
+    fc.array(heading, { minLength: 1, maxLength: 5 }),
+    fc.constantFrom('[[Log#_]]', '![[Log#_|x]]', '[x](<Log.md#_>)'),
+    fc.array(words, { minLength: 1, maxLength: 2 }),
+  )
+  const property = fc.property(scenario, ([headings, form, chain]) => {
+    const before = headingsOf(headings.map(([mark, old]) => mark + old).join('\n'))
+    const after = headingsOf(headings.map(([mark, old, now]) => mark + (now ?? old)).join('\n'))
+    const isRenamed = (at: number) => before[at].text !== after[at].text
+    const text = form.replace('_', chain.join('#'))
+    const [link] = linksOf(text)
+    const reached = (outline, source: string) =>
+      followChain(outline, linksOf(source)[0].heading)?.at(-1).index
+    const edits = anchorEdits(text, link, { before, after, isRenamed })
+    const meant = reached(before, text)
+    if (meant === undefined) return void expect(edits).toEqual([])
+    if (edits !== null) expect(reached(after, applyEdits(text, edits))).toBe(meant)
+
+    const hasBecome = (former: string, now: string) =>
+      before.some(
+        (old, at) =>
+          isRenamed(at) &&
+          headingKey(old.text) === headingKey(former) &&
+          headingKey(after[at].text) === headingKey(now),
+      )
+    const late = lateAnchorEdits(text, link, after, hasBecome)
+    if (reached(after, text) !== undefined) expect(late).toEqual([])
+    // A record does not tell apart the headings that had equal words.
+    const hasTwins = new Set(before.map((each) => headingKey(each.text))).size < before.length
+    if (late.length > 0 && !hasTwins) expect(reached(after, applyEdits(text, late))).toBe(meant)
+  })
+  await fc.assert(property, cases(200))
+})
+
+test.each(['computer', 'phone'])(
+  'links to a heading that are written apart from its renames on the %s follow it',
+  async (renamer) => {
+    const home = await Home.withNote('Garden\n## Hand tools\n### Old\n## Seeds')
+    await home.sync()
+    await home.leave()
+    const both = [await home.computer(), home.guest.current]
+    const [renaming, writing] = renamer === 'computer' ? both : both.toReversed()
+    for (const [from, words] of [
+      ['Hand tools', 'Kit'],
+      ['Kit', 'The shed'],
+    ]) {
+      const request = { id, heading: { words: from, twins: 0 }, words }
+      value(await home.done(renaming.links.headings.rename(request)))
+    }
+    const textWith = (words: string, slug: string) =>
+      `Week\n![[Garden#${words}#Old]] [${words}](Garden.md#${slug})\n[[Garden#Seeds]] [[Garden#Soon]] [[Shop#Hand tools]]`
+    const note = { ...blank, body: textWith('Hand tools', 'hand-tools') }
+    const week = value(await home.done(writing.writes().create(note, now))).id
+    await home.sync()
+    await home.run(10_000)
+    await home.sync()
+    for (const member of both)
+      expect(await home.textOn(member, week)).toBe(textWith('The shed', 'the-shed'))
+
+    // Whoever knows of the rename means a heading that is still to be written.
+    await home.replace(writing, '#Soon', '#Kit', week)
+    await home.run(10_000)
+    expect(await home.textOn(writing, week)).toContain('[[Garden#Kit]]')
+  },
+)

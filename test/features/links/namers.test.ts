@@ -262,3 +262,53 @@ test('the rename of an attachment and its undo reach a note in Trash', async (co
     dates,
   ])
 })
+
+test.for([
+  ['a note', '## With [[Anna]] ^id', 'With Anna', 'With Ann'],
+  ['a note', 'With [Anna](Work/Anna.md)\n---', 'With Anna', 'With Ann'],
+  ['a notebook', '> ## With [[Work/Anna]]', 'With Work/Anna', 'With Job/Anna'],
+  ['a tag', '## Ideas #home', 'Ideas home', 'Ideas house'],
+  ['a heading', '## See [[Anna#Tools]]', 'See Anna Tools', 'See Anna Shed'],
+] as const)(
+  'the rename of %s changes the heading %j, and the links to that heading follow',
+  async ([what, heading, before, after], context) => {
+    const device = await household(context).start('Laptop')
+    const anna = await create(device, { title: 'Anna', notebook: 'Work', body: '## Tools' })
+    const toLog = (words: string) => `[[Log#${words}]] ![[Log#${words}#Next|x]] [[Log#Next]]`
+    const log = await create(device, {
+      title: 'Log',
+      body: `${heading}\n\n### Next\n[[#${before}]]`,
+    })
+    const toAnna = '\n[[Work/Anna#Tools]] #home'
+    const index = await create(device, { title: 'Index', body: toLog(before) + toAnna })
+    const tools = { id: anna, heading: { words: 'Tools', twins: 0 }, words: 'Shed' }
+    const renames = {
+      'a note': async () => value(await linksOn(device).rename(anna, 'Ann')),
+      'a notebook': () => rename(device, 'notebook', 'Work', 'Job'),
+      'a tag': () => rename(device, 'tag', 'home', 'house'),
+      'a heading': async () => value(await run(device, 'links/rename-heading', tools)),
+    }
+    await renames[what]()
+    const [links, rest] = (await linksOn(device).text(index)).split('\n')
+    expect(links).toBe(toLog(after))
+    expect(rest).toMatch(/Ann#|Job|house|Shed/)
+    expect(await linksOn(device).text(log)).toContain(`[[#${after}]]`)
+  },
+)
+
+test('the undo of a rename leads the links to a heading back with it', async (context) => {
+  const device = await household(context).start('Laptop')
+  const anna = await create(device, { title: 'Anna', body: '' })
+  const bodies = [
+    '# [[Anna]]’s week\n## With [[Anna]]',
+    '[x](Log.md#annas-week#with-anna) [[Anna]]',
+  ]
+  const ids = [
+    await create(device, { title: 'Log', body: bodies[0] }),
+    await create(device, { title: 'Index', body: bodies[1] }),
+  ]
+  const { undo } = value(await linksOn(device).rename(anna, 'Bo'))
+  expect(await linksOn(device).text(ids[1])).toBe('[x](Log.md#bos-week#with-bo) [[Bo]]')
+  value(await linksOn(device).undo(undo))
+  expect(await Promise.all(ids.map(linksOn(device).text))).toEqual(bodies)
+})

@@ -4,11 +4,14 @@ import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { isDrawing } from '../../../../src-shared/drawings/layout.ts'
 import { composedLengthMax, type Renamed } from '../../../../src-shared/ipc/links.ts'
 import { namesOf, pathOf, remembering } from '../../../../src-shared/links/note-names.ts'
+import { applyEdits } from '../../../../src-shared/markdown/edits.ts'
 import { toStoredFields } from '../../../../src-shared/notes/fields.ts'
 import { hasName, isSameName } from '../../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../../src-shared/notes/title.ts'
+import type { Renaming } from '../../../core/link-index/name-changes.ts'
 import { type ReadNote, readDocument } from '../../../core/link-index/note-reader.ts'
 import { homeOfNote } from '../../../core/notes/note-home.ts'
+import { emptyPlan, type Repair } from '../../../core/notes/renaming/rename-job.ts'
 import {
   settingEdit,
   withMetadataEdits,
@@ -18,6 +21,8 @@ import { withTextEdits } from '../../../core/notes/writes/replacements.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
 import { type ApiError, noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import type { MetadataEdit } from '../../../logic/edits/metadata-edits.ts'
+import { planHeadingLinks } from '../renaming/heading-links.ts'
+import type { WholePlan } from '../renaming/namers.ts'
 import { type NoteRenames, nameTaken } from '../renaming/note-renames.ts'
 import type { Done, RenameRunner, RenamesPorts } from '../renaming/rename-runner.ts'
 import { errors } from './errors.ts'
@@ -30,8 +35,9 @@ import {
 import { type PlacedText, planExtraction, planMerge, type Swap, type Vault } from './plans.ts'
 
 export interface ComposerPorts extends RenamesPorts {
-  readonly runner: Pick<RenameRunner, 'inTurn'>
+  readonly runner: Pick<RenameRunner, 'inTurn' | 'run'>
   readonly renames: Pick<NoteRenames, 'keepUndo'>
+  planMerging(renaming: Renaming): Promise<WholePlan>
   vault(): Vault
   writes(): Writes
   newNoteId(): NoteId
@@ -109,6 +115,7 @@ export class Composer {
       creation,
       this.#linkStep(links, false),
       ...this.#textSteps(original, rest, plan.value),
+      this.#headingStep(links),
     ]
     const done = await this.#run(steps, links)
     return done.ok ? ok({ ...done.value, id, linkEnd }) : done
@@ -128,13 +135,18 @@ export class Composer {
       run: () => this.#trash(id, original.value.text, errors.changed),
       undo: () => this.#ports.writes().editMetadata(id, { kind: 'restore' }, saved),
     }
+    const queries = this.#queryStep(original.value, target.value)
     const steps = [
       this.#filingStep(original.value, target.value),
       ...this.#textSteps(target.value, plan.value.text),
       this.#linkStep(links, true),
       removal,
+      this.#headingStep(links),
+      queries,
     ]
-    return this.#run(steps, links)
+    const done = await this.#run(steps, links)
+    const unchangedQueries = queries.unchanged()
+    return done.ok && unchangedQueries ? ok({ ...done.value, unchangedQueries }) : done
   }
 
   async #read(id: NoteId): Result<Read> {
@@ -229,6 +241,55 @@ export class Composer {
       run: () => redirectAll(this.#ports, links, isRename),
       undo: () => redirectAll(this.#ports, links.map(invertRedirection)),
     }
+  }
+
+  /** A redirected link may stand in a heading, to which other links lead. */
+  #headingStep(links: readonly Redirection[]): Step {
+    const follow = async (redirections: readonly Redirection[]): Promise<Done> => {
+      await this.#ports.index.read()
+      const texts = redirections.map(({ id, text, edits }) => {
+        return { id, before: text, after: applyEdits(text, edits) }
+      })
+      return this.#repair(await planHeadingLinks(this.#ports, texts))
+    }
+    return { run: () => follow(links), undo: () => follow(links.map(invertRedirection)) }
+  }
+
+  /** The queries and views that named the original name the target. One in a base that is an attachment keeps the former name. */
+  #queryStep(original: Read, target: Read): Step & { unchanged(): Renamed['unchangedQueries'] } {
+    const { index, planMerging } = this.#ports
+    let plan: WholePlan = emptyPlan
+    const repairs = () =>
+      plan.repairs.flatMap((each) =>
+        each.kind === 'bases' && each.id !== original.note.id ? each : [],
+      )
+    return {
+      run: async () => {
+        await index.read()
+        plan = await planMerging({
+          notes: [original.names],
+          before: index.names.with([original.names, target.names]),
+          after: index.names,
+          mergedInto: target.note.id,
+        })
+        return this.#repair(repairs())
+      },
+      undo: () =>
+        this.#repair(
+          repairs().map((each) => ({
+            ...each,
+            replacements: each.replacements.map(([before, after]) => [after, before] as const),
+          })),
+        ),
+      unchanged: () => plan.unchangedQueries,
+    }
+  }
+
+  /** A note that is gone or full keeps its text, as in a rename. */
+  async #repair(repairs: readonly Repair[]): Promise<Done> {
+    if (repairs.length === 0) return ok(null)
+    const done = await this.#ports.runner.run({ ...emptyPlan, repairs })
+    return done.ok || done.error.kind === 'stopped' ? done : ok(null)
   }
 
   #edit(id: NoteId, edits: readonly MetadataEdit[]): Promise<Done> {

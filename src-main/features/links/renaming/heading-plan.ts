@@ -1,7 +1,12 @@
 /** Works out the edits that rename a heading, and those that keep the links to it working. Pure. */
 import { pushTo } from '../../../../src-shared/basics/collections.ts'
 import { fail, type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
-import { followChain, headingSlug, headingSpelling } from '../../../../src-shared/links/anchors.ts'
+import {
+  followChain,
+  headingKey,
+  headingSlug,
+  headingSpelling,
+} from '../../../../src-shared/links/anchors.ts'
 import {
   type HeadingName,
   type NamedHeading,
@@ -18,6 +23,7 @@ import { escapeForQuote } from '../../../../src-shared/markdown/front-matter-lin
 import { anchorSpanOf } from '../../../../src-shared/markdown/link.ts'
 import { eachLink, type MarkdownLink } from '../../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../../src-shared/markdown/span.ts'
+import type { Heading } from '../../../../src-shared/markdown/structure.ts'
 
 /** `gone`: the note has no such heading. `invalid`: the words make none. `ambiguous`: a link would lead to another heading. */
 export type HeadingProblem = 'gone' | 'invalid' | 'ambiguous'
@@ -28,6 +34,20 @@ export interface HeadingPlan {
   readonly before: readonly NamedHeading[]
   readonly after: readonly NamedHeading[]
   readonly index: number
+}
+
+/** The headings of one note. They keep their order. */
+export interface HeadingChanges {
+  readonly before: readonly Heading[]
+  readonly after: readonly Heading[]
+  isRenamed(index: number): boolean
+}
+
+/** One heading in a link's chain. `oldText`: it is renamed, and had these words. */
+interface NamedPart {
+  readonly written: string
+  readonly index: number
+  readonly oldText?: string
 }
 
 /** The key of a link's heading or label, which says how the link is written, and the new source. */
@@ -58,33 +78,93 @@ export function linkEdits(
   plan: HeadingPlan,
   leadsThere: (link: MarkdownLink) => boolean,
 ): Outcome<readonly Edit[], HeadingProblem> {
-  const { before, after, index } = plan
-  const oldText = before[index]?.text ?? ''
-  const newText = after[index]?.text ?? ''
+  const changes = { ...plan, isRenamed: (at: number) => at === plan.index }
   const edits: Edit[] = []
   for (const link of eachLink(text)) {
-    const chain = anchorOf(link).heading
-    const parts = chain !== null && leadsThere(link) ? followChain(before, chain) : null
-    const span = anchorSpanOf(text, link)
-    if (chain === null || parts === null || span === null) continue
-    const old = parts.find((part) => part.index === index)
-    const candidates =
-      old === undefined
-        ? [[chain]]
-        : spellingsOf(newText, link.kind !== 'wiki' && isSlug(old.written, oldText)).map(
-            (spelling) => parts.map((part) => (part === old ? spelling : part.written)),
-          )
-    const renamed = candidates.find(
-      (each) => followChain(after, each.join('#'))?.at(-1)?.index === parts.at(-1)?.index,
-    )
-    if (renamed === undefined) return fail('ambiguous')
-    if (old === undefined) continue
-    edits.push(
-      { ...span, insert: chainSource(link, renamed) },
-      ...labelEdits(text, link, oldText, newText),
-    )
+    if (anchorOf(link).heading === null || !leadsThere(link)) continue
+    const own = anchorEdits(text, link, changes)
+    if (own === null) return fail('ambiguous')
+    edits.push(...own)
   }
   return ok(disjointEdits(edits))
+}
+
+/** For one link to the note with these headings. Null: no spelling reaches its heading afterward. */
+export function anchorEdits(
+  text: string,
+  link: MarkdownLink,
+  { before, after, isRenamed }: HeadingChanges,
+): readonly Edit[] | null {
+  const chain = anchorOf(link).heading
+  const parts = chain === null ? null : followChain(before, chain)
+  if (chain === null || parts === null) return []
+  const named = parts.map((part) =>
+    isRenamed(part.index) ? { ...part, oldText: before[part.index]?.text ?? '' } : part,
+  )
+  if (named.some((part) => 'oldText' in part)) return chainEdits(text, link, named, after)
+  return followChain(after, chain)?.at(-1)?.index === parts.at(-1)?.index ? [] : null
+}
+
+/** For a link that finds no heading, because it has a heading's former words. None unless exactly one heading had them. */
+export function lateAnchorEdits(
+  text: string,
+  link: MarkdownLink,
+  headings: readonly Heading[],
+  hasBecome: (former: string, words: string) => boolean,
+): readonly Edit[] {
+  const chain = anchorOf(link).heading
+  if (chain === null || followChain(headings, chain) !== null) return []
+  const label = link.label ?? ''
+  for (const split of [[chain], chain.split('#')]) {
+    const parts: NamedPart[] = []
+    let outline = headings
+    for (const written of split) {
+      const [heir, rival] = headings.filter((heading) => hasBecome(written, heading.text))
+      if (heir === undefined || rival !== undefined) continue
+      const index = headings.indexOf(heir)
+      // The record has only a hash of the former words, but the label may show them.
+      parts.push({
+        written,
+        index,
+        oldText: headingKey(label) === headingKey(written) ? label : '',
+      })
+      outline = outline.with(index, { ...heir, text: written })
+    }
+    const found = followChain(outline, chain)?.map(
+      (part) => parts.find(({ index }) => index === part.index) ?? part,
+    )
+    if (found !== undefined) return chainEdits(text, link, found, headings) ?? []
+  }
+  return []
+}
+
+/** Gives the renamed parts their new words. Null: no spelling reaches the last one. */
+function chainEdits(
+  text: string,
+  link: MarkdownLink,
+  parts: readonly NamedPart[],
+  after: readonly Heading[],
+): readonly Edit[] | null {
+  const span = anchorSpanOf(text, link)
+  if (span === null) return []
+  const newTextOf = (index: number): string => after[index]?.text ?? ''
+  const spellings = parts.map(({ written, index, oldText }) =>
+    oldText === undefined
+      ? [written]
+      : spellingsOf(newTextOf(index), link.kind !== 'wiki' && isSlug(written, oldText)),
+  )
+  const candidates = Array.from(
+    { length: Math.max(...spellings.map(({ length }) => length)) },
+    (_, choice) => spellings.map((each) => each[choice] ?? each.at(-1) ?? ''),
+  )
+  const renamed = candidates.find(
+    (each) => followChain(after, each.join('#'))?.at(-1)?.index === parts.at(-1)?.index,
+  )
+  if (renamed === undefined) return null
+  const labels = parts.flatMap(({ index, oldText }) =>
+    oldText ? labelEdits(text, link, oldText, newTextOf(index)) : [],
+  )
+  return [{ ...span, insert: chainSource(link, renamed) }, ...labels.slice(0, 1)]
 }
 
 /** The edits of `linkEdits` in a form that still fits when the text has changed. */

@@ -21,6 +21,7 @@ import {
   planHeading,
   replacementsOf,
 } from './heading-plan.ts'
+import { headingRecords, type LateHeadings } from './late-headings.ts'
 import type { NoteRenames } from './note-renames.ts'
 import { type PlannedRepair, planRename } from './rename-plan.ts'
 import type { RenameKind, RenameRunner, RenamesPorts } from './rename-runner.ts'
@@ -64,11 +65,13 @@ export class HeadingRenames {
   readonly #ports: RenamesPorts
   readonly #runner: RenameRunner
   readonly #renames: NoteRenames
+  readonly #late: LateHeadings
 
-  constructor(ports: RenamesPorts, runner: RenameRunner, renames: NoteRenames) {
+  constructor(ports: RenamesPorts, runner: RenameRunner, renames: NoteRenames, late: LateHeadings) {
     this.#ports = ports
     this.#runner = runner
     this.#renames = renames
+    this.#late = late
   }
 
   async rename(request: HeadingRequest, earlier: Replaced | null = null): Result<Renamed> {
@@ -95,9 +98,14 @@ export class HeadingRenames {
           if (isStepMade(document, jobId)) return ok(document)
           const plan = planHeading(document.text, request.heading, request.words)
           if (!plan.ok) return fail(errors[plan.error])
-          const recorded = withRecords(document, [stepRecord(jobId)], at)
-          return recorded.ok ? withTextEdits(recorded.value, [plan.value.edit], at) : recorded
+          const { before, after, index, edit } = plan.value
+          const records = headingRecords(before[index]?.text ?? '', after[index]?.text ?? '')
+          const recorded = withRecords(document, [stepRecord(jobId), ...records], at)
+          return recorded.ok ? withTextEdits(recorded.value, [edit], at) : recorded
         }),
+      committed: async () => {
+        if (await this.#ports.committed([request.id])) await this.#late.onCommitted(request.id)
+      },
     }
   }
 

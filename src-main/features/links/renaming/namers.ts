@@ -29,6 +29,8 @@ export interface Namer {
   plan(things: RenamedThings, moves: FileMoves | null): Promise<Partial<WholePlan>>
   /** Takes back the merge of two notebooks or tags, which the reverse rename cannot. Absent: the rest of that undo does it. */
   planRestoring?(change: NameChange): Promise<Partial<RenamePlan>>
+  /** After one note was merged into another. Absent: it names notes only by links, which the merge redirects itself. */
+  planMerging?(renaming: Renaming): Promise<Partial<WholePlan>>
 }
 
 /** `first`, followed by each namer's part. */

@@ -19,6 +19,7 @@ import {
 } from '../../../core/notes/renaming/rename-job.ts'
 import { type ApiError, failWith, type Result } from '../../../core/requests/errors.ts'
 import type { Wait } from '../../../core/requests/wait.ts'
+import { withHeadingLinks } from './heading-links.ts'
 import type { RenamedThings, WholePlan } from './namers.ts'
 import type { NoteRenames } from './note-renames.ts'
 import type { OnProgress, PlanPorts } from './rename-plan.ts'
@@ -128,7 +129,13 @@ export class AllRenames {
     const repairs = this.#tagUndo
     this.#tagUndo = []
     if (this.#latestOfTag !== null) this.#latestOfTag.isRestored = true
-    return this.#runner.inTurn(() => this.#runner.run({ ...emptyPlan, repairs }))
+    return this.#runner.inTurn(async () => {
+      await this.#ports.index.read()
+      return this.#runner.run({
+        ...emptyPlan,
+        repairs: await withHeadingLinks(this.#ports, repairs),
+      })
+    })
   }
 
   /** Takes a merge back in the namers that have followed it. */

@@ -44,6 +44,8 @@ export interface RenameKind {
   apply?(jobId: string): Promise<Done>
   /** The job's turn is over, whatever its outcome. */
   ended?(): void
+  /** The group has the job's edits. A crash before this resolves repeats it. */
+  committed?(): Promise<void>
 }
 
 export interface RenamesPorts extends PlanPorts {
@@ -108,7 +110,7 @@ export class RenameRunner {
       const jobs = await bulk.log.opened
       await bulk.whenMovesQueued()
       const at = (stage: RenameJob['stage']) => jobs.filter((job) => job.stage === stage)
-      for (const job of at('saved')) this.#finish(job).catch(warn)
+      for (const job of at('saved')) this.#finish(job, this.#kindOf(job.subject)).catch(warn)
       for (const job of [...at('planned'), ...at('requested')]) {
         const waiting = this.#kindOf(job.subject).untilPossible?.()
         if (waiting === undefined) await this.#continue(job)
@@ -174,7 +176,7 @@ export class RenameRunner {
     })
     try {
       const begun = await this.#begin(job, kind)
-      const updated = begun.ok ? await this.#edit(begun.value, kind.apply !== undefined) : begun
+      const updated = begun.ok ? await this.#edit(begun.value, kind) : begun
       if (updated.ok) return updated
       // What the disk did not take is made at the next start, unless the caller hears that nothing has changed.
       const isOwed = isStopped(updated) && (begun.ok || isResumed || updated.error === notSaved)
@@ -223,8 +225,9 @@ export class RenameRunner {
     }
   }
 
-  async #edit(job: RenameJob, isApplied: boolean): Promise<Updated> {
+  async #edit(job: RenameJob, kind: RenameKind): Promise<Updated> {
     const { bulk, writeFile, warn } = this.#ports
+    const isApplied = kind.apply !== undefined
     const named = await this.#name(
       isApplied ? job.changes.map(withoutNotebook) : job.changes,
       isApplied,
@@ -238,10 +241,10 @@ export class RenameRunner {
     }
     const updated = await this.#repair(job)
     if (!updated.ok) return updated
-    const repairs = job.repairs.filter(({ kind }) => kind === 'links').map(toStored)
+    const repairs = job.repairs.filter((repair) => repair.kind === 'links').map(toStored)
     const saved = { stage: 'saved', repairs, files: [] } as const
     await bulk.log.update(job.id, (stored) => stored && { ...stored, ...saved })
-    this.#finish({ ...job, ...saved }).catch(warn)
+    this.#finish({ ...job, ...saved }, kind).catch(warn)
     return updated
   }
 
@@ -303,10 +306,11 @@ export class RenameRunner {
     }
   }
 
-  async #finish(job: RenameJob): Promise<void> {
+  async #finish(job: RenameJob, kind: RenameKind): Promise<void> {
     const { committed, writeBlocker } = this.#ports
     if (!(await committed(job.changes.map(({ id }) => id)))) return
     for (const { id } of job.repairs) if (!(await committed([id]))) return
+    await kind.committed?.()
     if (writeBlocker() === null) await this.#end(job)
   }
 

@@ -49,15 +49,14 @@ function editsOf(document: Document, repair: PlannedRepair): readonly Edit[] {
   if (repair.kind === 'cards') return cardEdits(text, repair.replacements)
   if (repair.kind === 'bases' && kind === 'base')
     return lineEdits(text, new Map(repair.replacements).get(text) ?? text)
-  const markdown = asMarkdown(kind, text)
-  const edits =
-    repair.ready?.text === markdown ? repair.ready.edits : markdownEdits(markdown, repair)
+  const edits = markdownEdits(asMarkdown(kind, text), repair)
   return kind === 'canvas' && repair.kind !== 'heading'
     ? textCardEdits(text, edits)
     : sourceEdits(kind, text, edits)
 }
 
-function markdownEdits(text: string, repair: PlannedRepair): readonly Edit[] {
+export function markdownEdits(text: string, repair: PlannedRepair): readonly Edit[] {
+  if (repair.ready?.text === text) return repair.ready.edits
   switch (repair.kind) {
     case 'cards':
       return []

@@ -159,6 +159,20 @@ test('after a merge, a late edit of the source is reported, and a late link find
   expect(await call('links/resolve', { from: null, links })).toMatchObject([{ id: into }])
 })
 
+test('queries and views follow a merge and its undo, and a query that cannot is named', async () => {
+  const { call, create, text, into } = await start()
+  const naming = (name: string) =>
+    `Overview\n\n\`\`\`dataview\nTASK FROM "${name}" OR [[${name}]]\n\`\`\`\n\n\`\`\`base\nfilters: file.hasLink("${name}")\n\`\`\`\n`
+  const overview = await create({ body: naming('Trip') })
+  await create({ body: 'Trips' })
+  const noteId = await create({ body: 'Tasks\n\n```tasks\nfilename includes Trip\n```' })
+  const { undo, unchangedQueries } = value(await call('links/merge', { id, into }))
+  expect(await text(overview)).toBe(naming('Plan'))
+  expect(unchangedQueries).toMatchObject([{ noteId }])
+  value(await call('links/undo', { undo }))
+  expect(await text(overview)).toBe(naming('Trip'))
+})
+
 test.each([
   ['extract', 'crash'],
   ['merge', 'crash'],
