@@ -70,6 +70,8 @@ export interface MemberStatus extends Omit<Public<typeof memberStatus>, 'version
   readonly givenName?: string
   /** The user has marked it as lost, and its removal waits for a majority. */
   readonly isLost?: true
+  /** The name of the device on which the user has marked it, unless that is this one. */
+  readonly markedOn?: string
   /** The version of Quire that it runs; absent unless it is this device or connected to it. */
   readonly version?: string
 }

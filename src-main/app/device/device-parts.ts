@@ -204,7 +204,7 @@ export class DeviceParts {
         bytesMax: () => settings.current.attachmentBytesMax ?? null,
         isLost: (id) => this.lost.has(id),
       },
-      isShutOut: (id) => this.lost.isShutOut(id),
+      lost: () => this.lost,
       contents: this.contents,
       recorder: this.assistants,
       guests: this.guests,
@@ -393,7 +393,7 @@ export class DeviceParts {
       ...this.notices.visible(),
       isUnreachable: this.discovery.isUnreachable,
       isJoining: this.pairing.isJoining,
-      isLost: (id) => this.lost.has(id),
+      markersOf: (id) => this.lost.markersOf(id),
       isQueuedKey: (pin) => this.pairing.queue.hasKey(pin),
     })
     const renaming = this.memberships.current.links.progress()

@@ -36,7 +36,7 @@ export class Device extends DeviceParts {
     const { memberships, notices, contents, events, settings, discovery } = this
     await this.lock.start()
     notices.loss.reportInterrupted(await contents.removeInterrupted())
-    await this.lost.load()
+    await this.lost.load(identity.nodeId)
     const opened = isKeyLost
       ? await openWithoutKey(memberships, identity)
       : await openStored(memberships, identity)

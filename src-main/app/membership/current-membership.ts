@@ -1,5 +1,5 @@
 import { assert } from '../../../src-shared/basics/assert.ts'
-import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { Outcome } from '../../../src-shared/basics/outcome.ts'
 import { TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
@@ -9,6 +9,7 @@ import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.
 import type { Parent } from '../../core/data-dir/parent-file.ts'
 import type { RecoverError } from '../../core/data-dir/recover-errors.ts'
 import type { GuestHost } from '../../features/guests/guest-host.ts'
+import type { LostDevices } from '../../features/pairing/lost/lost-devices.ts'
 import type { ActiveJoin } from '../../features/pairing/pairing-member.ts'
 import { type MemberListener, shareListener } from '../../features/pairing/shared-listener.ts'
 import {
@@ -55,7 +56,7 @@ export interface MembershipsPorts
   /** Absent: this device is nobody's host. */
   readonly guests?: GuestHost | undefined
   name(): string
-  isShutOut(id: DeviceId): boolean
+  lost(): LostDevices
   /** The ids under which this device was removed from a group. */
   removals(): readonly StoredRemoval[]
   readonly events: Required<Omit<MemberEvents, 'removed'>> & {
@@ -276,7 +277,7 @@ export class CurrentMembership {
       network: (wiring) =>
         new PeerNetwork({
           ...wiring,
-          isShutOut: this.ports.isShutOut,
+          isShutOut: (id) => this.ports.lost().isShutOut(id),
           self,
           listener: memberListener,
           channel,

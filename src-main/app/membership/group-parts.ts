@@ -11,6 +11,7 @@ import { LogComparison } from '../../core/cluster/forks/log-comparison.ts'
 import { LogSamples } from '../../core/cluster/forks/log-samples.ts'
 import { Group } from '../../core/cluster/group.ts'
 import { GroupChanges } from '../../core/cluster/group-changes.ts'
+import { LostExchange } from '../../core/cluster/lost-exchange.ts'
 import { MemberExchange } from '../../core/cluster/member-exchange.ts'
 import { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
 import { exportedNotes } from '../../core/note-files/note-outlines.ts'
@@ -233,6 +234,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     logSamples,
     logServer,
     logFetcher,
+    lostExchange: new LostExchange(peers, options.isProvisional ? undefined : options.lost?.()),
     memberExchange,
     memberAddresses,
     unreachedJoiners,

@@ -8,6 +8,7 @@ import type { FetcherPorts } from '../../core/attachments/fetcher.ts'
 import type { SizeChoice } from '../../core/attachments/skipping.ts'
 import type { Removal } from '../../core/cluster/conf-state.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
+import type { LostMarks } from '../../core/cluster/lost-exchange.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
 import type { LinkReport } from '../../core/link-keeping/ports.ts'
 import type { Recorder } from '../../core/notes/writes/recorder.ts'
@@ -47,6 +48,8 @@ export interface MemberOptions extends HostPorts<'clock' | 'random' | 'log' | 'o
   readonly isProvisional?: boolean
   /** The guests that this device is the host of. Absent: it has none. */
   readonly guests?: GuestPeers | undefined
+  /** Absent: it has no marks of lost devices, and takes none. */
+  readonly lost?: () => LostMarks
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
   /** Absent: no PDFs are read, as on a phone and in the simulator. */

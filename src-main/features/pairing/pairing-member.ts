@@ -7,6 +7,7 @@ import type { Attachments } from '../../core/attachments/attachments.ts'
 import type { MemberAddresses } from '../../core/cluster/discovery/member-addresses.ts'
 import type { Group } from '../../core/cluster/group.ts'
 import type { LocalMember } from '../../core/cluster/local-member.ts'
+import type { LostExchange } from '../../core/cluster/lost-exchange.ts'
 import type { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
 import type { ReplicationStatus } from '../../core/cluster/replication/replication-status.ts'
 import type { Roster } from '../../core/cluster/roster.ts'
@@ -45,6 +46,7 @@ export interface PairingMember {
   readonly memberAddresses: Pick<MemberAddresses, 'of' | 'keep' | 'link' | 'linkProven'>
   readonly replication: Pick<ReplicationStatus, 'row'>
   readonly network: Pick<PeerNetwork, 'isOnline' | 'membersChanged'>
+  readonly lostExchange: Pick<LostExchange, 'sendToAll'>
   readonly outdatedMembers: Pick<OutdatedMembers, 'has' | 'isDeadlocked'>
   readonly conditions: ConditionWaiter
   readonly attachments: Pick<Attachments, 'dataFiles'>

@@ -80,7 +80,11 @@ export function MemberCard({ member }: { readonly member: MemberStatus }) {
         <p className="member-card-state">{cardState(member, status, now)}</p>
         {member.isLost ? (
           <p className="member-card-state">
-            {t('Marked as lost. It is removed as soon as enough devices are online.')}{' '}
+            {member.markedOn === undefined
+              ? t('Marked as lost. It is removed as soon as enough devices are online.')
+              : t('Marked as lost on {name}, so this device doesn’t sync with it.', {
+                  name: member.markedOn,
+                })}{' '}
             <button type="button" className="member-card-details" onClick={() => void unmark()}>
               {t('Don’t remove')}
             </button>

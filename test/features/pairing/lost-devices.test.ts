@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { missingLines } from '../../../src-main/core/cluster/missing-here.ts'
 import { planLoss } from '../../../src-main/features/pairing/lost/loss-plan.ts'
+import { marksOfAnswers, mergeMarks } from '../../../src-main/features/pairing/lost/marks.ts'
 import { nextLossStep } from '../../../src-main/features/pairing/lost/next-step.ts'
 import { englishOf } from '../../../src-shared/i18n/fields.ts'
 
@@ -154,4 +155,18 @@ test('what is missing is named by device, and attachments by name', () => {
     'B has at least 3 changes that this device lacks.',
     '1 attachment is not on this device: “scan.pdf”.',
   ])
+})
+
+test('[E49] taking back ends the marks that were seen, and no later one or other member’s', () => {
+  const first = marksOfAnswers([], { L: 'lost' }, 'A', 100)
+  const takenBack = marksOfAnswers(first, { L: 'meets' }, 'B', 200)
+  const standing = (...lists: (typeof first)[]) =>
+    lists.reduce(mergeMarks).filter((mark) => !mark.isTakenBack)
+  expect([standing(first, takenBack), standing(takenBack, first)]).toEqual([[], []])
+  const withClockSetBack = marksOfAnswers(takenBack, { L: 'lost' }, 'A', 50)
+  const unseen = marksOfAnswers([], { L: 'lost' }, 'C', 100)
+  for (const marks of [withClockSetBack, unseen])
+    expect([standing(marks, takenBack), standing(takenBack, marks)]).toEqual([marks, marks])
+  expect(marksOfAnswers(first, { L: 'apart' }, 'B', 200)).toEqual([])
+  expect(mergeMarks(takenBack, first)).toBe(takenBack)
 })

@@ -75,6 +75,12 @@ test.each([
   expect(written).toEqual({ ...stored, version: file.version })
 })
 
+test('the marks in version 1 of lost.json are this device’s own', () => {
+  expect(rewritten(lostFile, '{"version":1,"lost":["2"]}')).toBe(
+    '{"version":2,"marks":[{"id":"2","at":0,"isTakenBack":false}]}',
+  )
+})
+
 const carried = new URL('../../core/attachments/carried/carried-1.fixture', import.meta.url)
 const lasting = new URL('../../core/cluster/discovery/lasting-addresses-1.fixture', import.meta.url)
 const at = '2026-03-01T09:30:00.000Z'
@@ -84,7 +90,7 @@ test.each(
   [
     [lastingAddressesFile, readFileSync(lasting, 'utf8').trim()],
     [chosenFile, '{"version":1,"chosen":{"2":4}}'],
-    [lostFile, '{"version":1,"lost":["2"]}'],
+    [lostFile, '{"version":2,"marks":[{"id":"2","by":"3","at":7,"isTakenBack":false}]}'],
     [informedFile, '{"version":1,"informed":["2"]}'],
     [
       unconfirmedFile,

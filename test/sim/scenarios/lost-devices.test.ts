@@ -121,6 +121,88 @@ test.for([0, 1])(
   },
 )
 
+/** Three voters and two learners. Only the laptop is on, and has marked the third voter. */
+async function afterMarking() {
+  const { world, machines } = await groupOf(5)
+  const [laptop, desktop, lost, home, office] = machines
+  const [laptopId, desktopId, lostId] = machines.map(({ device }) => device.id)
+  for (const machine of machines.slice(1)) world.end(machine, false)
+  await world.run(6_000)
+  await mark(world, laptop, lostId)
+  const meet = async (...present: Machine[]): Promise<void> => {
+    for (const machine of machines) if (!present.includes(machine)) world.end(machine, false)
+    for (const machine of present) world.start(machine)
+    await world.run(12_000)
+  }
+  return { world, laptop, desktop, lost, home, office, laptopId, desktopId, lostId, meet }
+}
+
+async function markedOn(world: JoiningWorld, { device }: Machine) {
+  const { members } = await statusOf(world, device)
+  return members.filter(({ isLost }) => isLost).map(({ name }) => name)
+}
+
+test('[E49] a mark, and its taking back, reach a device that never meets the one that made it', async () => {
+  const { world, laptop, lost, home, office, lostId, meet } = await afterMarking()
+  const isOn = await writeOn(world, laptop)
+  await meet(laptop, home)
+  await meet(home, office)
+  expect(isOn(office)).toBe(true)
+  world.end(office, true)
+  await meet(office, lost)
+  expect(isOn(lost)).toBe(false)
+  const { members } = await statusOf(world, office.device)
+  expect(members.find(({ id }) => id === lostId).markedOn).toBe(laptop.name)
+
+  await meet(home)
+  await mark(world, home, lostId, 'meets')
+  await meet(home, laptop)
+  expect(await markedOn(world, laptop)).toEqual([])
+  await meet(laptop, office)
+  await meet(office, lost)
+  expect(isOn(lost)).toBe(true)
+  expect(world.violations).toEqual([])
+})
+
+test('[E49] a member that is linked to the lost device hears of the mark before it gets a new note', async () => {
+  const { world, laptop, lost, home, meet } = await afterMarking()
+  const isOn = await writeOn(world, laptop)
+  await meet(home, lost)
+  await meet(home, lost, laptop)
+  expect([isOn(home), isOn(lost)]).toEqual([true, false])
+})
+
+test('[E49] a stolen device that marks the owner’s gets no note and removes nobody', async () => {
+  const { world, laptop, desktop, lost, home, office, laptopId, meet } = await afterMarking()
+  await meet(laptop, home)
+  await meet(lost, office)
+  await mark(world, lost, laptopId)
+  await world.run(2_000)
+  await meet(home, office)
+  const isOn = await writeOn(world, home)
+  await meet(home, office, lost)
+  expect([isOn(office), isOn(lost)]).toEqual([true, false])
+  expect((await markedOn(world, office)).sort()).toEqual([laptop.name, lost.name])
+
+  await mark(world, office, laptopId, 'meets')
+  await meet(laptop, desktop, home, office)
+  await world.run(15_000)
+  expect(await namesOn(world, home)).toEqual(
+    [laptop, desktop, home, office].map(({ name }) => name),
+  )
+  expect(world.violations).toEqual([])
+})
+
+test('[E49] a device ignores the marks of one that its own user has marked', async () => {
+  const { world, laptop, desktop, lost, home, desktopId, meet } = await afterMarking()
+  await meet(lost, home)
+  await mark(world, lost, desktopId)
+  await world.run(2_000)
+  expect(await markedOn(world, home)).toEqual([desktop.name])
+  await meet(laptop, home)
+  expect(await markedOn(world, laptop)).toEqual([lost.name])
+})
+
 test('before a recovery, an attachment whose bytes are not here is named', async () => {
   const { world, machines } = await groupOf(2)
   const [laptop, desktop] = machines

@@ -46,8 +46,8 @@ export interface StatusInput {
   readonly isJoining?: boolean
   /** Whether the key is that of a queued addition, whose device dials before it is a member. */
   isQueuedKey?(pin: string): boolean
-  /** Whether the user has marked the member as lost. */
-  isLost?(id: DeviceId): boolean
+  /** The members on which the user has marked this one as lost. */
+  markersOf?(id: DeviceId): readonly DeviceId[]
   /** Whether the member is running but unreachable. */
   isUnreachable(id: DeviceId): boolean
 }
@@ -275,6 +275,15 @@ function roleOf(member: StatusParts): DeviceRole {
   }
 }
 
+function lossOf(input: StatusInput, id: DeviceId): Pick<MemberStatus, 'isLost' | 'markedOn'> {
+  const { selfId, machine } = input.member
+  const markers = input.markersOf?.(id) ?? []
+  const [first] = markers
+  if (first === undefined) return {}
+  if (markers.includes(selfId)) return { isLost: true }
+  return { isLost: true, markedOn: cleanName(machine.state.members.get(first)?.name ?? first) }
+}
+
 /** Everybody who is or was in the group, by id. */
 function memberStatuses(input: StatusInput): readonly MemberStatus[] {
   const { member, isUnreachable } = input
@@ -307,7 +316,7 @@ function memberStatuses(input: StatusInput): readonly MemberStatus[] {
       ...(member.unmet.has(id) ? { isUnmet: true } : {}),
       ...(removedAt === null && roster.needsUpdate(id) ? { needsUpdate: true } : {}),
       ...(isCopied ? { isCopied } : {}),
-      ...(removedAt === null && input.isLost?.(id) ? { isLost: true } : {}),
+      ...(removedAt === null ? lossOf(input, id) : {}),
       ...(lacksRoom === null ? {} : { lacksRoom }),
       addresses: knownAddresses.length > 0 ? knownAddresses : roster.addressesOf(id),
       lastSeen: member.confirmed.lastSeen(id),

@@ -117,7 +117,7 @@ function waitLines({ awaited, needed }: LossStep & { kind: 'wait' }, lost: Membe
     ),
     message(
       'lost.until-then',
-      'Until then, this device doesn’t sync with a lost one, but your other devices still can.',
+      'Until then, this device doesn’t sync with a lost one. Your other devices stop too, as soon as they hear of the loss.',
     ),
   ]
 }
