@@ -30,7 +30,7 @@ export function pendingUnder(
     }
     const needsNoBase = base === 0 || old.state.purged.has(noteId)
     if (needsNoBase && left.carried !== undefined) return handOverParcels(client, left, null)
-    const pending = withoutParcels(left)
+    const pending = withoutParcels(left, note ?? null)
     const commands = pending.commands.map((command) => ({ ...command, client }))
     if (needsNoBase) {
       return withCommands({ ...pending, sentCount: 0 }, commands, 1)

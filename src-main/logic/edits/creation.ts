@@ -29,7 +29,10 @@ export function pendingCreation(create: CreateNote): PendingNote {
  * For a creation that meets another note of its id: the commands that give that note the fields which it lacks. Only the fields that
  * users set go along. The others describe the creation's own text and history, and would be false of that note.
  */
-export function missingFieldsOf(create: CreateNote, note: Note): readonly SetField[] {
+export function missingFieldsOf(
+  create: CreateNote,
+  note: Pick<Note, 'fields'>,
+): readonly SetField[] {
   const { noteId, client, at, seen } = create
   const header = { noteId, client, seq: 0, at, ...(seen !== undefined && { seen }) }
   return fieldNames.flatMap((field): SetField[] => {

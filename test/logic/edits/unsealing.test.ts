@@ -1,17 +1,18 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Document } from '../../../src-main/logic/edits/document.ts'
-import { openDocument } from '../../../src-main/logic/edits/opening.ts'
+import { createDocument, openDocument } from '../../../src-main/logic/edits/opening.ts'
 import { receive, seal } from '../../../src-main/logic/edits/parcels/carrying.ts'
 import { handOverParcels } from '../../../src-main/logic/edits/parcels/handover.ts'
 import { withoutParcels } from '../../../src-main/logic/edits/parcels/unsealing.ts'
 import type { PendingNote } from '../../../src-main/logic/edits/pending.ts'
 import { textAfter, textOf } from '../../../src-main/logic/edits/queue.ts'
+import { withPendingCommands } from '../../../src-main/logic/edits/shown-note.ts'
 import { push } from '../../../src-main/logic/edits/window-steps.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { value } from '../../app/support/devices.ts'
-import { one, two } from '../replicated/commands.ts'
+import { create, one, two } from '../replicated/commands.ts'
 import { started } from './document-scene.ts'
 
 const start = 'Packing\n- socks\n- socks\n\nWe leave on Monday.\n'
@@ -87,4 +88,20 @@ test('[G14] however two devices write and meet, unsealing keeps the text, and th
     }
   })
   await fc.assert(property)
+})
+
+test('[G14] a second creation of the note keeps the title, tags and fields that the first lacks', () => {
+  const created = (client: string, rest: object) => {
+    const creation = create({ client, ...rest })
+    return seal(value(createDocument({ noteId: creation.noteId, client, version: 0 }, creation)))
+  }
+  const first = created(one, { body: 'milk\n', tags: ['shop'], fields: { icon: '🥛' } })
+  const fields = { icon: '🍞', notebook: 'Home' }
+  const second = created(two, { body: 'bread\n', title: 'List', tags: ['food'], fields })
+  const { pending } = receive(second, first.pending.carried)
+  for (const queue of [withoutParcels(pending), pending]) {
+    const shown = withPendingCommands(null, queue)
+    expect(shown).toMatchObject({ title: 'List', tags: ['food', 'shop'] })
+    expect(shown.fields).toEqual({ icon: '🥛', notebook: 'Home' })
+  }
 })

@@ -31,6 +31,7 @@ import { combineParcels, filterParcels, packParcel, textAfterParcels } from './p
 import { proposalFor } from './proposal.ts'
 import { mapSpans, replayParcels } from './replay.ts'
 import { clockAfter, continuesRun, runEnd, type Screen } from './runs.ts'
+import { missingMetadataAfter } from './second-creation.ts'
 import { createStatusReader } from './slots.ts'
 
 /**
@@ -360,6 +361,8 @@ function buildStandIns(note: Note | null, { parcels }: ParcelList, shown: string
     const creates = command.kind === 'note.create' && note === null && index === 0
     if (creates) text = command.body
     if (creates || !raisesRev(command)) commands.push(command)
+    else if (command.kind === 'note.create')
+      commands.push(...missingMetadataAfter(command, note, commands))
     if (command.kind === 'note.change' && command.resolves !== undefined) {
       commands.push({ kind: 'note.resolve', ...header, ...command.resolves })
     }

@@ -25,7 +25,7 @@ export function handOverParcels(
   const lastSeq = note?.seqs[now]?.seq ?? 0
   const { commands, carried } = sealQueue(former)
   if (carried === undefined || !fits(carried, former.base, note)) {
-    const plain = withoutParcels(former)
+    const plain = withoutParcels(former, note)
     const own = plain.commands.map((command) => ({ ...command, client: now }))
     return withCommands(plain, own, lastSeq + 1)
   }

@@ -20,7 +20,6 @@ import {
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
 import { trimConflictRecord } from '../conflict-records.ts'
-import { missingFieldsOf } from '../creation.ts'
 import { isFromFile } from '../file-creation.ts'
 import { mergeEdit } from '../merge-edit.ts'
 import { boundedDiff, changeOf, conflictWithoutSides, emptyCommand } from '../queue.ts'
@@ -28,8 +27,9 @@ import { isRemoval, removalFrom } from '../removal.ts'
 import { restorationsIn } from '../restorations/records.ts'
 import { keyOf, type Parcel, type ParcelList, type Proposal, type RunMerge } from './parcel.ts'
 import { type Unpacked, unpackParcels } from './parcel-list.ts'
-import { isRepeatedCreation, mergeSecondCreation, rewritesAmong } from './replay.ts'
+import { mergeSecondCreation, rewritesAmong } from './replay.ts'
 import { runEnd } from './runs.ts'
+import { missingMetadataOf } from './second-creation.ts'
 import { aliasOf, slotOf } from './slots.ts'
 
 /**
@@ -85,18 +85,15 @@ function isReviewed({ conflicts }: Note, command: NoteCommand): boolean {
  * that, its tags, its title, its fields and a restore from the trash are proposed one by one, each under an alias of its own.
  */
 function convertLateCreation(note: Note, create: CreateNote): NoteCommand {
-  const { noteId, at, title } = create
+  const { noteId, at } = create
   const header = (what: string) => {
     return { noteId, client: aliasOf(`${keyOf(create)} ${what}`), seq: 1, at }
   }
-  const add = create.tags.filter((tag) => !note.tags.includes(tag))
-  // A field that a note from the same file or template lacks was removed on purpose.
-  const fields = isRepeatedCreation(note, create) ? [] : missingFieldsOf(create, note)
   const extras: (NoteCommand | false)[] = [
-    add.length > 0 && { kind: 'note.tags', ...header('tags'), add, remove: [] },
-    title !== null &&
-      note.title === null && { kind: 'note.title', ...header('title'), title, before: null },
-    ...fields.map((command) => ({ ...command, ...header(command.field) })),
+    ...missingMetadataOf(create, note).map((command) => {
+      if (command.kind === 'note.set') return { ...command, ...header(command.field) }
+      return { ...command, ...header(command.kind === 'note.tags' ? 'tags' : 'title') }
+    }),
     note.trashed && isFromFile(create) && { kind: 'note.restore', ...header('restore') },
   ]
   const extra = extras.find((each) => each !== false && !(each.client in note.seqs))
