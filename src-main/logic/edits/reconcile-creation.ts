@@ -25,10 +25,8 @@ import { union } from './union.ts'
 export function reconcileCreation(walk: Walk): void {
   const [create, ...rest] = walk.commands
   if (create?.kind !== 'note.create') return
-  const isOurs =
-    walk.note.createdAt === (create.createdAt ?? create.at) &&
-    walk.note.seqs[walk.client] !== undefined
-  if (isOurs) {
+  const isSameNote = walk.note.createdAt === (create.createdAt ?? create.at)
+  if (isSameNote && walk.note.seqs[walk.client] !== undefined) {
     walk.text = create.body
     walk.base = 1
     confirm(walk, 1)
@@ -38,10 +36,12 @@ export function reconcileCreation(walk: Walk): void {
     const later = rest.filter((command) => !setsRescueMarks(command))
     return dropCreation(walk, create, { text: create.body, rev: 1, later })
   }
+  // Trashing our own note must not trash another device's.
+  const later = rest.filter(({ kind }) => isSameNote || kind !== 'note.trash')
   const start = isBareTemplate(create)
-    ? { text: create.body, rev: 1, later: rest }
-    : commonFile(create, rest, walk.note)
-  if (start === null) convertToEdits(walk, create, rest)
+    ? { text: create.body, rev: 1, later }
+    : commonFile(create, later, walk.note)
+  if (start === null) convertToEdits(walk, create, later)
   else dropCreation(walk, create, start)
 }
 

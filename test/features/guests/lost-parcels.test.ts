@@ -141,3 +141,30 @@ test('[V21] a lost edit is merged without a conflict into a text that the host h
     replayParcels(theirs.note, parcelsForOtherGroup(guest, theirs, guest.index - 1)),
   ).toMatchObject({ text: 'Monday\n\nhello you two', conflicts: [] })
 })
+
+test.each([
+  ['committed', 'another note of its id', false],
+  ['pending', 'another note of its id', false],
+  ['committed', 'that note', true],
+  ['pending', 'that note', true],
+])('[V21] a %s trashing meets %s on the host, and is repeated: %s', (state, _, isSame) => {
+  const creation = create({ at: timeOf(1) })
+  const trashing = command('note.trash', { seq: 2 })
+  const sideWith = (...commands: (typeof trashing | typeof creation)[]) => {
+    const log = new Entries()
+    log.apply(commands.flatMap((each) => encodeCommand(each).value))
+    return sideOf(log.state.notes.get(noteId), log.frames)
+  }
+  const mine = state === 'pending' ? sideWith(creation) : sideWith(creation, trashing)
+  const theirs = sideWith(
+    isSame ? creation : create({ client: two, body: 'Monday', at: timeOf(2) }),
+  )
+  const opened = openDocument({ noteId, client: one, note: mine.note, pending: null, version: 0 })
+  const parcels = [{ command: trashing, clock: 1 }]
+  const document = state === 'pending' ? receive(opened, { start: 'hello', parcels }) : opened
+  const shared = isSame ? 1 : 0
+  const sides = { mine, theirs, purged: null, shared, isSameGroup: true, isBrought: () => false }
+  const { list } = lostParcels(document, sides)
+  expect(list.parcels.some((each) => each.command.kind === 'note.trash')).toBe(isSame)
+  expect(replayParcels(theirs.note, list).text).toContain('hello')
+})

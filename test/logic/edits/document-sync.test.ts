@@ -256,6 +256,16 @@ test.each([
   expect(log.note.fields).toEqual({ icon: '🥛', ...gained })
 })
 
+test.each([
+  ['with words', {}],
+  ['from a template', templateMark('bread\n')],
+])('trashing an unsent creation %s leaves another note of its id out of Trash', (_, fields) => {
+  const log = withIcon()
+  const late = Desk.create(log, two, 'bread\n', { fields, at: '2026-11-20T10:30:00.000Z' })
+  late.editMetadata({ kind: 'trash' }).settle()
+  expect(log.note).toMatchObject({ trashed: false, body: expect.stringContaining('milk') })
+})
+
 test('a creation found already applied after a crash is recognized as our own', () => {
   const log = new Log()
   const desk = Desk.create(log, one, 'x')

@@ -47,12 +47,21 @@ export function lostParcels(
   const committed =
     mine === null ? none : findLostCommits(mine, { ...sides, shared }, { ...lost, since }, client)
   const unsent = filterParcels(carried, ({ command }) => lost.pending.has(command))
-  const { start, parcels } = followedBy(committed, unsent)
+  // Trashing our own note must not trash another that the host has created under its id.
+  const isUnrelated = mine !== null && theirs !== null && areUnrelated(mine, theirs)
+  const { start, parcels } = filterParcels(
+    followedBy(committed, unsent),
+    ({ command }) => !isUnrelated || command.kind !== 'note.trash',
+  )
   const fitted = parcels.map((parcel) => ({
     ...parcel,
     command: { ...withoutPositions(parcel.command), client },
   }))
   return { list: { start, parcels: fitted }, hasLost: committed.parcels.length > 0 }
+}
+
+function areUnrelated(mine: NoteSide, theirs: NoteSide): boolean {
+  return mine.note.createdAt !== theirs.note.createdAt && lastCommonIndex(mine, theirs) === 0
 }
 
 function findLostCommits(mine: NoteSide, sides: Sides, lost: Lost, client: DeviceId): ParcelList {
