@@ -25,12 +25,20 @@ export function authorValue(client: DeviceId, { deviceId, deviceName }: Required
 export class Authors {
   readonly #replayed = new Map<DeviceId, Author>()
   readonly #authorOf: AuthorOf
+  #ofNext: Author | undefined
 
   constructor(authorOf: AuthorOf = ({ client }) => client) {
     this.#authorOf = authorOf
   }
 
+  /** In a trimmed history, the first frame stands in for the forgotten command that named the author of the next command. */
+  resume(author: Author | undefined): void {
+    this.#ofNext = author
+  }
+
   of(command: NoteCommand): Author {
+    if (this.#ofNext !== undefined) this.#replayed.set(command.client, this.#ofNext)
+    this.#ofNext = undefined
     if (command.kind === 'note.create') this.#set(command.client, command.fields[authorField])
     if (command.kind === 'note.set' && command.field === authorField) {
       this.#set(command.client, command.value)

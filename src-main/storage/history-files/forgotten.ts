@@ -1,8 +1,10 @@
 /** Trims a note's history file when a command forgets its older versions. */
 
+import { deviceNameLengthMax } from '../../../src-shared/members/member.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { HistoryStart, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { raisesRev } from '../../logic/edits/queue.ts'
+import { type Author, Authors } from './authors.ts'
 import {
   type HistoryFrame,
   type HistoryMark,
@@ -16,7 +18,7 @@ import type { WaitingStep } from './waiting-steps.ts'
 import { after, beginning, type Walk } from './walk.ts'
 
 /** Enough bytes to hold a file's first frame, if that is a `start` or `gap` frame. */
-export const firstFrameBytes = 512
+export const firstFrameBytes = 1_024
 
 /** Whether a file that starts with `bytes` holds no version before `historyStart`. A damaged one may hold any. */
 export function beginsAt(bytes: Uint8Array, historyStart: HistoryStart): boolean {
@@ -34,10 +36,13 @@ export function beginningWith(
   before: HistoryMark,
   step: StepFrame,
   text: string,
+  { deviceId, deviceName }: Author,
 ): readonly HistoryFrame[] {
   const { rev, index, chain } = before
+  const name = deviceName?.slice(0, deviceNameLengthMax)
+  const named = name !== undefined && { author: { deviceId, deviceName: name } }
   return [
-    { kind: 'start', rev, index, chain },
+    { kind: 'start', rev, index, chain, ...named },
     // The removed text would reveal the forgotten version.
     { ...step, removed: '' },
     { kind: 'text', rev: rev + 1, body: text },
@@ -54,6 +59,7 @@ export function without(
   historyStart: HistoryStart,
 ): readonly HistoryFrame[] {
   let walk: Walk = beginning
+  const authors = new Authors()
   for (const [at, frame] of frames.entries()) {
     const next = after(walk, frame)
     if (next === null) return []
@@ -63,8 +69,10 @@ export function without(
       const text = textAt(historyOf(everyVersionOf(note), frames), historyStart.rev)
       if (text === null || textHash(text) !== historyStart.text) return [gapAt(next), ...rest]
       const later = rest.filter((each) => each.kind !== 'text' || each.rev !== historyStart.rev)
-      return [...beginningWith(walk, frame, text), ...later]
+      return [...beginningWith(walk, frame, text, authors.of(frame.command)), ...later]
     }
+    if (frame.kind === 'start') authors.resume(frame.author)
+    if (frame.kind === 'step') authors.of(frame.command)
     walk = next
   }
   return []

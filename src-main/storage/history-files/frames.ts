@@ -9,11 +9,13 @@
  *   {x, b}           a checkpoint: the text at revision x, so that reading an old one does not have to undo everything since
  *   {k: [rev, index, chain]}   the first frame, where older versions were forgotten: the note's state before the first kept change.
  *                              That change is stored without its removed text, and the resulting text follows in full.
+ *                              `a: [id, name]` is added if a forgotten command had named that change's author (authors.ts).
  *   {g: [rev, index, chain]}   a gap, where commands are missing: the note's state before the next command
  */
 
 import { crc32 } from 'node:zlib'
 import { z } from 'zod'
+import { isDeviceId } from '../../../src-shared/basics/ids.ts'
 import { readJson } from '../../../src-shared/basics/json.ts'
 import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
 import { bodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
@@ -22,6 +24,7 @@ import {
   commandToTuple,
   isNoteCommand,
 } from '../../logic/replicated/command-tuple.ts'
+import type { Author } from './authors.ts'
 
 export const formatVersion = 1
 export const headerBytes = 11
@@ -48,7 +51,7 @@ export type HistoryFrame =
     }
   | { readonly kind: 'text'; readonly rev: number; readonly body: string }
   | ({ readonly kind: 'gap' } & HistoryMark)
-  | ({ readonly kind: 'start' } & HistoryMark)
+  | ({ readonly kind: 'start'; readonly author?: Required<Author> } & HistoryMark)
 
 export type StepFrame = Extract<HistoryFrame, { kind: 'step' }>
 
@@ -88,7 +91,10 @@ export function encodeFrames(frames: readonly HistoryFrame[]): Uint8Array {
 }
 
 function fieldsOf(frame: HistoryFrame): unknown {
-  if (frame.kind === 'start') return { k: [frame.rev, frame.index, frame.chain] }
+  if (frame.kind === 'start') {
+    const { rev, index, chain, author } = frame
+    return { k: [rev, index, chain], ...(author && { a: [author.deviceId, author.deviceName] }) }
+  }
   if (frame.kind === 'gap') return { g: [frame.rev, frame.index, frame.chain] }
   if (frame.kind === 'text') return { x: frame.rev, b: frame.body }
   const { index: i, term: t, command, removed: r } = frame
@@ -118,19 +124,23 @@ const count = z.int().min(0)
 const markSchema = z
   .tuple([count, count, z.string()])
   .transform(([rev, index, chain]) => ({ rev, index, chain }))
+const authorSchema = z
+  .tuple([z.string().refine(isDeviceId), z.string()])
+  .transform(([deviceId, deviceName]) => ({ deviceId, deviceName }))
 /** Steps come first, because nearly all frames are steps. */
 const payloadSchema = z.union([
   z.object({ i: count, t: count, c: z.unknown(), r: z.string().default('') }),
   z.object({ x: count, b: z.string() }),
   z.object({ g: markSchema }),
-  z.object({ k: markSchema }),
+  z.object({ k: markSchema, a: authorSchema.optional() }),
 ])
 
 function frameFrom(json: unknown, commandOf: typeof commandFromTuple): HistoryFrame | null {
   const payload = payloadSchema.safeParse(json).data
   if (payload === undefined) return null
   if ('g' in payload) return { kind: 'gap', ...payload.g }
-  if ('k' in payload) return { kind: 'start', ...payload.k }
+  if ('k' in payload)
+    return { kind: 'start', ...payload.k, ...(payload.a && { author: payload.a }) }
   if ('x' in payload) return { kind: 'text', rev: payload.x, body: payload.b }
   const command = commandOf(payload.c)
   if (command === null || !isNoteCommand(command)) return null

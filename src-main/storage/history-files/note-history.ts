@@ -96,6 +96,7 @@ export function historyOf(
     if (frame.kind === 'gap' || frame.kind === 'start') {
       ends.push(rev)
       rev = frame.rev
+      if (frame.kind === 'start') authors.resume(frame.author)
     } else if (frame.kind === 'text') texts.set(frame.rev, frame.body)
     else {
       const author = authors.of(frame.command)
@@ -202,9 +203,12 @@ export function withPendingSteps(
 export function historyWith(history: NoteHistory, note: Note): NoteHistory {
   const known = new Map(history.known)
   for (const { rev, index, term, client, at, changes, removed } of note.recent) {
-    if (known.get(rev)?.version.index === index && rev > oldestRetainedRev(note)) continue // the file also knows a replayed version's author
+    const inFile = known.get(rev)?.version
+    if (inFile?.index === index && rev > oldestRetainedRev(note)) continue
     const deviceId = history.authorOf?.({ client, at }) ?? client
-    const version = { rev, index, term, deviceId, at, shrank: shrinkOf(changes) }
+    // Only the file knows a replayed version's author.
+    const named = inFile?.index === index && inFile.deviceName !== undefined ? inFile : null
+    const version = named ?? { rev, index, term, deviceId, at, shrank: shrinkOf(changes) }
     known.set(rev, { version, changes, removed })
   }
   const texts = new Map(history.texts).set(note.rev, note.body)

@@ -1,6 +1,7 @@
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { HistoryStart } from '../../../src-shared/notes/replicated/note.ts'
 import { misfit, removedTextOf, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { type Author, Authors } from './authors.ts'
 import { beginningWith } from './forgotten.ts'
 import {
   formatVersion,
@@ -34,8 +35,8 @@ interface Start {
 /**
  * Verifies another device's file: hashing its commands must give the chain in the note's record. The file may start in the
  * middle with a claimed chain value, because no other value or commands give the same final hash. Full texts and removed texts
- * are not in the chain, so they are recomputed; the first kept text must match the hash in the note's record. Null if the file
- * is incomplete or is not this note's history.
+ * are not in the chain, so they are recomputed; the first kept text must match the hash in the note's record. Only the author that the first
+ * frame names is taken on trust. Null if the file is incomplete or is not this note's history.
  */
 export async function verifyHistory(
   bytes: Uint8Array,
@@ -43,7 +44,9 @@ export async function verifyHistory(
   pause: () => Promise<void>,
 ): Promise<readonly HistoryFrame[] | null> {
   const version = versionIn(bytes)
-  const start = version === null || version > formatVersion ? null : startOf(bytes, historyStart)
+  const authors = new Authors()
+  const start =
+    version === null || version > formatVersion ? null : startOf(bytes, historyStart, authors)
   if (start === null) return null
   let { walk, text, at } = start
   let frames = [...start.frames]
@@ -66,8 +69,9 @@ export async function verifyHistory(
     const next = after(walk, frame)
     const recomputed = recompute(frame, text)
     if (next === null || recomputed === null) return null
+    const author = authors.of(frame.command)
     const begun = isFirstRetained(walk, next, historyStart)
-      ? provenBeginning(walk, recomputed, historyStart)
+      ? provenBeginning(walk, { ...recomputed, author }, historyStart)
       : undefined
     if (begun === null) return null
     if (begun === undefined) frames.push(recomputed.step)
@@ -80,7 +84,11 @@ export async function verifyHistory(
 }
 
 /** A file starts before the note's creation, or at the first version that its sender keeps. */
-function startOf(bytes: Uint8Array, historyStart: HistoryStart | null): Start | null {
+function startOf(
+  bytes: Uint8Array,
+  historyStart: HistoryStart | null,
+  authors: Authors,
+): Start | null {
   const first = readFrame(bytes, headerBytes)
   if (first.kind !== 'frame' || first.frame.kind !== 'start') {
     return { walk: beginning, text: '', at: headerBytes, frames: [] }
@@ -96,8 +104,10 @@ function startOf(bytes: Uint8Array, historyStart: HistoryStart | null): Start | 
   // The sender may keep more versions than we do, but not fewer.
   if (historyStart === null || walk.rev > historyStart.rev) return null
   if (rev !== walk.rev || rev !== before.rev + 1) return null
+  authors.resume(first.frame.author)
+  const author = authors.of(step.command)
   const frames = isFirstRetained(before, walk, historyStart)
-    ? provenBeginning(before, { step, text }, historyStart)
+    ? provenBeginning(before, { step, text, author }, historyStart)
     : []
   const at = headerBytes + first.length + second.length + third.length
   return frames === null ? null : { walk, text, at, frames }
@@ -113,10 +123,14 @@ function isFirstRetained(
 
 function provenBeginning(
   before: HistoryMark,
-  { step, text }: { readonly step: StepFrame; readonly text: string },
+  {
+    step,
+    text,
+    author,
+  }: { readonly step: StepFrame; readonly text: string; readonly author: Author },
   historyStart: HistoryStart,
 ): readonly HistoryFrame[] | null {
-  return textHash(text) === historyStart.text ? beginningWith(before, step, text) : null
+  return textHash(text) === historyStart.text ? beginningWith(before, step, text, author) : null
 }
 
 function recompute(

@@ -1,10 +1,12 @@
 /** Deleting older versions: they leave the disk, and the retained ones stay complete, verifiable and available to peers. */
 import { expect, test } from 'vitest'
+import { authorField, authorValue } from '../../../src-main/storage/history-files/authors.ts'
 import type { HistoryFrame } from '../../../src-main/storage/history-files/frames.ts'
 import { fetchedBytesMax, type History } from '../../../src-main/storage/history-files/history.ts'
 import { encodeFile } from '../../../src-main/storage/history-files/history-file.ts'
 import { textAt, versionsOf } from '../../../src-main/storage/history-files/note-history.ts'
 import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { one, setting } from '../../logic/replicated/commands.ts'
 import { Dice } from '../../sim/editing/dice.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { Author, noteId, openHistory, readHistory } from './support.ts'
@@ -292,4 +294,27 @@ test('purging a note after pruning leaves no files', async () => {
   author.do({ kind: 'note.purge', ...header }, history)
   await history.flush()
   expect(await disk.list('history')).toEqual([])
+})
+
+test('brought versions keep their author when the command that named it is forgotten, also on a device that fetches them', async () => {
+  const { history } = openHistory(new LyingDisk())
+  const author = begun(history)
+  const name = (value: string | null) =>
+    author.do(setting(authorField, value, { seq: author.seq() }), history)
+  name(authorValue(one, { deviceId: '7', deviceName: 'Old desktop' }))
+  writeUpTo(author, 6, history)
+  name(null)
+  writeUpTo(author, 7, history)
+  const authorsIn = async (each: History) =>
+    versionsOf(await each.read(author.note)).map(
+      ({ deviceId, deviceName }) => deviceName ?? deviceId,
+    )
+  for (const before of [3, 5]) {
+    author.forget(before, history)
+    await history.flush()
+  }
+  const other = openHistory(new LyingDisk(), [author.note]).history
+  expect(await other.adopt(noteId, await fileOf(history))).toBe(true)
+  for (const each of [history, other])
+    expect(await authorsIn(each)).toEqual([one, 'Old desktop', 'Old desktop'])
 })
