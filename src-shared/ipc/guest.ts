@@ -10,7 +10,7 @@ export type GuestBadge = 'unsaved' | 'only-here' | 'on-host' | 'synced'
 /**
  * Why a host that answers does not sync. `removed`: from its group. `stopped`: it has a problem that it shows itself. `behind`: it
  * lacks what the phone has, and cannot ask its group. `forked`: it has lost that, and the phone is about to merge. `replaced`: it
- * was erased or restored, and knows nothing of the phone's group.
+ * was erased or restored, and knows nothing of the phone or its group.
  */
 export const hostProblems = ['removed', 'stopped', 'behind', 'forked', 'replaced'] as const
 

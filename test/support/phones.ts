@@ -125,6 +125,7 @@ export async function pairPhone(host: AnyHost, name = 'Phone'): Promise<TestPhon
   const guest = value(await Guest.create(guestPorts, pairing))
   const link = new HostLink({
     ...ports,
+    random: systemRandom,
     pairing,
     origin,
     lastContact: null,

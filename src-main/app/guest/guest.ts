@@ -138,6 +138,11 @@ export class Guest {
     return badgeOf(this.current, id, this.standing.shared)
   }
 
+  /** The host was erased, or does not know this guest any more. No note counts as synced until it answers a greeting again [V23]. */
+  onForgotten(): void {
+    this.#standing.set(this.#stored.copy, hostReplaced)
+  }
+
   /** Talks to the host over this socket, in place of the former one. */
   connect(socket: MessageSocket): SocketListener {
     const { clock, log } = this.#ports
@@ -182,7 +187,7 @@ export class Guest {
 
   #answer(name: string, body: unknown): PeerReply | Promise<PeerReply> {
     if (name === erasedRequest) {
-      this.#standing.set(this.#stored.copy, hostReplaced)
+      this.onForgotten()
       return ok(null)
     }
     if (!carryingRequests.has(name)) return fail(notAllowed)

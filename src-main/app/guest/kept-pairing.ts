@@ -10,7 +10,7 @@ import { pairingFile, type StoredPairing } from './pairing-file.ts'
 /** While connected, the time of the last contact is stored and shown this often. */
 const contactEveryMs = 60_000
 
-type Ports = DialPorts & Pick<HostLinkPorts, 'origin'> & Pick<GuestPorts, 'disk' | 'log'>
+type Ports = DialPorts & Pick<HostLinkPorts, 'origin' | 'random'> & Pick<GuestPorts, 'disk' | 'log'>
 
 /** Keeps a guest connected to its host, and the stored pairing up to date. */
 export class KeptPairing {

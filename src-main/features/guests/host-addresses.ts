@@ -45,6 +45,11 @@ export class HostAddresses {
     }))
   }
 
+  /** Whether the token has been sent there before. */
+  isKnown(origin: string): boolean {
+    return origin === this.#stored.origin || this.#isKept(origin)
+  }
+
   add(typed: string): void {
     this.#typed = typed
     this.#onTrial = typed

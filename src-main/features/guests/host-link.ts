@@ -1,7 +1,9 @@
+import type { Random } from '../../../src-shared/basics/random.ts'
 import type { HostAddress } from '../../../src-shared/ipc/guest.ts'
+import { sha256Hex } from '../../../src-shared/notes/replicated/sha256.ts'
 import { HostAddresses, type StoredOrigins } from './host-addresses.ts'
 import { type DialPorts, dialHost, originOf } from './host-socket.ts'
-import type { HostMessage, Pairing } from './link-protocol.ts'
+import { type HostMessage, nonceBytes, type Pairing, proofOf } from './link-protocol.ts'
 import type { MessageSocket, SocketListener } from './request-channel.ts'
 
 /** The wait before dialing all addresses again doubles from the first to the second. */
@@ -20,6 +22,7 @@ export interface LinkStatus {
 }
 
 export interface HostLinkPorts extends DialPorts {
+  readonly random: Random
   readonly pairing: Pick<Pairing, 'id' | 'token' | 'hostName'>
   /** Where the app was installed from: "https://HOST:PORT". */
   readonly origin: string
@@ -27,7 +30,12 @@ export interface HostLinkPorts extends DialPorts {
   readonly stored?: StoredOrigins
   /** As it was stored. */
   readonly lastContact: number | null
-  readonly guest: { connect(socket: MessageSocket): SocketListener; catchUp(): void }
+  readonly guest: {
+    connect(socket: MessageSocket): SocketListener
+    catchUp(): void
+    /** Called after each round in which a known address did not know the token, and no other welcomed it. */
+    onForgotten(): void
+  }
   /** The connection, the host's name or an address has changed. */
   changed(): void
 }
@@ -42,6 +50,8 @@ export class HostLink {
   #socket: MessageSocket | null = null
   /** Null until the host has welcomed the phone. */
   #channel: SocketListener | null = null
+  /** An address of this round has said that it does not know the token. */
+  #isUnknown = false
   #welcomedAt = 0
   #waitMs = redialMsMin
   #cancelRedial: () => void = () => undefined
@@ -87,6 +97,7 @@ export class HostLink {
   }
 
   #hangUp(): void {
+    this.#isUnknown = false
     this.#untried = []
     this.#socket?.close()
     this.#cancelRedial()
@@ -94,6 +105,7 @@ export class HostLink {
 
   #startRound(): void {
     this.#untried = this.#addresses.round()
+    this.#isUnknown = false
     this.#dialNext()
   }
 
@@ -101,27 +113,40 @@ export class HostLink {
     const origin = this.#untried.shift()
     if (origin === undefined) return this.#redialLater()
     const { id, token } = this.#ports.pairing
-    const first = { kind: 'connect', id, token } as const
+    const connect = { kind: 'connect', id, token } as const
+    // A mistyped address may lead to a stranger with a valid certificate. Until it has answered this challenge, it gets no token.
+    let nonce = this.#addresses.isKnown(origin)
+      ? null
+      : this.#ports.random.bytes(nonceBytes).toHex()
+    const first = nonce === null ? connect : ({ kind: 'challenge', id, nonce } as const)
     this.#addresses.dialing(origin)
     const socket = dialHost(this.#ports, origin, first, {
       heard: () => {
         if (this.#channel !== null) this.#status = { ...this.#status, lastContact: this.#wallMs() }
       },
-      message: (message) => this.#receive(socket, origin, message),
+      message: (message) => {
+        if (nonce === null) return this.#receive(socket, origin, message)
+        if (message.kind !== 'proof' || message.proof !== proofOf(sha256Hex(token), nonce))
+          return socket.close(true)
+        nonce = null
+        socket.say(connect)
+      },
       binary: (message) => this.#channel?.receive(message),
-      closed: (isByHost) => this.#onClosed(origin, isByHost),
+      closed: (isRefused) => this.#onClosed(origin, isRefused),
     })
     this.#socket = socket
   }
 
   #receive(socket: MessageSocket, origin: string, message: HostMessage): void {
     if (message.kind === 'news') this.#ports.guest.catchUp()
+    else if (message.kind === 'unknown') this.#isUnknown = true
     else if (message.kind === 'revoked') {
       this.#report({ connection: 'revoked' })
       this.#hangUp()
     } else if (message.kind === 'welcome' && this.#channel === null) {
       const { hostName } = message
       this.#untried = []
+      this.#isUnknown = false
       this.#addresses.recordSuccess(origin)
       this.#welcomedAt = this.#ports.clock.now()
       this.#channel = this.#ports.guest.connect(socket)
@@ -129,7 +154,7 @@ export class HostLink {
     }
   }
 
-  #onClosed(origin: string, isByHost: boolean): void {
+  #onClosed(origin: string, isRefused: boolean): void {
     const { clock } = this.#ports
     const channel = this.#channel
     this.#socket = null
@@ -137,7 +162,7 @@ export class HostLink {
     channel?.close()
     if (this.#isClosed) return
     if (channel === null)
-      this.#addresses.recordFailure(origin, isByHost ? 'refused' : 'unreachable')
+      this.#addresses.recordFailure(origin, isRefused ? 'refused' : 'unreachable')
     else this.#addresses.forgetStates()
     if (channel !== null && clock.now() - this.#welcomedAt >= steadyMs) this.#waitMs = redialMsMin
     this.#dialNext()
@@ -146,6 +171,7 @@ export class HostLink {
 
   #redialLater(): void {
     if (this.#status.connection === 'revoked') return
+    if (this.#isUnknown) this.#ports.guest.onForgotten()
     this.#cancelRedial = this.#ports.clock.after(this.#waitMs, () => {
       this.#startRound()
       this.#ports.changed()

@@ -33,8 +33,14 @@ interface Listener {
   heard?(): void
   message(message: HostMessage): void
   binary?(message: Uint8Array): void
-  /** Called once and last, also after `close`, and never before `dialHost` has returned. `isByHost`: it was open, and the other end closed it. */
-  closed(isByHost: boolean): void
+  /** Called once and last, also after `close`, and never before `dialHost` has returned. `isRefused`: it was open, and the other end closed it or is not the host. */
+  closed(isRefused: boolean): void
+}
+
+export interface HostSocket extends MessageSocket {
+  say(message: PhoneMessage): void
+  /** `isRefused` is passed on to the listener. */
+  close(isRefused?: boolean): void
 }
 
 /** The phone's end of one socket. `origin` is "https://HOST:PORT". */
@@ -43,7 +49,7 @@ export function dialHost(
   origin: string,
   first: PhoneMessage,
   listener: Listener,
-): MessageSocket {
+): HostSocket {
   let socket: WebSocketLike | null = null
   let wasOpen = false
   let isClosed = false
@@ -52,12 +58,12 @@ export function dialHost(
     if (clock.now() >= deadline) close()
   })
   // Does not wait for the closing handshake, which takes minutes on a dead network.
-  const close = (isByHost = false): void => {
+  const close = (isRefused = false): void => {
     if (isClosed) return
     isClosed = true
     stopWatching()
     socket?.close()
-    listener.closed(isByHost)
+    listener.closed(isRefused)
   }
   const say = (message: PhoneMessage): void => socket?.send(JSON.stringify(message))
   const receive = (data: unknown): void => {
@@ -86,6 +92,7 @@ export function dialHost(
     send: (message) => {
       if (!isClosed) socket?.send(message as Uint8Array<ArrayBuffer>)
     },
+    say,
     close,
   }
 }

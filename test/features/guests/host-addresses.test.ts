@@ -1,11 +1,12 @@
 /** [V28] A phone's link with its stored pairing, on a network where only some addresses lead to the host. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { KeptPairing } from '../../../src-main/app/guest/kept-pairing.ts'
 import { pairingFile, readPairing } from '../../../src-main/app/guest/pairing-file.ts'
 import { keptOriginsMax } from '../../../src-main/features/guests/host-addresses.ts'
 import { redialMsMax } from '../../../src-main/features/guests/host-link.ts'
 import { dialMsMax } from '../../../src-main/features/guests/host-socket.ts'
 import { writeJsonFile } from '../../../src-main/storage/disk/json-file.ts'
+import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
 import { value } from '../../app/support/devices.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { origin, Rig, settled } from './rig.ts'
@@ -27,8 +28,17 @@ async function phoneAt(storedOrigin = origin) {
   const openSocket = (url: string) =>
     routes.get(`https://${new URL(url).host}`)?.openSocket(url) ??
     Object.assign(new EventTarget(), { close: nothing })
-  const ports = { clock: rig.clock, openSocket, origin, disk, log: { warn: nothing } }
-  const guest = { connect: () => ({ receive: nothing, close: nothing }), catchUp: nothing }
+  const ports = {
+    clock: rig.clock,
+    random: systemRandom,
+    openSocket,
+    origin,
+    disk,
+    log: { warn: nothing },
+  }
+  const onForgotten = vi.fn()
+  const connect = () => ({ receive: nothing, close: nothing })
+  const guest = { connect, catchUp: nothing, onForgotten }
   const stored = async () => value(await readPairing(disk))
   let kept: KeptPairing | undefined
   const restart = async (): Promise<void> => {
@@ -43,7 +53,7 @@ async function phoneAt(storedOrigin = origin) {
   const shown = () =>
     Object.fromEntries(kept.status.addresses.map((each) => [each.origin, each.state]))
   await restart()
-  return { rig, routes, stored, restart, type, shown }
+  return { rig, routes, stored, restart, type, shown, token, onForgotten }
 }
 
 test('a wrong address is shown as failed and never stored, and the installed name is dialed next', async () => {
@@ -122,4 +132,48 @@ test('one address over the limit replaces the one that answered longest ago', as
     await type(address)
   }
   expect((await stored()).keptOrigins).toEqual(typed.slice(1).reverse())
+})
+
+test.each([
+  [{ kind: 'welcome', hostName: 'Stranger' }],
+  [{ kind: 'revoked' }],
+  [{ kind: 'unknown' }],
+  [{ kind: 'proof', proof: '0'.repeat(64) }],
+])('a stranger at a typed address gets no token, and its %j counts for nothing', async (answer) => {
+  const { routes, type, shown, stored, token, onForgotten } = await phoneAt()
+  const socket = new EventTarget()
+  const emit = (event: Event) => queueMicrotask(() => socket.dispatchEvent(event))
+  const send = vi.fn(() => emit(new MessageEvent('message', { data: JSON.stringify(answer) })))
+  const openSocket = () => {
+    emit(new Event('open'))
+    return Object.assign(socket, { send, close: nothing })
+  }
+  routes.set(wrong, { openSocket })
+  await type(wrong)
+  expect(send).toHaveBeenCalledOnce()
+  expect(JSON.stringify(send.mock.calls)).not.toContain(token)
+  expect(shown()).toEqual({ [origin]: 'connected', [wrong]: 'refused' })
+  expect(await stored()).toMatchObject({ keptOrigins: [], isRevoked: false, hostName: 'Laptop' })
+  expect(onForgotten).not.toHaveBeenCalled()
+})
+
+test('[V23] a phone is forgotten only if a known address says so, and no other welcomes it', async () => {
+  const { rig, routes, type, restart, shown, onForgotten } = await phoneAt()
+  const restored = await new Rig().start()
+  await restored.invite()
+  routes.set(vpn, rig)
+  await type(vpn)
+  routes.set(vpn, restored)
+  await restart()
+  expect(shown()).toEqual({ [origin]: 'connected', [vpn]: 'refused' })
+  routes.clear()
+  await restart()
+  await rig.pass(3 * dialMsMax)
+  expect(onForgotten).not.toHaveBeenCalled()
+  routes.set(origin, restored)
+  await rig.pass(3 * dialMsMax)
+  expect(onForgotten).toHaveBeenCalled()
+  routes.set(origin, rig)
+  await rig.pass(3 * dialMsMax)
+  expect(shown()[origin]).toBe('connected')
 })

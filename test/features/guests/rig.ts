@@ -116,10 +116,10 @@ export class Rig {
     return value(await asked)
   }
 
-  async link(pairing: Pairing, catchUp = nothing): Promise<HostLink> {
-    const guest = { connect: () => ({ receive: nothing, close: nothing }), catchUp }
+  async link(pairing: Pairing, catchUp = nothing, onForgotten = nothing): Promise<HostLink> {
+    const guest = { connect: () => ({ receive: nothing, close: nothing }), catchUp, onForgotten }
     const { clock, openSocket } = this
-    const ports = { clock, openSocket, pairing, origin, guest }
+    const ports = { clock, random: systemRandom, openSocket, pairing, origin, guest }
     const link = new HostLink({ ...ports, lastContact: null, changed: nothing })
     await settled()
     return link

@@ -182,8 +182,10 @@ describe.each(['at first', 'after a restart'])('%s', (when) => {
     for (const [first, texts] of [
       [null, []],
       [{ kind: 'alive' }, []],
-      [{ kind: 'connect', id: phone.pairing.id, token }, []],
-      [{ kind: 'connect', id: host.id, token: phone.pairing.token }, []],
+      [{ kind: 'connect', id: phone.pairing.id, token }, ['unknown']],
+      [{ kind: 'connect', id: host.id, token: phone.pairing.token }, ['unknown']],
+      [{ kind: 'challenge', id: host.id, nonce: '0'.repeat(32) }, []],
+      [{ kind: 'challenge', id: phone.pairing.id, nonce: '0'.repeat(32) }, ['proof']],
       [{ kind: 'connect', id, token }, ['revoked']],
       [{ kind: 'pair', code: '123456', name: 'Phone' }, ['refused']],
     ]) {

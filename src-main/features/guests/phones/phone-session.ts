@@ -4,7 +4,13 @@ import { jsonIn } from '../../../../src-shared/basics/json.ts'
 import { cleanName } from '../../../network/identity/name.ts'
 import { RateLimit } from '../allowance.ts'
 import type { GuestHost } from '../guest-host.ts'
-import { aliveEveryMs, type HostMessage, phoneMessage, silentMsMax } from '../link-protocol.ts'
+import {
+  aliveEveryMs,
+  type HostMessage,
+  phoneMessage,
+  proofOf,
+  silentMsMax,
+} from '../link-protocol.ts'
 import type { SocketListener } from '../request-channel.ts'
 import type { Applicant, Invitation } from './invitation.ts'
 import type { StoredPhones } from './phones-file.ts'
@@ -37,7 +43,7 @@ export interface SessionPorts {
 }
 
 type Stage =
-  | { readonly kind: 'new' | 'saving' | 'closed' }
+  | { readonly kind: 'new' | 'challenged' | 'saving' | 'closed' }
   | { readonly kind: 'asking'; readonly applicant: Applicant }
   | { readonly kind: 'serving'; readonly id: DeviceId; readonly channel: SocketListener }
 
@@ -58,13 +64,17 @@ export class PhoneSession {
     this.#heardAt = clock.now()
     this.#stopWatching = clock.every(aliveEveryMs, () => {
       if (clock.now() - this.#heardAt >= silentMsMax) this.close()
-      else if (this.#stage.kind !== 'new') this.#say({ kind: 'alive' })
+      else if (!this.#awaitsToken) this.#say({ kind: 'alive' })
     })
   }
 
   /** The phone that is served. */
   get phoneId(): DeviceId | null {
     return this.#stage.kind === 'serving' ? this.#stage.id : null
+  }
+
+  get #awaitsToken(): boolean {
+    return this.#stage.kind === 'new' || this.#stage.kind === 'challenged'
   }
 
   receive(data: string | Uint8Array): void {
@@ -76,9 +86,11 @@ export class PhoneSession {
     }
     const message = data.length > textLengthMax ? null : phoneMessage.safeParse(jsonIn(data)).data
     if (stage.kind === 'new' && message?.kind === 'pair') this.#pair(message.code, message.name)
-    else if (stage.kind === 'new' && message?.kind === 'connect') {
+    else if (stage.kind === 'new' && message?.kind === 'challenge')
+      this.#prove(message.id, message.nonce)
+    else if (this.#awaitsToken && message?.kind === 'connect') {
       this.#connect(message.id, message.token).catch(() => this.close()) // the table repeats its write
-    } else if (stage.kind === 'new' || message?.kind !== 'alive') this.close()
+    } else if (this.#awaitsToken || message?.kind !== 'alive') this.close()
     else if (stage.kind === 'serving') this.#ports.stored.touch(stage.id)
   }
 
@@ -121,10 +133,19 @@ export class PhoneSession {
     this.#say({ kind: 'confirming', hostName: this.#ports.hostName() })
   }
 
+  /** A revoked phone gets the proof too, so that it can learn of the revocation. */
+  #prove(id: DeviceId, nonce: string): void {
+    const record = this.#ports.stored.get(id)
+    if (record === undefined) return this.close()
+    this.#stage = { kind: 'challenged' }
+    this.#say({ kind: 'proof', proof: proofOf(record.tokenHash, nonce) })
+  }
+
   async #connect(id: DeviceId, token: string): Promise<void> {
     const { stored, guests } = this.#ports
     const record = stored.get(id)
-    if (record === undefined || !isTokenOf(record.tokenHash, token)) return this.close()
+    if (record === undefined || !isTokenOf(record.tokenHash, token))
+      return this.#end({ kind: 'unknown' })
     if (record.isRevoked) return this.#end({ kind: 'revoked' })
     const saving = { kind: 'saving' } as const
     this.#stage = saving
