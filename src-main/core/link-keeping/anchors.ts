@@ -3,6 +3,9 @@
  * may be stored and sent. Pure.
  */
 
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
+import { textOf } from '../../../src-shared/canvas/canvas.ts'
+import { asMarkdown, cardAt, projectCanvas } from '../../../src-shared/canvas/projection.ts'
 import { byTarget } from '../../../src-shared/files/links.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { allLinksOf, areHeld, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
@@ -67,6 +70,18 @@ export function sitesIn(markdown: string): readonly Site[] {
     mark: markOf(markdown.slice(link.pathSpan.from, link.pathSpan.to)),
     around: wordsAround(words, offsets.get(link.pathSpan) ?? 0).map(shortHash),
   }))
+}
+
+/** The sites in `asMarkdown(kind, text)`. A file's card has no words around its link, so the card's id counts as a part of the line. */
+export function sitesInNote(kind: DataKind | null, text: string): readonly Site[] {
+  const sites = sitesIn(asMarkdown(kind, text))
+  if (kind !== 'canvas') return sites
+  const { cards } = projectCanvas(text)
+  return sites.map((site) => {
+    const card = cardAt(cards, site.link)
+    const id = card === undefined ? 0 : shortHash(textOf(card.node, 'id'))
+    return { ...site, around: site.around.map((hash, part) => (part < 2 ? hash ^ id : hash)) }
+  })
 }
 
 function wordsAround(words: string, offset: number): readonly string[] {

@@ -1,9 +1,11 @@
 /** Finds the targets of links without a pin. */
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
-import { type Site, sitesIn } from './anchors.ts'
+import { type Site, sitesInNote } from './anchors.ts'
 import type { Baseline } from './baseline.ts'
 import type { Meaning } from './meanings.ts'
 import type { Memory } from './memory.ts'
@@ -27,10 +29,19 @@ interface Inquiry {
   readonly id: NoteId
 }
 
+export async function readSites(
+  { notes }: KeepingPorts,
+  id: NoteId,
+): Promise<{ readonly markdown: string; readonly sites: readonly Site[] }> {
+  const text = (await notes.text(id)) ?? ''
+  const kind = dataKindOf(notes.note(id)?.fields ?? {})
+  return { markdown: asMarkdown(kind, text), sites: sitesInNote(kind, text) }
+}
+
 /** A link without a pin gets an inferred one, for what it opens now. */
 export async function pinsOfAllLinks(memory: Memory, id: NoteId): Promise<readonly Pin[]> {
   const { ports } = memory
-  const sites = sitesIn((await ports.notes.markdown(id)) ?? '')
+  const { sites } = await readSites(ports, id)
   const found = memory.pinsOf(id).find(sites)
   const view = new NameView(ports)
   return sites.flatMap((site): Pin | [] => {
@@ -43,8 +54,7 @@ export async function pinsOfAllLinks(memory: Memory, id: NoteId): Promise<readon
 /** Pins each link that has lost its target since the baseline, and has no pin that counts. */
 export async function inferPins(inquiry: Inquiry, memory: Memory): Promise<void> {
   const { ports, id } = inquiry
-  const markdown = (await ports.notes.markdown(id)) ?? ''
-  const sites = sitesIn(markdown)
+  const { markdown, sites } = await readSites(ports, id)
   const pins = memory.pinsOf(id)
   const found = pins.find(sites)
   const added: Pin[] = []

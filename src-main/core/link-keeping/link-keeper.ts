@@ -14,8 +14,9 @@ import { readDocument } from '../link-index/note-reader.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
-import { mayChangeLinks, type Site, sitesIn } from './anchors.ts'
+import { mayChangeLinks, type Site } from './anchors.ts'
 import { handOver } from './handover.ts'
+import { readSites } from './inference.ts'
 import type { NamedNote } from './meanings-file.ts'
 import { Memory } from './memory.ts'
 import { indexedNames, isNameChange, mayRedirect, namedNoteOf } from './name-changes.ts'
@@ -252,7 +253,7 @@ export class LinkKeeper implements NoteObserver {
   /** The path of a reported link, as the first of these notes that still has it spells it now. */
   async linkIn(ids: readonly NoteId[], mark: string): Promise<string | undefined> {
     for (const id of ids) {
-      const sites = sitesIn((await this.#ports.notes.markdown(id)) ?? '')
+      const { sites } = await readSites(this.#ports, id)
       const pins = this.#memory.pinsOf(id)
       const found = pins.find(sites)
       const alike = sites.filter((each) => each.mark === mark || pins.isRewrite(mark, each.mark))

@@ -1,8 +1,7 @@
 /** Adds to an edit the pins of the links that it writes. */
-import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import { type Document, dataKindOfDocument, shownNoteOf } from '../../logic/edits/document.ts'
 import { settingEdit, withMetadataEdits } from '../notes/writes/metadata-edit.ts'
-import { pairLinks, type Site, sitesIn } from './anchors.ts'
+import { pairLinks, type Site, sitesInNote } from './anchors.ts'
 import type { Memory } from './memory.ts'
 import type { NameView } from './name-view.ts'
 import { inferred, NotePins, type Pin } from './pins.ts'
@@ -29,8 +28,8 @@ export function withNewPins(
   const { noteId: id } = document
   const pins = memory.pinsOf(id, shownNoteOf(document)?.fields)
   const kind = dataKindOfDocument(document)
-  const earlier = sitesIn(asMarkdown(kind, write.before ?? document.text))
-  const sites = sitesIn(asMarkdown(kind, document.text))
+  const earlier = sitesInNote(kind, write.before ?? document.text)
+  const sites = sitesInNote(kind, document.text)
   const isInPlace = write.kind === 'rewrite' && earlier.length === sites.length
   const origins = isInPlace
     ? new Map(sites.map((site, at) => [site, earlier[at]]))

@@ -8,7 +8,7 @@ import { type Document, dataKindOfDocument, requireMerge } from '../../logic/edi
 import type { Edited } from '../notes/writes/planned-edit.ts'
 import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { withRepairs } from '../notes/writes/rewrites.ts'
-import { sitesIn } from './anchors.ts'
+import { readSites } from './inference.ts'
 import { leadsTo } from './meanings.ts'
 import type { Memory } from './memory.ts'
 import { NameView } from './name-view.ts'
@@ -34,10 +34,10 @@ export async function repairNote(
   const note = ports.notes.note(id)
   if (note === null) for (const kept of [unwrittenPins, reported]) kept.delete(id)
   if (note === null || note.trashed) return true
-  const markdown = (await ports.notes.markdown(id)) ?? ''
+  const { markdown, sites } = await readSites(ports, id)
   const unwritten = unwrittenPins.get(id) ?? []
   const pins = memory.pinsOf(id)
-  const links = Array.from(pins.find(sitesIn(markdown)), ([{ link, mark }, pin]) => {
+  const links = Array.from(pins.find(sites), ([{ link, mark }, pin]) => {
     return { link, mark, pin, verdict: judge(ports, { id, markdown }, link, pin) }
   })
   const found = links.map(({ pin }) => pin)

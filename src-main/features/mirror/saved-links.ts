@@ -3,10 +3,9 @@ import { pushTo } from '../../../src-shared/basics/collections.ts'
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
-import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { nameKey, PathIndex } from '../../../src-shared/markdown/paths.ts'
-import { pairLinks, sitesIn } from '../../core/link-keeping/anchors.ts'
+import { pairLinks, sitesInNote } from '../../core/link-keeping/anchors.ts'
 import type { Meaning } from '../../core/link-keeping/meanings.ts'
 import type { Pin } from '../../core/link-keeping/pins.ts'
 import { targetOf } from '../../core/link-keeping/targets.ts'
@@ -57,7 +56,7 @@ export class SavedLinks {
 
   /** Call when the note has the save, and before the save is recorded, so that a crash repeats it. */
   async declare(id: NoteId, path: string, kind: DataKind | null, texts: SavedTexts): Promise<void> {
-    const linksIn = (text: string) => sitesIn(asMarkdown(kind, text))
+    const linksIn = (text: string) => sitesInNote(kind, text)
     const inNote = linksIn(texts.inNote)
     if (inNote.length === 0) return
     const inFile = texts.inFile === texts.inNote ? inNote : linksIn(texts.inFile)

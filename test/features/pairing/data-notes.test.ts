@@ -190,6 +190,41 @@ test('two canvases that were made as notes stay two, and links and cards keep th
   expect(nodeValues(await fileText(away, 'Trip-2.canvas'), 'file')).toEqual(['map-f15de772b8.png'])
 })
 
+test.each([
+  ['one id', ['Vault', 'Vault']],
+  ['two ids', ['Vault', 'Mirror']],
+])(
+  '[E39] in a canvas that a join merges from %s, each card keeps its picture',
+  async (_, sources) => {
+    const devices = await Promise.all([house.start('Home'), house.start('Away')])
+    const start = fileCard('start', 'Notes.md')
+    for (const [at, device] of devices.entries()) {
+      value(await device.files.put('map.png', [Buffer.from(`map ${at}`)], wait))
+      const { attachments } = await device.member()
+      const file = { source: sources[at], path: 'Trip.canvas' }
+      const address = addressOf(file)
+      value(await attachments.put(file, [Buffer.from(canvasText([start]))]))
+      await noteAt(device, address)
+      const text = canvasText([start, fileCard(`card ${at}`, 'map.png')])
+      const baseHash = attachments.at(address).hash
+      value(await attachments.replace(address, [Buffer.from(text)], { baseHash }))
+      await settledCanvases(device)
+    }
+    const [home, away] = devices
+    await house.pair(home, away, true)
+    const merged = () => fileText(away, 'Vault/Trip.canvas')
+    await expect.poll(merged, { timeout: 20_000 }).toContain('map-')
+    await (await away.member()).links.settled()
+    await settledCanvases(away)
+    const { nodes } = JSON.parse(await merged())
+    expect(Object.fromEntries(nodes.map(({ id, file }) => [id, file]))).toEqual({
+      start: 'Notes.md',
+      'card 0': 'map.png',
+      'card 1': 'map-f15de772b8.png',
+    })
+  },
+)
+
 test.each<Form>(['note', 'attachment'])(
   'a joiner’s mirror keeps one file for the canvas that the group has imported as its %s',
   async (theirs) => {

@@ -55,7 +55,9 @@ export async function bringNotes(
   await trashPurgedFiles(join)
 
   const idOf = (id: NoteId): NoteId =>
-    data.separated.get(id)?.newId ?? (isPurged(id) ? revivedId(id, to.selfId) : id)
+    data.separated.get(id)?.newId ??
+    data.mergedInto.get(id) ??
+    (isPurged(id) ? revivedId(id, to.selfId) : id)
   const ids = notes.map(({ id }) => id)
   await to.links.keeper.takeOver(before.links.keeper, ids, idOf)
 

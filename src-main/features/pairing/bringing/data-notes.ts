@@ -43,6 +43,8 @@ export class DataNotes {
   readonly numbered: readonly NoteId[]
   /** The notes whose id the group has given to another note, by that id. */
   readonly separated = new Map<NoteId, { readonly note: OldNote; readonly newId: NoteId }>()
+  /** The group's note for each of ours that was merged into one, so that its links keep their targets. */
+  readonly mergedInto = new Map<NoteId, NoteId>()
 
   constructor(
     join: Join,
@@ -121,7 +123,9 @@ export class DataNotes {
     this.#arrived.set(addressOf(file), arrived)
     const into = to.attachments.at(addressOf(arrived))?.note
     const fields = toStoredFields({ ...fieldsWithDefaults(ours.fields), notebook: null })
-    if (into !== undefined) await addMissingMetadata(to, { ...ours, id: into, fields }, [])
+    if (into === undefined) return
+    this.mergedInto.set(id, into)
+    await addMissingMetadata(to, { ...ours, id: into, fields }, [])
   }
 
   /** Two groups that each convert one file get the same id, but the same first version only if neither had changed the file. */
