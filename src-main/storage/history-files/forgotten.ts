@@ -1,6 +1,5 @@
 /** Trims a note's history file when a command forgets its older versions. */
 
-import { deviceNameLengthMax } from '../../../src-shared/members/member.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { HistoryStart, Note } from '../../../src-shared/notes/replicated/note.ts'
 import { raisesRev } from '../../logic/edits/queue.ts'
@@ -19,6 +18,8 @@ import { after, beginning, type Walk } from './walk.ts'
 
 /** Enough bytes to hold a file's first frame, if that is a `start` or `gap` frame. */
 export const firstFrameBytes = 1_024
+/** As long as a device's name may be. A longer one might not fit into those bytes. */
+const authorLengthMax = 64
 
 /** Whether a file that starts with `bytes` holds no version before `historyStart`. A damaged one may hold any. */
 export function beginsAt(bytes: Uint8Array, historyStart: HistoryStart): boolean {
@@ -39,7 +40,7 @@ export function beginningWith(
   { deviceId, deviceName }: Author,
 ): readonly HistoryFrame[] {
   const { rev, index, chain } = before
-  const name = deviceName?.slice(0, deviceNameLengthMax)
+  const name = deviceName?.slice(0, authorLengthMax)
   const named = name !== undefined && { author: { deviceId, deviceName: name } }
   return [
     { kind: 'start', rev, index, chain, ...named },
