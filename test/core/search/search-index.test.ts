@@ -66,6 +66,14 @@ test('indexed search equals a full scan, after any changes and at any stage of i
   await fc.assert(property)
 })
 
+test('a note that was signed before the first search is found by its new words', async () => {
+  const { shelf, find, sign } = indexOf(new Map([['a', 'milk']]))
+  await sign()
+  expect((await find('milk')).total).toBe(1)
+  shelf.put({ id: 'a', text: 'bread', ...metadata })
+  expect([(await find('milk')).total, (await find('bread')).total]).toEqual([0, 1])
+})
+
 /** Whether a text's signature lets it through to a search for the term. */
 function passes(term: string, text: string): boolean {
   const signature = signatureOf([text])
