@@ -48,6 +48,8 @@ const sentencePattern = /Sentence \d+\./g
 export class Changes {
   readonly all: Change[] = []
   readonly #world: HouseholdWorld
+  /** How many ids each computer had had when it was last looked at. */
+  readonly #idCounts = new Map<Computer, number>()
   #written = 0
 
   constructor(world: HouseholdWorld) {
@@ -145,6 +147,9 @@ export class Changes {
   /** Call when the computer has been looked at. */
   onSeen(computer: Computer): void {
     const { status } = computer
+    // An addition that has waited changes the group days after its code.
+    if (this.#idCounts.getOrInsert(computer, 1) < computer.ids.size) this.onJoin()
+    this.#idCounts.set(computer, computer.ids.size)
     const isIdle = status?.outbox.pending === 0 && status.cluster.leaderId !== null
     for (const change of this.all) {
       if (change.kind === 'sentence' || change.author !== computer) continue
