@@ -13,8 +13,10 @@ export interface PatternRequest {
   readonly wholeWord: boolean
 }
 
-/** Matches are in order, do not overlap, and split neither a character nor a CR LF. */
-/** `insert` is the replacement, with the match's groups filled in. */
+/**
+ * Matches are in order, do not overlap, and split neither a character nor a CR LF. `insert` is the replacement, with the match's
+ * groups filled in.
+ */
 export type PatternMatch = Edit
 
 export type PatternResult =
