@@ -4,7 +4,7 @@ const roles = 'src-main/core/cluster/roles.ts'
 const hours = 'src-main/core/cluster/uptime.ts'
 const changes = 'src-main/core/cluster/leader-steps.ts'
 const stories = ['test/sim/scenarios/voters.test.ts']
-const household = ['test/sim/third-vote.test.ts']
+const household = ['test/sim/scenarios/third-vote.test.ts']
 
 /** Bugs in choosing and swapping voters. */
 export const votersMutants: readonly Mutant[] = [

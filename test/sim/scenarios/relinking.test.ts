@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { refusedKeyMs } from '../../src-main/core/cluster/unmet-members.ts'
-import { seedRange } from '../support/volume.ts'
-import { Replacement } from './joining/replaced.ts'
-import { JoiningWorld } from './joining/world.ts'
+import { refusedKeyMs } from '../../../src-main/core/cluster/unmet-members.ts'
+import { seedRange } from '../../support/volume.ts'
+import { Replacement } from '../joining/replaced.ts'
+import { JoiningWorld } from '../joining/world.ts'
 
 const tightSnapshots = { entries: 4, bytes: 2 ** 20, trailingEntries: 1, trailingBytes: 2 ** 20 }
 

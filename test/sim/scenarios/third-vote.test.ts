@@ -1,12 +1,12 @@
 /** A desktop at work, one at home and a laptop that travels, on whole devices in virtual time. The desktops never meet. */
 import { expect, test } from 'vitest'
-import { recentChangesMax } from '../../src-shared/notes/replicated/limits.ts'
-import { membersOn, notesOn } from '../app/support/operations.ts'
-import type { Machine } from './joining/machine.ts'
-import { statusOf } from './joining/rejoin.ts'
-import { Travels } from './joining/traveling.ts'
-import { atOnce, committed, household, stayMs, tightSnapshots } from './joining/work-and-home.ts'
-import { JoiningWorld } from './joining/world.ts'
+import { recentChangesMax } from '../../../src-shared/notes/replicated/limits.ts'
+import { membersOn, notesOn } from '../../app/support/operations.ts'
+import type { Machine } from '../joining/machine.ts'
+import { statusOf } from '../joining/rejoin.ts'
+import { Travels } from '../joining/traveling.ts'
+import { atOnce, committed, household, stayMs, tightSnapshots } from '../joining/work-and-home.ts'
+import { JoiningWorld } from '../joining/world.ts'
 
 test('[E33] the desktop at home gets its vote while it is off, and its permanent deletions arrive', async () => {
   const { world, travels, laptop, home, work, ask, status, meet, votersOn, noteOn } =
