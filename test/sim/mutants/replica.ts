@@ -171,5 +171,6 @@ export const replicaMutants: readonly Mutant[] = [
     file: 'src-main/consensus/replica/reads.ts',
     from: 'this.#waiting.push(reader)\n',
     to: 'if (this.#round === null) this.#waiting.push(reader)\n    else (this.#round.readers as Reader[]).push(reader)\n',
+    tests: ['test/consensus/replica/reads.test.ts'],
   },
 ]

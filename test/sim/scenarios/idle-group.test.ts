@@ -49,6 +49,14 @@ test('an edit in an idle group commits at once, wakes all members, and does not 
   await endWell(world)
 })
 
+test('a member that wakes without a message of Raft wakes the others', async () => {
+  const { world, follower } = await atRest()
+  follower.process?.ticker.wake()
+  await world.run(50)
+  expect(idle(world)).toEqual([])
+  await endWell(world)
+})
+
 test('a frozen leader of an idle group is replaced within one election once somebody writes', async () => {
   const { world, leader, follower } = await atRest()
   world.pause(leader, 30_000)
@@ -101,6 +109,18 @@ test('a follower with an undelivered edit keeps its leader from going idle', asy
   const isWrong = () =>
     idle(world).includes(follower) || follower.process?.leader !== BigInt(leader.id)
   expect(await world.until(isWrong, 20_000)).toBe(false)
+  await endWell(world)
+})
+
+test('a follower whose work the leader cannot see wakes it, and does not campaign', async () => {
+  const { world, follower } = await atRest()
+  const traffic = overheard(world)
+  for (let step = 0; step < 20; step++) {
+    follower.process?.ticker.wake()
+    await world.run(500)
+    expect(await world.until(() => idle(world).length === 0, 50)).toBe(true)
+  }
+  expect(traffic).not.toContain('MsgPreVote')
   await endWell(world)
 })
 
