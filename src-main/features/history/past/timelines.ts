@@ -15,6 +15,7 @@ import {
 } from '../../../../src-shared/ipc/past.ts'
 import type { HeldNote } from '../../../../src-shared/notes/evicted-text.ts'
 import { byAge } from '../../../../src-shared/notes/list-order.ts'
+import type { Replica } from '../../../consensus/replica/replica.ts'
 import {
   type NoteState,
   reaches,
@@ -22,7 +23,6 @@ import {
   stateOf,
   stepsIn,
 } from '../../../core/notes/reading/note-state.ts'
-import type { Replica } from '../../../consensus/replica/replica.ts'
 import type { StateMachine } from '../../../core/state/machine.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import type { History } from '../../../storage/history-files/history.ts'
