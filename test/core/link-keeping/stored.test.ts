@@ -141,8 +141,8 @@ test.for([
     await links.keeper.close()
     await create(on, 'Plan')
     const other = await create(on, 'Other')
-    // The start itself adds an entry.
-    const end = machine.state.notes.get(agenda).index + age - 1
+    // The keeper opens before the start has applied its own entry.
+    const end = machine.state.notes.get(agenda).index + age
     while (machine.index < end) {
       await on.call('POST /v1/notes/{id}/append', { id: other, text: 'More.' })
       await cast.world.run(100)
