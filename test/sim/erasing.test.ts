@@ -3,7 +3,6 @@ import { newSeeds, scaled } from '../support/volume.ts'
 import { playErasing } from './erasing/story.ts'
 import { expectKinds, withCommand } from './seeds.ts'
 
-/** The first loses versions in a power cut if the history is not synced. */
 const seeds = [26, 3, 4, 5, 1, 2, 6, 7]
 
 function play(seed: number): Promise<Record<string, number>> {

@@ -151,6 +151,6 @@ export const joiningMutants: readonly Mutant[] = [
     file: 'src-main/storage/host/ownership.ts',
     from: 'const isHeld = record === null ? seenAt - readAt < signMsMax : isOurs(record)',
     to: 'const isHeld = true',
-    world: 'joining',
+    tests: ['test/storage/host/ownership.test.ts'],
   },
 ]

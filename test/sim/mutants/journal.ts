@@ -182,7 +182,7 @@ export const journalMutants: readonly Mutant[] = [
     file: 'src-main/storage/history-files/history.ts',
     from: '    return this.#writer.sync()',
     to: '    return this.#writer.flush()',
-    tests: ['test/sim/erasing.test.ts'],
+    tests: ['test/storage/history-files/damage.test.ts'],
   },
   {
     name: 'a scrub drops the entries that are not committed',

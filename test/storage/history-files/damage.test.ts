@@ -168,6 +168,16 @@ test('a start finishes deleting older versions in a file whose first frame is da
   expect(first.frame).toMatchObject({ kind: 'start', rev: 149 })
 })
 
+test('after a sync, which lets the log go, a power cut loses no version', async () => {
+  const disk = new LyingDisk()
+  const author = await written(disk, 30)
+  const { history } = openHistory(
+    disk.crash(() => false),
+    [author.note],
+  )
+  expect(await lostOf(history, author)).toEqual([])
+})
+
 test('[H21] a power cut at any moment of the repair leaves the damaged file or its copy', async () => {
   const { disk: first, author, bytes } = await damaged()
   for (let cut = 1, isCut = true; isCut; cut += stride) {
