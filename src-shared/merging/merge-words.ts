@@ -1,21 +1,21 @@
 /** Merges two edits of the same segments word by word. */
 
-import { countsOf } from '../basics/collections.ts'
+import { longerIfExtended } from './extensions.ts'
 import { isCorrection } from './likeness.ts'
 import { type Item, itemFor, match } from './matching.ts'
 import type { Side } from './three.ts'
 import {
-  begins,
+  type Counts,
   comparisonKey,
   endsSentence,
   isNumber,
   isWord,
   lettersOf,
-  mergeExtension,
   runTogether,
   type Token,
   textOf,
   tokensOf,
+  wordCounts,
 } from './tokens.ts'
 
 /** Replaces tokens [from, to) of the base by `put`. */
@@ -58,12 +58,6 @@ function isDoubled(
     const countAdded = (side: Counts | undefined) => Math.max(0, (side?.get(word) ?? 0) - known)
     return count > known + countAdded(there) + countAdded(here)
   })
-}
-
-type Counts = ReadonlyMap<string, number>
-
-function wordCounts(tokens: readonly Token[]): Counts {
-  return countsOf(tokens.filter(isWord).map(({ text }) => text))
 }
 
 function append(out: Token[], tokens: readonly Token[]): void {
@@ -213,7 +207,7 @@ function collide(old: readonly Token[], one: Edit, other: Edit): boolean {
   if (isInsertion(one) && isInsertion(other)) return true
   if (endsLineBetween(old, first, second)) return false
   if (touchesWords(old, one) && touchesWords(old, other))
-    return !isCorrectedBefore(old, first, second)
+    return !isCorrectedBefore(old, first, second) && !removeAndAddElements(old, one, other)
   return addsMarkupToDeletedWords(one, other) || addsMarkupToDeletedWords(other, one)
 }
 
@@ -277,6 +271,13 @@ function isCorrectedBefore(old: readonly Token[], first: Edit, second: Edit): bo
   return isCorrection(word.text, corrected.text) && second.put[0]?.kind === 'space'
 }
 
+/** Whether one edit deletes elements of an inline list, and the other adds some beside them. */
+function removeAndAddElements(old: readonly Token[], one: Edit, other: Edit): boolean {
+  const [added, { from, to, put }] = isInsertion(one) ? [one, other] : [other, one]
+  if (!isInsertion(added) || put.length > 0) return false
+  return listElementsOf(added.put) !== null && listElementsOf(old.slice(from, to)) !== null
+}
+
 // Resolving a group
 
 function mergeGroup(old: readonly Token[], group: Group): readonly Token[] | null {
@@ -293,7 +294,7 @@ function mergeGroup(old: readonly Token[], group: Group): readonly Token[] | nul
   if (!committed.some(isWord) && sharesLine(ours, before)) return null
   if (!ours.some(isWord) && sharesLine(committed, before)) return null
   return (
-    longerIfExtended(committed, ours) ??
+    longerIfExtended(before, committed, ours) ??
     combineInlineLists(group, committed, ours) ??
     marksAndWords(old, group, committed, ours)
   )
@@ -335,23 +336,6 @@ function withoutDeleted(old: readonly Token[], { from, to, edits }: Group): read
   return old
     .slice(from, to)
     .filter((_, at) => !edits.some((edit) => edit.from <= from + at && from + at < edit.to))
-}
-
-/** The longer version, if it begins with the other or has the other as its last sentences. */
-function longerIfExtended(
-  committed: readonly Token[],
-  ours: readonly Token[],
-): readonly Token[] | null {
-  if (begins(ours, committed) || endsWithSentences(committed, ours)) return committed
-  if (endsWithSentences(ours, committed)) return ours
-  return mergeExtension(committed, ours) ?? mergeExtension(ours, committed)
-}
-
-function endsWithSentences(all: readonly Token[], last: readonly Token[]): boolean {
-  const from = all.length - last.length
-  if (from <= 0 || !begins(last, all.slice(from))) return false
-  // An insertion before a sentence's full stop begins with that sign.
-  return [from, from + 1].some((to) => endsSentence(textOf(all.slice(0, to))))
 }
 
 /** Combines the additions of both sides to an inline list: comma-separated names, tags, or references to footnotes. */

@@ -1,5 +1,7 @@
 /** Splits text into tokens that a reader sees as one thing: a word, a date, a price, a URL, a checkbox. */
 
+import { countsOf } from '../basics/collections.ts'
+
 type Kind = 'line-end' | 'space' | 'box' | 'address' | 'mark' | 'picture' | 'sign' | 'word'
 
 export interface Token {
@@ -71,6 +73,12 @@ function isBlank({ kind }: Token): boolean {
 /** Words include numbers, URLs and emoji. */
 export function isWord({ kind }: Token): boolean {
   return kind === 'word' || kind === 'address' || kind === 'picture'
+}
+
+export type Counts = ReadonlyMap<string, number>
+
+export function wordCounts(tokens: readonly Token[]): Counts {
+  return countsOf(tokens.filter(isWord).map(({ text }) => text))
 }
 
 export function isNumber(word: string): boolean {

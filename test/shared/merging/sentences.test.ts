@@ -117,3 +117,34 @@ test.each([
   for (const merged of inBothOrders(base, short, long))
     expect(merged).toEqual({ text: long, conflicts: [] })
 })
+
+test.each([
+  ['Call Tom today', 'Call Tom', 'Call Tom today urgent'],
+  ['- [ ] Call Tom today', '- [ ] Call Tom', '- [ ] Call Tom urgent today'],
+  ['Call Tom today.', 'Call Tom.', 'Call Tom today or tomorrow.'],
+  ['Call Tom on Monday', 'Call Tom', 'Call Tom on Tuesday'],
+  ['Do not call Tom', 'Do call Tom', 'Do not ever call Tom'],
+  ['Please call Tom', 'call Tom', 'Now Please call Tom'],
+])('words beside a deletion do not undo it: %j, %j and %j', (base, one, other) => {
+  for (const { text, conflicts } of inBothOrders(base, one, other)) {
+    expect(text.split('\n').sort()).toEqual([one, other].sort())
+    expect(conflicts).toHaveLength(1)
+  }
+})
+
+test.each([
+  ['Invite Ann, Bob', 'Invite Ann', 'Invite Ann, Bob, Eve', 'Invite Ann, Eve'],
+  ['Call #home #now', 'Call #home', 'Call #home #now #tom', 'Call #home #tom'],
+])('a name or tag stays removed beside a new one: %j', (base, one, other, merged) => {
+  for (const { text } of inBothOrders(base, one, other)) expect(text).toBe(merged)
+})
+
+test.each([
+  ['Call Tom', 'Call Tom today', 'Call Tom today urgent'],
+  ['Call Tom tod', 'Call Tom today', 'Call Tom today urgent'],
+  ['Call Tom today', 'Call Tom', 'Call Tom tomorrow'],
+  ['Call Tom today', 'Call Tom at', 'Call Tom at six'],
+])('a side that is only behind makes no conflict: %j, %j and %j', (base, behind, ahead) => {
+  for (const merged of inBothOrders(base, behind, ahead))
+    expect(merged).toEqual({ text: ahead, conflicts: [] })
+})
