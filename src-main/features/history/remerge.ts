@@ -9,9 +9,11 @@ import type { Span } from '../../../src-shared/markdown/span.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { knownListsIn } from '../../../src-shared/merging/fixed-numbers.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
+import type { MergedText } from '../../../src-shared/merging/merged-text.ts'
 import { withSettledTasks } from '../../../src-shared/merging/repeating/merge-repeating.ts'
 import type { Three } from '../../../src-shared/merging/three.ts'
 import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { mayRepeat } from '../../../src-shared/tasks/fields.ts'
 import { mapRange } from '../../logic/edits/map-range.ts'
 import { mergeEdit, mergeInputs } from '../../logic/edits/merge-edit.ts'
 import type { Rewrite } from '../../logic/edits/rewrites/records.ts'
@@ -45,9 +47,43 @@ export function remerge(
 ): Remerged {
   const rules = { kind: null, rewrites, result }
   const given = mergeInputs([base, committedText, splice(base, changes)], rules)
-  const texts = reviewedTexts(given.texts)
+  const settled = withSettledTasks(given.texts)
+  const [, theirs] = settled
+  const merged = merge(...settled, null)
+  const conflicts = conflictsOf(settled, merged, result)
+  if (settled.every((text, at) => text === given.texts[at])) return { result, theirs, conflicts }
+  // Settling the repeating tasks may hide a conflict, such as a snooze that was dropped with its occurrence.
+  const unsettled = merge(...given.texts, null)
+  if (unsettled.conflicts.length <= merged.conflicts.length) return { result, theirs, conflicts }
+  const toSettled = diff(given.texts[1], theirs)
+  const hidden = conflictsOf(given.texts, unsettled, result)
+    .filter(({ from, to }) => !conflicts.some((each) => each.from <= to && from <= each.to))
+    .map((each) => ({
+      ...keepingTasks(each, result),
+      inTheirs: mapRange(each.inTheirs, toSettled),
+    }))
+  return { result, theirs, conflicts: [...conflicts, ...hidden].sort((a, b) => a.from - b.from) }
+}
+
+/**
+ * Makes either choice keep the merged text, if the conflict is about the unsettled lines of a repeating task. Those lines do not pair up
+ * with the merged ones, so a choice would remove the open line or a check, or bring back an old date.
+ */
+function keepingTasks(conflict: Conflict, result: string): Conflict {
+  const { original, mine, theirs, from, to } = conflict
+  if (!original || ![original, mine, theirs].some(mayRepeat)) return conflict
+  const text = result.slice(from, to)
+  const kept = { slot: { from, to, text }, result: text }
+  return { ...conflict, placements: { mine: kept, theirs: kept } }
+}
+
+/** The conflicts of a merge of `texts`, with their slots in `result`. */
+function conflictsOf(
+  texts: Three<string>,
+  { text, conflicts: positions }: MergedText,
+  result: string,
+): readonly Conflict[] {
   const [original, theirs, mine] = texts
-  const { text, conflicts: positions } = merge(...texts, null)
   const toResult = diff(text, result)
   const fixed = knownListsIn(texts).flatMap((lists) => lists.filter(({ isFixed }) => isFixed))
   const fixedWords = new Set(fixed.flatMap(({ items }) => items.map(({ words }) => words)))
@@ -70,15 +106,7 @@ export function remerge(
       conflicts.push({ ...dispute, ...span, keepsNumbers })
     }
   }
-  return { result, theirs, conflicts }
-}
-
-/** With their repeating tasks settled, unless that would hide a conflict which only the originals show. */
-function reviewedTexts(given: Three<string>): Three<string> {
-  const settled = withSettledTasks(given)
-  if (settled.every((text, at) => text === given[at])) return given
-  const countIn = (texts: Three<string>) => merge(...texts, null).conflicts.length
-  return countIn(settled) < countIn(given) ? given : settled
+  return conflicts
 }
 
 /** The text that a pending version, made on `base`, will have once it is merged into `theirs`. */

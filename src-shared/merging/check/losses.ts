@@ -76,7 +76,10 @@ function exemptWords(
   other: readonly Segment[],
 ): readonly string[] {
   const old = tasksIn(base)
-  const wordings = new Map(old.map(({ words, text }) => [words, new Set(wordPartsIn(text))]))
+  // Tasks may share their words, as the pills of the morning and of the evening do.
+  const wordings = new Map<string, ReadonlySet<string>>()
+  for (const { words, text } of old)
+    wordings.set(words, new Set([...(wordings.get(words) ?? []), ...wordPartsIn(text)]))
   const done = [...old, ...tasksIn(other)].filter(({ status }) => status === 'done')
   const checked = new Set(done.map(({ fields }) => referenceOf(fields)))
   return tasksIn(altered).flatMap(({ status, text, words, fields }) => {

@@ -236,6 +236,37 @@ test('[M6] choosing a next date of a repeating task keeps the check', async () =
   })
 })
 
+test('[M6] a check and a new time make no conflict beside a task with the same words', async () => {
+  const open = (time: string, day: number) =>
+    `- [ ] Pills ⏰ ${time} 🔁 every day 📅 2027-03-0${day}\n`
+  const done = (time: string) => `- [x] Pills ⏰ ${time} 🔁 every day 📅 2027-03-01 ✅ 2027-03-01\n`
+  const note = (morning: string) => morning + open('21:00', 1)
+  const checked = note(open('09:00', 2) + done('09:00'))
+  const now = note(open('10:30', 2) + done('10:30'))
+  const texts = [note(open('09:00', 1)), checked, note(open('10:30', 1))] as const
+  expect(await outcomes(texts)).toEqual({ now, places: [], mine: now, theirs: now })
+})
+
+test('[M6] a dropped snooze is shown, and no choice takes back a check or reopens its day', async () => {
+  const open = (day: number) => `- [ ] Pills ⏰ 09:00 🔁 every day 📅 2027-03-0${day}\n`
+  const done = (day: number) => `${open(day).trim().replace('[ ]', '[x]')} ✅ 2027-03-0${day}\n`
+  const snoozed = open(1).replace('⏰', '💤 2027-03-01 22:10 ⏰')
+  const checked = open(3) + done(2)
+  const note = (task: string, dose: number) => `${task}\n# Dose\n\nTake ${dose} mg\n`
+  // I take the first check back and snooze that day, and they check the next one.
+  const texts = [
+    note(open(2) + done(1), 5),
+    note(snoozed, 15),
+    note(checked + done(1), 50),
+  ] as const
+  expect(await outcomes(texts)).toMatchObject({
+    now: `${note(checked, 50)}Take 15 mg\n`,
+    places: [{ mine: snoozed.trim() }, { mine: 'Take 15 mg', theirs: 'Take 50 mg' }],
+    mine: note(checked, 15),
+    theirs: note(checked, 50),
+  })
+})
+
 test('either choice leaves one wording of a line that was moved and reworded whole', async () => {
   const note = (today: string, later: string) =>
     `## Today\n${today}- water plants\n## Later\n- pay rent\n${later}- book train\n`
