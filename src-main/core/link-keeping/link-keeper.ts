@@ -19,7 +19,7 @@ import { handOver } from './handover.ts'
 import { readSites } from './inference.ts'
 import type { NamedNote } from './meanings-file.ts'
 import { Memory } from './memory.ts'
-import { indexedNames, isNameChange, mayRedirect, namedNoteOf } from './name-changes.ts'
+import { indexedNames, isNameChange, losesName, mayRedirect, namedNoteOf } from './name-changes.ts'
 import { NameView } from './name-view.ts'
 import { type TextWrite, withNewPins } from './pinning.ts'
 import { hasPins, type Pin } from './pins.ts'
@@ -91,6 +91,7 @@ export class LinkKeeper implements NoteObserver {
   /** Call before each write of this device is saved. Returns its document with the pins of its new links. */
   onWrite(change: NoteChange, isInBatch: boolean): Document {
     const { before, after } = change
+    if (!isInBatch) this.#keepNewNames(change)
     this.#storeClash(change, isInBatch)
     if (this.#memory.hasOwnChanges) queueMicrotask(() => void this.#runRound())
     // A batch may create a whole collection. Its links get pins only when they are in danger.
@@ -108,6 +109,13 @@ export class LinkKeeper implements NoteObserver {
       this.#storeClash({ before, after }, false)
     const isLong = after.text.length > pinnedAtOnceLengthMax
     return this.#pin(after, { before: before.text, kind: 'keys' }, isLong)
+  }
+
+  /** The baseline lacks a note that was created since, so a name that such a note loses needs a newer baseline. */
+  #keepNewNames({ before, after }: NoteChange): void {
+    const isNew = this.#memory.baselines.at(-1)?.view.notes.get(after.noteId) === null
+    if (isNew && before !== null && losesName(namedNoteOf(before), namedNoteOf(after)))
+      this.#memory.begin()
   }
 
   #storeClash({ before, after }: NoteChange, isInBatch: boolean): void {

@@ -63,7 +63,7 @@ export function isMove(before: NamedNote | null, after: NamedNote | null): boole
 }
 
 /** Whether the note is no longer found under a path that it had, not even as a former one. Trash takes no path away, since links wait for it. */
-function losesName(before: NamedNote | null, after: NamedNote | null): boolean {
+export function losesName(before: NamedNote | null, after: NamedNote | null): boolean {
   if (!isListed(before) || !isListed(after)) return false
   const left = new Set(entriesOf(after.names).map(({ path }) => path))
   return entriesOf(before.names).some(({ path }) => !left.has(path))

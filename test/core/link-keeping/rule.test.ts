@@ -159,6 +159,22 @@ test('a link by an alias that is removed keeps its target and its word', () =>
     expect(await on.textOf(agenda)).toBe('See [[Plan|Roadmap]].')
   }))
 
+test.each(['before', 'after'])(
+  'a link that is written %s its note keeps it, if that loses the alias before any round',
+  (when) =>
+    withGroup(1, async (cast, on) => {
+      const agenda = await create(on, 'Agenda', when === 'before' ? 'See [[Roadmap]].' : '')
+      const body = '---\naliases: [Roadmap]\n---\nGoals'
+      const { id: plan } = await on.call('notes/create', { title: 'Plan', notebook: null, body })
+      if (when === 'after')
+        await on.call('PUT /v1/notes/{id}', { id: agenda, body: 'See [[Roadmap]].' })
+      await on.call('PUT /v1/notes/{id}', { id: plan, body: 'Goals' })
+      await rest(cast)
+
+      expect(await on.textOf(agenda)).toBe('See [[Plan|Roadmap]].')
+    }),
+)
+
 test('links keep their targets when one needs a number that is another note’s former name', () =>
   withGroup(1, async (cast, on) => {
     const returning = await create(on, 'Plan')
