@@ -61,18 +61,19 @@ export class TransferApi {
     const { noteAccess, attachments, clock, offload, links } = parts
     const { forExport } = attachments
     const slice = slicesOf(parts)
+    const canvas = (id: NoteId) => capture(noteAccess, id, chosenNote)()
     if (named === null) {
       const { outlines, whole } = await outlinesOf(noteAccess, forExport.records, clock, offload)
       const ids = noteIdsIn({ notes: outlines, records: [...forExport.records] })
       const trim = await unusedNamesRemover(links.index, outlines, ids, slice)
       const trimmedWhole = async (outline: ExportedNote) => trim(await whole(outline))
-      const options = { settings: exportedSettings(parts) }
+      const options = { settings: exportedSettings(parts), canvas }
       return yield* zipOfNotes(outlines.map(trim), forExport, trimmedWhole, slice, options)
     }
     const selection = await select(parts, named)
     const { notes, records } = selection
     const trim = await unusedNamesRemover(links.index, notes, noteIdsIn(selection), slice)
-    const options = { isSelection: true }
+    const options = { isSelection: true, canvas }
     yield* zipOfNotes(notes.map(trim), { ...forExport, records }, undefined, slice, options)
   }
 

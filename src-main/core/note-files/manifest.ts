@@ -80,6 +80,8 @@ const fileSchema = z.object({
   name: z.string().min(1).max(pathLengthMax),
   /** Its former paths in that source, if a link in the export still uses one. */
   formerPaths: z.array(z.string().max(pathLengthMax)).optional(),
+  /** The links of a canvas that the export changed; see canvas-links.ts. JSON may spell a character with six. */
+  links: z.array(z.tuple([z.string(), z.string().max(6 * linkLengthMax)])).optional(),
   /** The exporting device did not have the bytes, so the file is not in the export. */
   isMissing: z.boolean().optional(),
   /** Of a data note with unsent edits: the text that they were made on. */
@@ -107,7 +109,8 @@ export type ManifestFile = z.infer<typeof fileSchema>
 export type FileLineage = z.infer<typeof fileLineageSchema>
 
 /** What the manifest says about an attachment. */
-export interface ListedFile extends Pick<ManifestFile, 'source' | 'base' | 'copy' | 'formerPaths'> {
+export interface ListedFile
+  extends Pick<ManifestFile, 'source' | 'base' | 'copy' | 'formerPaths' | 'links'> {
   /** In its source. */
   readonly path: string
   /** Of a canvas or a view spec in a phone's zip. */
@@ -157,9 +160,9 @@ export function readManifest(bytes: Uint8Array): Outcome<Manifest, JsonFileError
     isDamaged: entries.length + files.length < listed,
     notes,
     files: new Map(
-      files.map(({ path, source, name, base, copy = unknown, formerPaths }) => [
+      files.map(({ path, source, name, base, copy = unknown, formerPaths, links }) => [
         path,
-        { source, path: name, base, copy, formerPaths, entry: notes.get(path) },
+        { source, path: name, base, copy, formerPaths, links, entry: notes.get(path) },
       ]),
     ),
   })

@@ -58,11 +58,17 @@ export async function canvasesAmong(files: ExportedFiles): Promise<readonly Canv
     // A UTF-16 unit takes at most three bytes.
     const isCanvas = dataKindOfPath(path) === 'canvas' && size <= 3 * canvasLengthMax
     if (!isCanvas || !(await files.isHere(file))) continue
-    const decoder = new TextDecoder()
-    let body = ''
-    for await (const chunk of files.stream(file)) body += decoder.decode(chunk, { stream: true })
+    const body = (await textOfFile(files, file)).replace(/^\ufeff/, '')
     const origin = { path, bom: false, imported: { source, text: hash, rev: 1 } }
     canvases.push({ body, origin, dataKind: 'canvas' })
   }
   return canvases
+}
+
+/** With its byte order mark, if it has one. */
+export async function textOfFile(files: ExportedFiles, file: FileRecord): Promise<string> {
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+  let text = ''
+  for await (const chunk of files.stream(file)) text += decoder.decode(chunk, { stream: true })
+  return text
 }

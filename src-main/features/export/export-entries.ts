@@ -1,10 +1,14 @@
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { runStepsInSlices, type Slice } from '../../../src-shared/basics/time-slices.ts'
+import { toUtf8 } from '../../../src-shared/basics/utf8.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import { FileNames } from '../../../src-shared/files/links.ts'
 import { fieldsIn } from '../../../src-shared/notes/fields.ts'
 import { manifestName } from '../../../src-shared/notes/file-names.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
+import { canvasInFolder } from '../../core/note-files/canvas-links.ts'
 import { exportFilesInSteps, formerlyLinkedInSteps } from '../../core/note-files/export-files.ts'
 import { ExportLinks } from '../../core/note-files/export-links.ts'
 import { type ExportedNote, exportPathsInSteps } from '../../core/note-files/export-paths.ts'
@@ -15,7 +19,7 @@ import {
   manifestOf,
 } from '../../core/note-files/manifest.ts'
 import { encodeMarkdown } from '../../core/note-files/markdown-file.ts'
-import { canvasesAmong, withDataNotes } from './data-notes.ts'
+import { canvasesAmong, textOfFile, withDataNotes } from './data-notes.ts'
 import { presentOriginPath } from './former-names.ts'
 
 /** The earliest time that the zip format can store. */
@@ -26,6 +30,8 @@ export interface ExportInput {
   readonly files: ExportedFiles
   /** Loads the note that an outline stands for. */
   whole(note: ExportedNote): Promise<ExportedNote>
+  /** Loads a canvas that is among the files, but not among the notes. */
+  readonly canvas?: (id: NoteId) => Promise<ExportedNote | null>
   readonly slice: Slice
   /** The texts of further files, by their paths. */
   readonly settings?: ReadonlyMap<string, string>
@@ -76,29 +82,41 @@ export async function* exportEntries(input: ExportInput): AsyncGenerator<ExportE
     }
     yield { path, mtime: timeOf(outline.updatedAt), compress: true, content }
   }
-  const copies = new Map(all.filter(({ copy }) => copy).map((note) => [note.id, note]))
+  const dataNotes = new Map(all.filter(({ dataKind }) => dataKind).map((note) => [note.id, note]))
+  /** Records the changed links in `listed`. A canvas that is still an attachment stays as it is. */
+  const contentOf = async (file: FileRecord, listed: ManifestFile) => {
+    const id = dataKindOfPath(file.path) === 'canvas' ? file.note : undefined
+    const canvas = id && (dataNotes.get(id) ?? (await input.canvas?.(id)))
+    if (!canvas) return files.stream(file)
+    const note = { ...canvas, body: await textOfFile(files, file) }
+    await runStepsInSlices(linking.prepareFor(note), slice)
+    const { text, links } = canvasInFolder(linking, { path: listed.path, note })
+    if (links.length > 0) listed.links = [...links]
+    return [toUtf8(text)]
+  }
   const manifestFiles: ManifestFile[] = []
   const formerPaths = await findLinkedFormerPaths(notes, files, slice)
   for (const { path, file } of placed) {
     await slice()
     const { source, path: name } = file
     const isHere = await files.isHere(file)
-    const note = copies.get(file.note ?? '')
-    if (note !== undefined) entries.push(entryOf(path, note))
-    manifestFiles.push({
+    const note = dataNotes.get(file.note ?? '')
+    if (note?.copy) entries.push(entryOf(path, note))
+    const listed: ManifestFile = {
       path,
       source,
       name,
       ...(formerPaths.has(file) && { formerPaths: formerPaths.get(file) }),
-      ...(note?.base !== undefined && { base: note.base }),
+      ...(note?.copy && note.base !== undefined && { base: note.base }),
       ...(lineageOf && { copy: lineageOf(file) }),
       ...(isHere ? {} : { isMissing: true }),
-    })
+    }
+    manifestFiles.push(listed)
     if (!isHere) continue
     // Pictures and videos are already compressed.
-    yield { path, mtime: timeOf(file.at), compress: false, content: async () => files.stream(file) }
+    yield { path, mtime: timeOf(file.at), compress: false, content: () => contentOf(file, listed) }
   }
-  // The manifest comes last, because `entries` is filled while the texts are written.
+  // The manifest comes last, because its entries are filled while the texts are written.
   const times = paths.map(({ note }) => timeOf(note.updatedAt))
   const mtime = times.reduce((a, b) => (b > a ? b : a), new Date(earliestTime))
   for (const [path, text] of input.settings ?? [])

@@ -17,7 +17,7 @@ export async function* zipOfNotes(
   files: ExportedFiles = noFiles,
   whole: ExportInput['whole'] = async (note) => note,
   slice: Slice = () => null,
-  options: Pick<ExportInput, 'settings' | 'isSelection'> = {},
+  options: Pick<ExportInput, 'settings' | 'isSelection' | 'canvas'> = {},
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile()
   const output = zip.outputStream as Readable

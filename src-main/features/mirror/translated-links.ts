@@ -10,7 +10,7 @@ import {
   withOriginalLinks,
 } from '../../core/note-files/export-links.ts'
 import type { SavedFile } from '../../core/note-files/export-names.ts'
-import { withOriginalCards } from './canvas-links.ts'
+import { withOriginalCards } from '../../core/note-files/canvas-links.ts'
 import type { Base } from './record-codec.ts'
 
 /** Undoes the recorded changes of links in the text of the file at `path`, also if it was edited since. */

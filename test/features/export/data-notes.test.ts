@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
 import { exampleNote } from '../../core/note-files/example-notes.ts'
 
-test('without a list of files, as in a salvage, canvases and bases are written byte for byte under their own endings', async () => {
+test('without a list of files, as in a salvage, canvases and bases are written under their own endings, and only their links change', async () => {
   const linking = exampleNote(1, { title: 'A: b', body: '![[Plan.canvas]]' })
   const body = '\ufeff{"nodes":[{"id":"a","type":"text","text":"[[A: b]]"}]}\r\n'
   const notes = [
@@ -19,7 +19,7 @@ test('without a list of files, as in a salvage, canvases and bases are written b
   )
   expect(files).toEqual({
     'A b.md': linking.body,
-    'Work/Plan.canvas': body,
+    'Work/Plan.canvas': body.replace('A: b', 'A b'),
     'Books.base': 'views: []\n',
     'Books (2).base': '',
   })

@@ -11,8 +11,8 @@ import {
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { applied, until, value, wait } from '../../app/support/devices.ts'
 import { linksOn, notesOn, run } from '../../app/support/operations.ts'
-import { canvasText, fileCard } from '../../support/canvases.ts'
-import { addDataNote, lettered, noteAt } from '../../support/data-notes.ts'
+import { canvasText, card, fileCard } from '../../support/canvases.ts'
+import { addDataNote, fileText, lettered, noteAt } from '../../support/data-notes.ts'
 import { type Files, hashesOn, sha256 } from './exports.ts'
 import { agreed, filesOn, household, importVault, noteOn } from './vault.ts'
 
@@ -98,6 +98,25 @@ test('a note records the latest undone exports', () => {
   expect(exports.filter((each) => isUndone(fields, each))).toEqual(exports.slice(1))
 })
 
+test('the cards of a canvas lead to their files in the zip, and an import gives the same canvas', async (context) => {
+  const house = household(context)
+  const there = await house.start('Desktop')
+  await create(there, 'Plan: May', 'Goals')
+  const cards = (name: string) =>
+    canvasText([fileCard('a', `${name}.md`), card('b', { text: `[[${name}]]` })])
+  await addDataNote(there, 'Board.canvas', cards('Plan: May'))
+  const files = await exportOf(there)
+  expect(Object.keys(files)).toContain('Plan May.md')
+  expect(strFromU8(files['Board.canvas'] as Uint8Array)).toBe(cards('Plan May'))
+
+  const here = await house.start('Laptop')
+  for (const device of [here, there]) {
+    expect(await bring(device, files)).toMatchObject({ refused: [], warnings: [] })
+    await noteAt(device, 'Board.canvas')
+    expect(await fileText(device, 'Board.canvas')).toBe(cards('Plan: May'))
+  }
+})
+
 test('links and cards that were in Trash during a rename find their files in another group', async (context) => {
   const house = household(context)
   const there = await house.start('Desktop')
@@ -142,8 +161,8 @@ test('links and cards that were in Trash during a rename find their files in ano
   // The names are taken again, so the card and the embed are respelled.
   const { notes } = (await there.member()).links
   await until('both are respelled', async () => {
-    const [embed, card] = await Promise.all(linking.map((id) => notes.text(id)))
-    return embed.includes('Holiday.canvas') && card.includes('bill.pdf')
+    const [embed, board] = await Promise.all(linking.map((id) => notes.text(id)))
+    return embed.includes('Holiday.canvas') && board.includes('bill.pdf')
   })
   expect(await bring(here, await exportOf(there))).toMatchObject({
     refused: [],

@@ -1,8 +1,12 @@
 /** The items of an export as the device gets them: Markdown files are decoded, and a Quire export's manifest is applied. */
+import { isUtf8 } from 'node:buffer'
 import type { Outcome } from '../../../../src-shared/basics/outcome.ts'
+import { canvasLengthMax } from '../../../../src-shared/canvas/canvas.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { normalizePath } from '../../../../src-shared/notes/file-path.ts'
+import { withOriginalCards } from '../../../core/note-files/canvas-links.ts'
+import type { ChangedLink } from '../../../core/note-files/export-links.ts'
 import {
   damagedManifest,
   type ListedFile,
@@ -19,7 +23,7 @@ import {
   rejectedFile,
   warning,
 } from '../../../core/note-files/reading/report-lines.ts'
-import type { ImportItem, InputFile } from '../importer.ts'
+import type { ImportItem, InputAttachment, InputFile } from '../importer.ts'
 import { beginStep, StepRefused } from '../steps.ts'
 import type { SourceDecoder } from '../text/source-decoder.ts'
 import { type DecodedFile, decodeFile } from './decoded-file.ts'
@@ -51,8 +55,7 @@ export async function* readItems(
 ): AsyncGenerator<ReadItem> {
   let manifest = noManifest
   for await (const item of items) {
-    if (item.kind === 'attachment')
-      yield { ...item, exported: manifest.files.get(normalizeIfValid(item.file.path)) }
+    if (item.kind === 'attachment') yield asListed(item, manifest)
     else if (item.kind !== 'file') yield item
     else {
       const { path, bytes } = item.file
@@ -70,6 +73,32 @@ export async function* readItems(
       else yield readFile(item.file, manifest, decoder)
     }
   }
+}
+
+function asListed(item: AttachmentItem, manifest: Manifest): AttachmentItem {
+  const listed = manifest.files.get(normalizeIfValid(item.file.path))
+  if (listed === undefined) return item
+  const { links, ...exported } = listed
+  const bytes = links === undefined ? item.file.bytes : originalCanvas(item.file.bytes, links)
+  return { ...item, file: { ...item.file, bytes }, exported }
+}
+
+/** Undoes the export's changes of links. A file that has become too large for a canvas, or is no UTF-8, stays as it is. */
+async function* originalCanvas(
+  bytes: InputAttachment['bytes'],
+  links: readonly ChangedLink[],
+): AsyncGenerator<Uint8Array> {
+  const held: Uint8Array[] = []
+  let size = 0
+  for await (const chunk of bytes) {
+    held.push(chunk)
+    size += chunk.length
+    // A UTF-16 unit takes at most three bytes.
+    if (size > 3 * canvasLengthMax) yield* held.splice(0)
+  }
+  if (held.length === 0) return
+  const whole = Buffer.concat(held)
+  yield isUtf8(whole) ? Buffer.from(withOriginalCards(whole.toString(), links)) : whole
 }
 
 function readFile(file: InputFile, manifest: Manifest, decoder: SourceDecoder): ReadItem {

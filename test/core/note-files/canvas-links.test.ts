@@ -6,7 +6,7 @@ import {
   canvasInFolder,
   canvasInQuire,
   withOriginalCards,
-} from '../../../src-main/features/mirror/canvas-links.ts'
+} from '../../../src-main/core/note-files/canvas-links.ts'
 import { canvasText, card, fileCard, nodeValues } from '../../support/canvases.ts'
 import { cases } from '../../support/volume.ts'
 

@@ -10,10 +10,15 @@ import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
-import type { ChangedLink, ExportLinks } from '../../core/note-files/export-links.ts'
-import type { SavedFile } from '../../core/note-files/export-names.ts'
-import type { ExportedNote, ExportPath } from '../../core/note-files/export-paths.ts'
-import type { Base } from './record-codec.ts'
+import type { ChangedLink, ExportLinks } from './export-links.ts'
+import type { SavedFile } from './export-names.ts'
+import type { ExportedNote, ExportPath } from './export-paths.ts'
+
+/** A canvas's text, and the changes of links between its note and its file. */
+interface Translated {
+  readonly text: string
+  readonly links: readonly ChangedLink[]
+}
 
 /** Where the JSON has a link's target. */
 interface Target extends Span {
@@ -27,7 +32,10 @@ interface Target extends Span {
   readonly key: string
 }
 
-export function canvasInFolder(linking: ExportLinks, exported: ExportPath<ExportedNote>): Base {
+export function canvasInFolder(
+  linking: ExportLinks,
+  exported: ExportPath<ExportedNote>,
+): Translated {
   const { body } = exported.note
   const targets = targetsIn(body)
   const edits = targets.flatMap(({ from, to, link, isPath, value }): Edit | [] => {
@@ -54,8 +62,8 @@ export function canvasInQuire(
   linking: ExportLinks,
   text: string,
   saved: SavedFile,
-  seen: Base,
-): Base {
+  seen: Translated,
+): Translated {
   const links = [...seen.links]
   if (linking.mayMissNotes(text)) {
     const cardOf = (key: string) => key.slice(0, key.indexOf('\n'))
@@ -75,7 +83,7 @@ export function canvasInQuire(
 }
 
 /** Undoes the recorded changes, also in a canvas that was edited since. */
-export function withOriginalCards(text: string, links: Base['links']): string {
+export function withOriginalCards(text: string, links: readonly ChangedLink[]): string {
   if (links.length === 0) return text
   const originals = Map.groupBy(links, ([key]) => key)
   const edits = targetsIn(text).flatMap(({ from, to, key }): Edit | [] => {
