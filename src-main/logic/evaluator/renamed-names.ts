@@ -14,6 +14,9 @@ import { type Expression, parseExpression } from './expression.ts'
 
 export type Named = 'notebook' | 'tag' | 'note'
 
+/** `isCompared`: the name stands beside `==` or `!=`, so it does not cover what is nested in it. */
+type Renamer = (name: string, isCompared: boolean) => string
+
 /** What stands before a name, and the name. */
 const namePatterns: Readonly<Record<Named, RegExp>> = {
   notebook: /^(\/?)(.*[^/])/s,
@@ -33,11 +36,7 @@ const argumentsOf: ReadonlyMap<string, Named> = new Map([
 ])
 
 /** The same text if it has no such name, or cannot be changed. */
-export function renameInViewSpec(
-  source: string,
-  what: Named,
-  renamed: (name: string) => string,
-): string {
+export function renameInViewSpec(source: string, what: Named, renamed: Renamer): string {
   const follow = (text: string, isExpression: boolean): string => {
     if (isExpression) return applyEdits(text, editsIn(text, what, renamed))
     // A board's column may be a link.
@@ -46,22 +45,23 @@ export function renameInViewSpec(
   return rewrite(source, (spec) => withTexts(spec, follow)) ?? source
 }
 
-function withName(text: string, what: Named, renamed: (name: string) => string): string {
+function withName(text: string, what: Named, renamed: Renamer, isCompared = false): string {
   return text.replace(
     namePatterns[what],
-    (_all, lead: string | undefined, name: string) => (lead ?? '') + (renamed(name) || name),
+    (_all, lead: string | undefined, name: string) =>
+      (lead ?? '') + (renamed(name, isCompared) || name),
   )
 }
 
-function editsIn(text: string, what: Named, renamed: (name: string) => string): readonly Edit[] {
+function editsIn(text: string, what: Named, renamed: Renamer): readonly Edit[] {
   const parsed = parseExpression(text)
   if (!parsed.ok) return []
-  return [...stringsIn(parsed.value, null)].flatMap(({ at, value, named }) => {
+  return [...stringsIn(parsed.value, null)].flatMap(({ at, value, named, isCompared }) => {
     const [written] = /^["']/.test(text.charAt(at))
       ? (text.slice(at).match(stringLiteral) ?? [])
       : []
     if (named !== what || written === undefined) return []
-    const after = withName(value, what, renamed)
+    const after = withName(value, what, renamed, isCompared)
     const insert = escapeInQuotes(written.charAt(0), after)
     return after === value ? [] : { from: at + 1, to: at + written.length - 1, insert }
   })
@@ -71,15 +71,20 @@ interface NamingString {
   readonly at: number
   readonly value: string
   readonly named: Named | null
+  readonly isCompared: boolean
 }
 
 /** In the order of the text. `named`: what a string in this place would name. */
-function* stringsIn(node: Expression, named: Named | null): Generator<NamingString> {
+function* stringsIn(
+  node: Expression,
+  named: Named | null,
+  isCompared = false,
+): Generator<NamingString> {
   switch (node.kind) {
     case 'literal': {
       const { at, value } = node
       if (typeof value === 'string')
-        yield { at, value, named: wikiLink.test(value) ? 'note' : named }
+        yield { at, value, named: wikiLink.test(value) ? 'note' : named, isCompared }
       return
     }
     case 'list':
@@ -96,8 +101,8 @@ function* stringsIn(node: Expression, named: Named | null): Generator<NamingStri
     }
     case 'binary': {
       const isEquality = node.operator === '==' || node.operator === '!='
-      yield* stringsIn(node.left, isEquality ? holds(node.right) : null)
-      yield* stringsIn(node.right, isEquality ? holds(node.left) : null)
+      yield* stringsIn(node.left, isEquality ? holds(node.right) : null, isEquality)
+      yield* stringsIn(node.right, isEquality ? holds(node.left) : null, isEquality)
       return
     }
     case 'index':

@@ -121,8 +121,8 @@ function stemOf(path: string): string {
 }
 
 /** For each thing, whether the name finds it. */
-function foundBy(
-  name: QueryName,
+export function foundBy(
+  name: Pick<QueryName, 'field' | 'test' | 'text'>,
   language: Query['language'],
   things: readonly Spellings[],
 ): boolean[] {
@@ -148,7 +148,11 @@ function foundBy(
   return where((each) => matches(partOf(each)), language === 'tasks')
 }
 
-function matcherOf({ field, test, text }: QueryName): (part: string) => boolean {
+function matcherOf({
+  field,
+  test,
+  text,
+}: Pick<QueryName, 'field' | 'test' | 'text'>): (part: string) => boolean {
   const folded = foldName(text)
   switch (test) {
     case 'whole':
