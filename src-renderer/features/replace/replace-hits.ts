@@ -20,7 +20,7 @@ export async function replaceHits(
     const count = undone.value.notes.filter((note) => note.undo === 'conflict').length
     if (count === 0) return null
     return t(
-      'Undone, but {count, plural, one {# note was} other {# notes were}} edited at the same place since. Check the result in Activity.',
+      'Undone, but later edits changed the same text in {count, plural, one {# note, or gave its name} other {# notes, or gave their names}} to another note. Check the result in Activity.',
       { count },
     )
   }
