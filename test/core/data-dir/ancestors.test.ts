@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { readCompletedParent } from '../../../src-main/core/data-dir/former-groups.ts'
-import { ancestorsOf, parentFile } from '../../../src-main/core/data-dir/parent-file.ts'
+import { foundFrom } from '../../../src-main/core/data-dir/founding.ts'
+import { ancestorsOf, parentFile, readParent } from '../../../src-main/core/data-dir/parent-file.ts'
+import { newState } from '../../../src-main/logic/replicated/state.ts'
 import { createIdentity, soloIdentity } from '../../../src-main/network/identity/identity.ts'
 import { invitedAncestorsMax } from '../../../src-main/network/identity/pairing.ts'
 import { decodePairing, encodePairing } from '../../../src-main/network/identity/pairing-message.ts'
@@ -9,6 +11,7 @@ import { fileVault } from '../../../src-main/network/identity/vault.ts'
 import { diskUnder } from '../../../src-main/storage/disk/disk-under.ts'
 import { replaceFile } from '../../../src-main/storage/disk/durable.ts'
 import { member } from '../../network/transport/examples.ts'
+import { ManualClock } from '../../network/transport/manual-clock.ts'
 import { LyingDisk } from '../../support/lying-disk.ts'
 import { seededRandom } from '../../support/seeded-random.ts'
 
@@ -39,6 +42,21 @@ async function recoveredThrice(): Promise<LyingDisk> {
 }
 
 const stored = (disk: LyingDisk) => String(disk.files().get(parentFile.path))
+
+test('a recovery stores the old group in front of its ancestors', async () => {
+  const disk = new LyingDisk()
+  const random = seededRandom(1)
+  const identity = await createIdentity(disk, fileVault, soloIdentity(random, 'Desk'))
+  const from = {
+    clusterId: third.clusterId,
+    state: newState(),
+    committedIndex: third.index,
+    logEnd: { index: third.index + 2, term: 1 },
+  }
+  const founding = { from, ancestors: [second, first], identity, name: 'Desk', addresses: [], at }
+  await foundFrom(disk, { clock: new ManualClock(), random }, founding)
+  expect(ancestorsOf(await readParent(disk))).toEqual([third, second, first])
+})
 
 test('a start fills in the ancestors from old/, and stores them as version 2', async () => {
   const disk = await recoveredThrice()

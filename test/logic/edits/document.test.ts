@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { type Document, inFlightMax, shownNoteOf } from '../../../src-main/logic/edits/document.ts'
 import { applyMetadataEdit } from '../../../src-main/logic/edits/metadata-edits.ts'
 import { createDocument } from '../../../src-main/logic/edits/opening.ts'
+import { seal } from '../../../src-main/logic/edits/parcels/carrying.ts'
 import { markSent, resend, takeProposals } from '../../../src-main/logic/edits/sending.ts'
 import { push } from '../../../src-main/logic/edits/window-steps.ts'
 import {
@@ -205,6 +206,15 @@ test('a creation is sent alone, and so is the first command after opening', () =
   expect(again.send()).toEqual([])
   again.apply([again.pending.commands[0] as never])
   expect(again.send()).toMatchObject([{ seq: 2 }])
+})
+
+test('[G6] a parcel is proposed without the commands behind it', () => {
+  const desk = Desk.open(started(), one).type('hello', ' world')
+  desk.document = seal(desk.document)
+  desk.type('world', '!').editMetadata({ kind: 'set', field: 'pinned', value: true })
+  expect(desk.pending.commands).toMatchObject([{ seq: 1 }, { seq: 2 }, { seq: 3 }])
+  expect(desk.send()).toMatchObject([{ kind: 'note.change', seq: 1 }])
+  expect(desk.send()).toEqual([])
 })
 
 test('a mapped command is proposed in its new form as soon as the outbox has its seq marked as sent', () => {

@@ -20,7 +20,7 @@ export const filesMutants: readonly Mutant[] = [
     file: 'src-main/storage/disk/room.ts',
     from: 'space.free - kept - ',
     to: 'space.free - 0 * kept - ',
-    tests: ['test/sim/full-disks.test.ts'],
+    tests: ['test/storage/disk/room.test.ts'],
   },
   {
     name: 'the name of a content is not synced',

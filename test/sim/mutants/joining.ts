@@ -67,14 +67,14 @@ export const joiningMutants: readonly Mutant[] = [
     file: 'src-main/core/data-dir/founding.ts',
     from: ', ...ancestors], at)',
     to: '], at)',
-    also: [
-      {
-        file: 'src-main/core/data-dir/former-groups.ts',
-        from: 'archived.get(clusterId) ?? []',
-        to: '[]',
-      },
-    ],
-    world: 'returning',
+    tests: ['test/core/data-dir/ancestors.test.ts'],
+  },
+  {
+    name: 'a start does not fill in the ancestors from old/',
+    file: 'src-main/core/data-dir/former-groups.ts',
+    from: 'archived.get(clusterId) ?? []',
+    to: '[]',
+    tests: ['test/core/data-dir/ancestors.test.ts'],
   },
   {
     name: 'a returning device brings a purged note that it has not edited',

@@ -136,7 +136,7 @@ const notes: readonly Mutant[] = [
     file: 'src-shared/merging/combine-additions.ts',
     from: '!isVersion) lead = item.name',
     to: '!isVersion) lead = -1',
-    tests: ['test/sim/editing.test.ts'],
+    tests: ['test/shared/merging/merge.test.ts'],
   },
   {
     name: 'two words for one are written one after the other',

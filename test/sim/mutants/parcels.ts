@@ -51,7 +51,7 @@ export const parcelsMutants: readonly Mutant[] = [
     file: 'src-main/logic/edits/sending.ts',
     from: 'commands: [command] }',
     to: 'commands: [command, ...document.pending.commands.slice(document.pending.sentCount)] }',
-    tests,
+    tests: ['test/logic/edits/document.test.ts'],
   },
   {
     name: '[G7] a parcel is dropped as soon as the group has any command of its author',
