@@ -235,6 +235,8 @@ export class CurrentMembership {
     if (how.isErasing || joining === null) this.ports.contents.resetCaches()
     const identity = await withRoom(disk, () => openIdentity(disk, this.ports.vault))
     assert(identity.ok && identity.value !== null, 'the new membership brought its identity')
+    // The marks as lost have ended with the old identity.
+    await this.ports.lost().load(identity.value.nodeId)
     const opened = await this.openOn(disk, identity.value, { kind: 'found' }, versionFloor)
     assert(opened.ok, 'what was just closed opens again')
     if (awaitsLeader) opened.value.arrivals.onSwitched()
@@ -262,7 +264,8 @@ export class CurrentMembership {
     const self = { ...identity, version: appVersion, isJoining: beginning.kind === 'join' }
     const channel = this.ports.channel(identity.credential)
     const memberListener = this.#listenerShare()
-    const guests = disk === this.ports.disk ? this.ports.guests : undefined
+    const isProvisional = disk !== this.ports.disk
+    const guests = isProvisional ? undefined : this.ports.guests
     const opened = await openMembership({
       ...this.ports,
       disk,
@@ -272,12 +275,12 @@ export class CurrentMembership {
       beginning,
       // The texts need the room first, and a join that is given up must leave no attachment behind.
       prefetched: beginning.kind === 'join' ? () => [] : undefined,
-      isProvisional: disk !== this.ports.disk,
+      isProvisional,
       guests,
       network: (wiring) =>
         new PeerNetwork({
           ...wiring,
-          isShutOut: (id) => this.ports.lost().isShutOut(id),
+          isShutOut: (id) => !isProvisional && this.ports.lost().isShutOut(id),
           self,
           listener: memberListener,
           channel,

@@ -203,6 +203,30 @@ test('[E49] a device ignores the marks of one that its own user has marked', asy
   expect(await markedOn(world, laptop)).toEqual([lost.name])
 })
 
+test('[E49] a device that is added again forgets the marks that a thief made on it', async () => {
+  const { world, machines } = await groupOf(3)
+  const [desktop, tablet, stolen] = machines
+  const [desktopId, stolenId] = [desktop.device.id, stolen.device.id]
+  for (const machine of [desktop, tablet]) world.end(machine, false)
+  await world.run(6_000)
+  await mark(world, stolen, desktopId)
+  world.end(stolen, false)
+  for (const machine of [desktop, tablet]) world.start(machine)
+  await world.run(10_000)
+  await mark(world, desktop, stolenId)
+  await world.run(10_000)
+  world.start(stolen)
+  await world.run(10_000)
+  await world.ask(world.pair(desktop, stolen), 60_000)
+  await world.run(10_000)
+  world.end(tablet, false)
+  const isOn = await writeOn(world, desktop)
+  await world.run(10_000)
+  expect(isOn(stolen)).toBe(true)
+  const { members } = await statusOf(world, stolen.device)
+  expect(members.filter(({ isLost }) => isLost)).toEqual([])
+})
+
 test('before a recovery, an attachment whose bytes are not here is named', async () => {
   const { world, machines } = await groupOf(2)
   const [laptop, desktop] = machines
