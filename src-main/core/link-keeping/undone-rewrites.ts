@@ -1,8 +1,8 @@
 /** An undo gives a rewritten link its former spelling, which another note may have taken since. Such a link keeps its target. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { rewritesIn } from '../../logic/edits/rewrites/records.ts'
-import { pairLinks, sitesIn } from './anchors.ts'
-import { pinsOfAllLinks } from './inference.ts'
+import { pairLinks } from './anchors.ts'
+import { pinsOfAllLinks, readSites } from './inference.ts'
 import type { Memory } from './memory.ts'
 import { NameView } from './name-view.ts'
 import type { Pin } from './pins.ts'
@@ -34,7 +34,7 @@ export async function pinUndoneRewrites(
   await ports.index.waitForNames()
   const slice = ports.slices()
   for (const [id, earlier] of targets) {
-    const sites = sitesIn((await ports.notes.markdown(id)) ?? '')
+    const { sites } = await readSites(ports, id)
     const { isRewrite, nextRank: rank } = memory.pinsOf(id)
     const view = new NameView(ports)
     const pairs = pairLinks(earlier, sites, (rewritten, former) => isRewrite(former, rewritten))
