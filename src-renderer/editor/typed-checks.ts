@@ -38,6 +38,8 @@ function checkedBoxes(transaction: Transaction): readonly Span[] {
     const line = newDoc.lineAt(at)
     const task = taskLineOf(line.text)
     if (task?.status !== 'done' || task.fields.rule === null) return []
+    // A task with a done date has had its next occurrence, and the key only mends its box.
+    if (task.fields.done !== null) return []
     const box = { from: line.from + task.stateSpan.from, to: line.from + task.stateSpan.to }
     const isInBox = at >= box.from && changes.mapPos(to, 1) <= box.to
     const wasDone = taskLineOf(startState.doc.lineAt(from).text)?.status === 'done'

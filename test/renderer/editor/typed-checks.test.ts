@@ -50,6 +50,7 @@ test.each([
   ['a task that does not repeat', '- [ ] Pills 📅 2027-03-01', 'x'],
   ['code', `\`\`\`\n- [ ] ${pills}\n\`\`\``, 'x'],
   ['a task that is checked already', `- [X] ${pills}`, 'x'],
+  ['a task that has been done before', `- [ ] ${pills} ✅ 2027-03-01`, 'x'],
   ['a task that is begun', `- [ ] ${pills}`, '/'],
 ])('only the key is written in %s', (_, text, key) => {
   const { from, to } = boxIn(text)
