@@ -21,6 +21,8 @@ interface Line extends Span {
   readonly text: string
 }
 
+const itemNumber = /^[\s>]*\d+[.)]/
+
 /** A cheap test, which reads only the removed text. It is false for a key that stays within its line. */
 export function mayTakeLines(text: Sliceable, changes: Changes): boolean {
   const edits = editsOf(changes)
@@ -70,8 +72,12 @@ export function movedLines(text: string, changes: Changes): readonly MovedLine[]
   })
   const before = linesAround(text, edits).filter((line) => line.text.trim() !== '')
   const after = Map.groupBy(linesAround(splice(text, changes), written), (line) => line.text)
-  // A line that an edit only borders on keeps its characters, and mapping follows those.
-  const insides = before.map(({ from, to }) => ({ from: from + 1, to: to - 1, start: from }))
+  // A line that an edit only borders on or renumbers keeps its words, and mapping follows those.
+  const insides = before.map((line) => ({
+    from: line.from + (itemNumber.exec(line.text)?.[0].length ?? 1),
+    to: line.to - 1,
+    start: line.from,
+  }))
   const rewritten = new Set(touching(insides, edits).map(({ start }) => start))
   return [...Map.groupBy(before, (line) => line.text)]
     .flatMap(([words, twins]) => {
