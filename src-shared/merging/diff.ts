@@ -37,6 +37,12 @@ export function diffLines(before: string, after: string): readonly Hunk[] {
   return alignTokens(linesOf, before, after, wholeLines(before, after, range))
 }
 
+/** The ranges of words that differ, whatever the lines are. The caller bounds the texts' length. */
+export function diffWords(before: string, after: string): readonly Hunk[] {
+  const whole = { from: 0, to: before.length, otherFrom: 0, otherTo: after.length }
+  return alignTokens(wordsAndSignsOf, before, after, whole)
+}
+
 /** The range between the common prefix and the common suffix; null if the texts are equal. */
 function differingRange(before: string, after: string): Hunk | null {
   if (before === after) return null

@@ -8,6 +8,7 @@
 import { firstWhere } from '../../../src-shared/basics/collections.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
+import { diffWords, refineLengthMax } from '../../../src-shared/merging/diff.ts'
 import type { Changes } from '../../../src-shared/notes/replicated/splice.ts'
 import { replacementsOf } from './replacements.ts'
 
@@ -20,6 +21,8 @@ const movedLineLengthMin = 3
 /** Bounds on the added parts that are still looked for in older versions: their number, and the length of their texts. */
 const candidatesMax = 1_000
 const comparedLengthMax = 16 * 2 ** 20
+/** A longer passage that one revision replaced is not compared word by word. In UTF-16 units. */
+export const rewordedLengthMax = 200_000
 
 /** A part of the selection, at its range in the text that the walk has reached. */
 export interface Part extends Span {
@@ -61,11 +64,14 @@ export class TextTrace {
   /** Steps back over the revision `rev`: `undoing` leads to the text `before`. */
   undo(rev: number, undoing: Changes, before: string): void {
     let shift = 0
-    const edits = replacementsOf(this.#text, undoing).map((edit) => {
-      const shiftBefore = shift
-      shift += edit.insert.length - (edit.to - edit.from)
-      return { ...edit, shift: shiftBefore }
-    })
+    const replaced = replacementsOf(this.#text, undoing)
+    const edits = replaced
+      .flatMap((edit) => rewordingsIn(this.#text, edit))
+      .map((edit) => {
+        const shiftBefore = shift
+        shift += edit.insert.length - (edit.to - edit.from)
+        return { ...edit, shift: shiftBefore }
+      })
     const count = this.#candidates.size
     const parts = this.present
     this.present = []
@@ -142,6 +148,25 @@ export class TextTrace {
       this.present.push(shiftPart({ from, to, offset, placedBy: part.placedBy ?? part.rev }, shift))
     }
   }
+}
+
+/**
+ * `diff` replaces a long passage as a whole if a program has changed most of its lines, as by wrapping them anew. This finds the words
+ * that really differ. If less than half of the passage is kept, it is another text, which shares words only by chance.
+ */
+function rewordingsIn(text: string, edit: Edit): readonly Edit[] {
+  const { from, to, insert } = edit
+  const longer = Math.max(to - from, insert.length)
+  const shorter = Math.min(to - from, insert.length)
+  if (longer <= refineLengthMax || longer > rewordedLengthMax || shorter < longer / 2) return [edit]
+  const hunks = diffWords(text.slice(from, to), insert)
+  const kept = hunks.reduce((rest, hunk) => rest - (hunk.to - hunk.from), to - from)
+  if (kept < longer / 2) return [edit]
+  return hunks.map((hunk) => ({
+    from: from + hunk.from,
+    to: from + hunk.to,
+    insert: insert.slice(hunk.otherFrom, hunk.otherTo),
+  }))
 }
 
 function shiftPart(part: Part, by: number): Part {

@@ -1,7 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { originPauseMsMax, textOrigins } from '../../../src-main/features/history/text-origins.ts'
-import { movedLengthMin } from '../../../src-main/features/history/text-trace.ts'
+import { movedLengthMin, rewordedLengthMax } from '../../../src-main/features/history/text-trace.ts'
+import { effortMax } from '../../../src-shared/merging/diff.ts'
 import { replacing, splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { historyOfTexts, portsOf } from './versions.ts'
 
@@ -61,6 +62,52 @@ test('short text that equals deleted text counts as new', async () => {
     (await originsIn(historyOfTexts([`A ${text}`, 'A', `B\nA ${text}`]), text))[0][1]
   expect(await again('x'.repeat(movedLengthMin))).toBe('created')
   expect(await again('x'.repeat(movedLengthMin - 1))).toBe('added')
+})
+
+/** The origin of `words` after a program has sent `after` as one replacement of all of `before`. */
+async function originAfterReplacing(before: string, after: string, words: string) {
+  const note = historyOfTexts([before, after])
+  const changes = replacing(before.length, 0, before.length, after)
+  Object.assign(note.history.known.get(2), { changes, removed: before })
+  return originsIn(note, words)
+}
+
+const diary = (days: number, drink: string) =>
+  Array.from({ length: days }, (_, day) => `On day ${day} ${'we walked, '.repeat(20)}${drink}.`)
+
+test.each([5, effortMax / 2, effortMax / 2 + 1])(
+  'a program that changes a word in each of %i paragraphs is credited with only those words',
+  async (days) => {
+    const before = diary(days, 'tea').join('\n\n')
+    const after = diary(days, 'rum').join('\n\n')
+    expect(await originAfterReplacing(before, after, 'rum.\n\nOn day 2 we')).toEqual([
+      ['rum', 'added', 2],
+      ['.\n\nOn day 2 we', 'created', 1],
+    ])
+  },
+)
+
+test('a long note that a program has wrapped anew keeps its origin', async () => {
+  const before = diary(200, 'tea').join('\n\n')
+  const after = before.replace(/(.{60,70}) /g, '$1\n')
+  expect(await originAfterReplacing(before, after, 'On day 99 we')).toEqual([
+    ['On day 99 we', 'created', 1],
+  ])
+})
+
+test('another long text is new, although it shares words with the old one', async () => {
+  const before = diary(200, 'tea').join(' ')
+  const after = before.replaceAll('we walked', 'they swam').replaceAll('tea', 'rum')
+  expect(await originAfterReplacing(before, after, 'day 99')).toEqual([['day 99', 'added', 2]])
+})
+
+test('a replaced passage is compared word by word up to `rewordedLengthMax`', async () => {
+  const origin = (length: number) => {
+    const middle = ' kept '.padEnd(length - 2, '.')
+    return originAfterReplacing(`a${middle}b`, `c${middle}d`, 'kept')
+  }
+  expect(await origin(rewordedLengthMax)).toEqual([['kept', 'created', 1]])
+  expect(await origin(rewordedLengthMax + 1)).toEqual([['kept', 'added', 2]])
 })
 
 test('text is not credited to a version that may not have added it', async () => {
