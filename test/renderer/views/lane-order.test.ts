@@ -59,4 +59,5 @@ test('`groupOrder` is read as texts, and goes with its grouping', () => {
   const view = setGroupOrder(['todo', null])({ groupBy: 'status' })
   expect(setGroup({ id: 'note.status', direction: 'ASC' })(view).groupOrder).toEqual(['todo', ''])
   expect(setGroup({ id: 'note.year', direction: 'ASC' })(view).groupOrder).toBeUndefined()
+  expect(setGroup({ id: 'note.status', direction: 'DESC' })(view).groupOrder).toBeUndefined()
 })
