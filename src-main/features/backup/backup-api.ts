@@ -148,7 +148,7 @@ function waitingChanges(
   const changes = pending.changes.pending
     .filter(({ doneAt }) => doneAt === undefined || doneAt > machine.index)
     .map((change) => {
-      // A pending replacement is backed up as a copy, so its file has the former content there.
+      // A restore that lacks the bytes of a pending replacement leaves its file with the former content.
       const hash = stored.get(pending.overlay.changed.subjects.get(change) ?? '') ?? []
       return { ...change, hashes: [...new Set(change.hashes.concat(hash))], doneAt: undefined }
     })

@@ -31,7 +31,8 @@ import {
   type VersionPorts,
   versionOfText,
 } from '../../core/attachments/data-notes/file-versions.ts'
-import { shownFiles } from '../../core/attachments/former-paths.ts'
+import { FormerPaths, shownFiles } from '../../core/attachments/former-paths.ts'
+import type { BasedFile } from '../../core/attachments/merged-contents.ts'
 import { filesLinkedFrom } from '../../core/note-files/export-files.ts'
 import { type ShownNote, withPendingCommands } from '../../logic/edits/shown-note.ts'
 import { historyOf, type NoteHistory } from '../../storage/history-files/note-history.ts'
@@ -57,7 +58,7 @@ export class BackupFiles {
   readonly #held: ReadonlySet<string>
 
   private constructor(backup: OpenedBackup) {
-    const { additions, saved } = splitPendingFiles(backup)
+    const { additions, saved, replacements } = splitPendingFiles(backup)
     this.#backup = backup
     this.#saved = saved
     this.#held = new Set(backup.manifest.files.map(({ hash }) => hash))
@@ -67,6 +68,7 @@ export class BackupFiles {
     ]) {
       this.#records.set(fileKey(file), file)
     }
+    this.#applyReplacements(replacements)
     this.#applyChanges()
   }
 
@@ -135,6 +137,17 @@ export class BackupFiles {
     const committed = history && textHash(history.note.body)
     const versions = await noteVersions(versionPorts, { id, origin, text, history })
     return versions.map((each) => ({ ...each, isShared: isShared && each.hash === committed }))
+  }
+
+  /** The group may have renamed a file since its new content was saved. */
+  #applyReplacements(replacements: readonly BasedFile[]): void {
+    const paths = new FormerPaths(this.#backup.state.files)
+    for (const { file } of replacements) {
+      const { hash, size, type } = file
+      const key = paths.targetOf(fileKey(file)) ?? fileKey(file)
+      const before = this.#records.get(key) ?? { ...file, ...placeholderMetadata }
+      this.#records.set(key, { ...before, hash, size, type, state: 'active' })
+    }
   }
 
   #applyChanges(): void {

@@ -1,6 +1,5 @@
 /** Builds the notes of a backup from its records, without keeping their texts. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import type { NamedFile } from '../../../src-shared/files/file.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import {
   asEvicted,
@@ -8,6 +7,7 @@ import {
   skipPreview,
 } from '../../../src-shared/notes/evicted-text.ts'
 import type { FileChange } from '../../core/attachments/changes/change.ts'
+import type { PendingFile } from '../../core/attachments/pending/replacements.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import {
   finishReading,
@@ -25,7 +25,7 @@ export interface BackedUpState {
   /** Only the notes with pending edits have their texts in memory. The others have no preview, and do not list their links to files. */
   readonly state: NotesState
   readonly pending: readonly PendingNote[]
-  readonly pendingFiles: readonly NamedFile[]
+  readonly pendingFiles: readonly PendingFile[]
   /** Pending renames, trashings and restorings of attachments, oldest first. */
   readonly fileChanges: readonly FileChange[]
   /** Where each note's record is in the data. */
@@ -40,7 +40,7 @@ export async function readState(
   const reading = snapshotReader()
   const { state } = reading
   const pending = new Map<NoteId, PendingNote>()
-  const pendingFiles: NamedFile[] = []
+  const pendingFiles: PendingFile[] = []
   const fileChanges: FileChange[] = []
   const spans = new Map<NoteId, readonly [number, number]>()
   for await (const [record, from] of inSlices(records)) {

@@ -1,7 +1,7 @@
 /** The data of a backup: records of one kind byte, a length (4 bytes, big-endian) and that many bytes. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import type { NamedFile } from '../../../src-shared/files/file.ts'
 import type { FileChange } from '../../core/attachments/changes/change.ts'
+import type { PendingFile } from '../../core/attachments/pending/replacements.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { checksumError } from './errors.ts'
 import { inSlices } from './slices.ts'
@@ -13,7 +13,7 @@ const idBytes = 32
 /** In this order in the file. `state` is a record of a snapshot; `history` a note's history file. */
 export type DataRecord =
   | { readonly kind: 'pending'; readonly pending: PendingNote }
-  | { readonly kind: 'pending-file'; readonly file: NamedFile }
+  | { readonly kind: 'pending-file'; readonly file: PendingFile }
   | { readonly kind: 'file-change'; readonly change: FileChange }
   | { readonly kind: 'state'; readonly bytes: Uint8Array }
   | {
@@ -93,7 +93,7 @@ export function decodeRecord(kind: DataRecord['kind'] | undefined, bytes: Buffer
     case 'pending':
       return { kind, pending: fromStoredPending(JSON.parse(bytes.toString())) }
     case 'pending-file':
-      return { kind, file: JSON.parse(bytes.toString()) as NamedFile }
+      return { kind, file: JSON.parse(bytes.toString()) as PendingFile }
     case 'file-change':
       return { kind, change: JSON.parse(bytes.toString()) as FileChange }
     case 'state':

@@ -9,6 +9,7 @@ import { type Message, message } from '../../../src-shared/i18n/message.ts'
 import type { BackupInfo, MissingPart } from '../../../src-shared/ipc/backups.ts'
 import type { RestoredBackup } from '../../../src-shared/ipc/restoring.ts'
 import { isFormerData } from '../../core/attachments/data-notes/file-versions.ts'
+import type { BasedFile } from '../../core/attachments/merged-contents.ts'
 import { changeFiles, replacementFiles } from '../../core/attachments/pending/formats.ts'
 import { type FounderPorts, foundFrom } from '../../core/data-dir/founding.ts'
 import { forgetJoining, joiningDir, takeOver } from '../../core/data-dir/layout.ts'
@@ -41,7 +42,7 @@ import { backupAt, backupsIn, infoOf, partialSuffix } from './folder.ts'
 import { type Access, isEncrypted } from './identity-file.ts'
 import { incompleteBackup } from './manifest.ts'
 import { namesOf, type OpenedBackup, refuseDamage, withBackup } from './read.ts'
-import { type SavedFile, splitPendingFiles } from './saved-copies.ts'
+import { replacementsOf, splitPendingFiles } from './saved-copies.ts'
 import { type Watcher, watched } from './watched.ts'
 
 export type RestorePorts = FounderPorts
@@ -194,8 +195,9 @@ export async function writeGroup(
   const at = clock.wall()
   // The other parts of a long command will never arrive; its author still has all of it pending.
   for (const client of [...state.series.keys()]) putSeries(state, client, null)
-  const { additions, saved } = splitPendingFiles(backup, damaged)
-  await writeReplacements(disk, saved.values(), identity.nodeId, at)
+  const { additions, saved, replacements } = splitPendingFiles(backup, damaged)
+  const saves = [...saved.values()].flatMap(replacementsOf)
+  await writeReplacements(disk, [...saves, ...replacements], identity.nodeId, at)
   await writeChanges(disk, backup)
   for (const file of additions) {
     if ((state.files.get(fileKey(file))?.state ?? 'purged') !== 'purged') continue
@@ -215,21 +217,16 @@ export async function writeGroup(
 
 async function writeReplacements(
   disk: Disk,
-  files: Iterable<SavedFile>,
+  replacements: readonly BasedFile[],
   client: DeviceId,
   now: string,
 ): Promise<void> {
-  let number = 0
-  for (const { base, saves } of files) {
-    await makeDurableDir(disk, namesDir)
-    let baseHash = base.hash
-    for (const file of saves) {
-      number++
-      // The time identifies a replacement.
-      const at = new Date(Date.parse(now) + number).toISOString()
-      await writeJsonFile(disk, memberOf(replacementFiles, number), { client, at, file, baseHash })
-      baseHash = file.hash
-    }
+  if (replacements.length > 0) await makeDurableDir(disk, namesDir)
+  for (const [position, { file, baseHash }] of replacements.entries()) {
+    const number = position + 1
+    // The time identifies a replacement.
+    const at = new Date(Date.parse(now) + number).toISOString()
+    await writeJsonFile(disk, memberOf(replacementFiles, number), { client, at, file, baseHash })
   }
 }
 

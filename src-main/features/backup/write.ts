@@ -11,6 +11,7 @@ import {
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { headOf } from '../../../src-shared/notes/title.ts'
 import type { FileChange } from '../../core/attachments/changes/change.ts'
+import type { PendingFile } from '../../core/attachments/pending/replacements.ts'
 import type { PendingNote } from '../../logic/edits/pending.ts'
 import { withPendingCommands } from '../../logic/edits/shown-note.ts'
 import {
@@ -50,7 +51,7 @@ export interface BackupInput
   extends Pick<Manifest, 'clusterId' | 'index' | 'term' | 'notes' | 'trashed' | 'dataNotes'> {
   readonly state: FrozenNotesState
   readonly pending: readonly PendingNote[]
-  readonly pendingFiles: readonly NamedFile[]
+  readonly pendingFiles: readonly PendingFile[]
   /** Pending renames, trashings and restorings of attachments, oldest first. */
   readonly fileChanges: readonly FileChange[]
   /** All attachments, with the pending ones and those in the trash. */

@@ -349,6 +349,7 @@ test('the fixture of version 4 restores by each secret, and keys of version 1 go
     const restored = await restoredFrom(disk, secret)
     expect(await textOf(restored, (await restored.notes.all())[0].id)).toBe(soup)
     expect((await restored.member()).attachments.at('old.png').state).toBe('trashed')
+    expect(String(await bytesOf(restored, 'map.png'))).toBe('New map')
   }
   const dir = await house.newDir()
   await house.stop(await house.start('Laptop', dir))

@@ -18,9 +18,12 @@ const { key, recoveryCode } = await encryptFolder(dir)
 const device = await house.start('Laptop', dir, { ...cheap, key })
 await fill(device)
 await putFile(device, 'old.png', Buffer.from('Old'))
-const { changes } = (await device.member()).attachments
+await putFile(device, 'map.png', Buffer.from('Map'))
+const { changes, pending } = (await device.member()).attachments
 changes.committer.isDue = () => false // so that the trashing waits, as without a majority
 value(await changes.request('old.png', { kind: 'trash' }, { ms: 0 }))
+pending.replacements.tick = () => undefined // so that the replacement waits too
+value(await device.files.put('map.png', [Buffer.from('New map')], { ms: 0 }, true))
 value(await backupsOn(device).setPassphrase(passphrase))
 const disk = await house.newDir()
 value(await backupsOn(device).create(disk, testPassphrase))

@@ -16,7 +16,7 @@ import { Naming } from './naming.ts'
 import { Overlay } from './overlay.ts'
 import { PendingTrash } from './pending-trash.ts'
 import type { PendingParts, PendingPorts, Store, StorePorts } from './ports.ts'
-import { Replacements } from './replacements.ts'
+import { type PendingFile, Replacements } from './replacements.ts'
 import { Scheduler } from './scheduler.ts'
 
 /** The pending changes as plain data, for the membership that takes over after a join or a recovery. */
@@ -114,7 +114,7 @@ export class PendingChanges {
   }
 
   /** Every pending content under a name of its own, for a backup. */
-  get asNewFiles(): readonly NamedFile[] {
+  get asNewFiles(): readonly PendingFile[] {
     return [...this.naming.pending, ...this.replacements.copies]
   }
 

@@ -29,6 +29,12 @@ import { replacementFiles } from './formats.ts'
 import type { Store, StorePorts } from './ports.ts'
 import { proposeAgainMs } from './scheduler.ts'
 
+/** A pending content under a name of its own. */
+export interface PendingFile extends NamedFile {
+  /** Set if it is a new content for the file at `path`. */
+  readonly replaces?: { readonly path: string; readonly baseHash: string }
+}
+
 interface Pending {
   /** The replacement's number in the durable queue. */
   readonly number: number
@@ -91,15 +97,15 @@ export class Replacements implements Store {
   }
 
   /** The pending contents as files with free names of their own, for a backup. */
-  get copies(): readonly NamedFile[] {
+  get copies(): readonly PendingFile[] {
     const { files } = this.#ports.state()
     const assigned = new Set<string>()
     const isTaken = (key: string) =>
       files.has(key) || assigned.has(key) || this.#ports.isNamePending(key)
-    return this.pending.map(({ file, at }) => {
+    return this.pending.map(({ file, at, baseHash }) => {
       const copy = { ...file, path: pathBeside(file, `saved ${at.slice(0, 10)}`, isTaken) }
       assigned.add(fileKey(copy))
-      return copy
+      return { ...copy, replaces: { path: file.path, baseHash } }
     })
   }
 

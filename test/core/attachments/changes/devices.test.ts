@@ -124,13 +124,48 @@ test('a backup has the waiting trashings and restorings, and the rename of a rep
 
   const restored = await house.start('Restored', undefined, { restoreFrom: path })
   await committed(restored)
-  const saved = expect.stringMatching(/^a \(saved .*\)\.png$/)
-  expect((await listed(restored)).toSorted()).toEqual([saved, 'b.png', 'rome.png'])
+  expect((await listed(restored)).toSorted()).toEqual(['b.png', 'rome.png'])
+  expect(await fileText(restored, 'rome.png')).toBe('New map')
   expect((await restored.member()).attachments.at('c.png').state).toBe('trashed')
 
   const other = await house.start('Other')
   value(await other.backup.restore(path, [id, later]))
   expect((await listed(other)).toSorted()).toEqual(['a.png', 'b.png', 'rome.png'])
+  for (const name of ['a.png', 'rome.png']) expect(await fileText(other, name)).toBe('New map')
+})
+
+test('a backup has the waiting replacements as such, also of a file that is new or was deleted afterwards', async () => {
+  const { laptop, id } = await alone()
+  const replace = async (path: string, text: string) =>
+    value(await laptop.files.put(path, [Buffer.from(text)], { ms: 0 }, true))
+  for (const text of ['Second map', 'Third map']) await replace('a.png', text)
+  await replace('c.png', 'Secret cat')
+  await trash(laptop, 'c.png')
+  const { name } = value(await laptop.files.add(null, 'dog.png', [Buffer.from('Dog')]))
+  await replace(name, 'Old dog')
+  const { path } = value(await backupsOn(laptop).create(await house.newDir()))
+
+  const restored = await house.start('Restored', undefined, { restoreFrom: path })
+  await committed(restored)
+  const contentsOn = async (device) =>
+    Promise.all((await listed(device)).toSorted().map((each) => fileText(device, each)))
+  expect(await contentsOn(restored)).toEqual(['Third map', 'Soup', 'Old dog'])
+  const trashed = [...(await restored.member()).attachments.records()]
+    .filter(({ state }) => state === 'trashed')
+    .map(({ size }) => size)
+  const former = ['Map', 'Second map', 'Cat', 'Secret cat', 'Dog']
+  expect(trashed.toSorted()).toEqual(former.map(({ length }) => length).toSorted())
+
+  // A group that has the former content keeps it, and the restored note shows the new one.
+  const other = await house.start('Other')
+  value(await other.files.put('a.png', [Buffer.from('Map')], wait))
+  value(await other.backup.restore(path, [id]))
+  await soon(() => textOf(other, id)).toContain('b.png')
+  const [, link] = /\((.*?)\)/.exec(await textOf(other, id))
+  expect([await fileText(other, link), await fileText(other, 'a.png')]).toEqual([
+    'Third map',
+    'Map',
+  ])
 })
 
 test('importing a vault again finds a file that was renamed, and restores one that was deleted', async () => {
