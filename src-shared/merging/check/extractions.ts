@@ -3,6 +3,7 @@
  * sees only the old note, so the user has to carry it over. An extraction is known by its shape: a new link stands in a passage's place.
  */
 import { firstWhere } from '../../basics/collections.ts'
+import { definitionsByKey, definitionsFor, labelsOf } from '../../markdown/labels.ts'
 import type { Span } from '../../markdown/span.ts'
 import type { Hunk } from '../align.ts'
 import { commonEnd, commonStart } from '../common-ends.ts'
@@ -10,6 +11,7 @@ import { diffLines } from '../diff.ts'
 import { type MergedText, overlap } from '../merged-text.ts'
 import { segmentsOf } from '../segments.ts'
 import { bothSides, mapThree, otherSide, type Three } from '../three.ts'
+import { wordsIn } from '../tokens.ts'
 import { withSegmentsListed } from './order.ts'
 
 const wikiLink = /\[\[[^[\]\n]+\]\]/g
@@ -40,35 +42,69 @@ export function withExtractionsListed(texts: Three<string>, merged: MergedText):
   return { text: merged.text, conflicts: withSegmentsListed(segments, merged.conflicts, faulty) }
 }
 
-/** The passages of the base that `side` has extracted and `other` has edited. */
+/** The passages of the base that `side` has extracted, or that went along as definitions, and `other` has edited. */
 function editedExtractions(base: string, side: string, other: string): readonly Span[] {
   const known = new Set(other.match(wikiLink))
   const hasNewLink = (text: string) => (text.match(wikiLink) ?? []).some((link) => !known.has(link))
   if (!hasNewLink(side)) return []
-  const extracted = replacementsOf(base, side).filter(
+  const extracted = replacementsOf(base, side, isRewrite).filter(
     ({ removed, inserted }) =>
       hasNewLink(inserted) &&
       !inserted.includes(removed.trim()) &&
-      inserted.replace(wikiLink, '').length < removed.length / 2,
+      (inserted.replace(wikiLink, '').length < removed.length / 2 || isRewrite(removed, inserted)),
   )
   if (extracted.length === 0) return []
   const edits = replacementsOf(base, other).filter(
     ({ removed, inserted }) => removed.trim() !== inserted.trim(),
   )
-  return extracted.filter(({ from, to, lines }) =>
+  const passages = extracted.filter(({ from, to, lines }) =>
     edits.some((edit) => overlap(edit.lines, lines) && edit.from <= to && from <= edit.to),
   )
+  return [...passages, ...editedDefinitions(base, extracted, other)]
 }
 
-/** A diff may keep one of a passage's blank lines, so a deletion joins the change beyond them. */
-function replacementsOf(base: string, side: string): readonly Replacement[] {
+/** The new note has a copy of each footnote and link definition that its passage uses. */
+function editedDefinitions(
+  base: string,
+  passages: readonly Span[],
+  other: string,
+): readonly Span[] {
+  if (!base.includes(']:')) return []
+  const labels = labelsOf(base)
+  const uses = labels.filter((label) => passages.some((passage) => overlap(label, passage)))
+  const inOther = definitionsByKey(labelsOf(other))
+  return definitionsFor(labels, uses).filter(({ key, from, to }) => {
+    const now = inOther.get(key)
+    return now !== undefined && other.slice(now.from, now.to) !== base.slice(from, to)
+  })
+}
+
+/** Whether most of the words are gone, however much was typed in their place. */
+function isRewrite(removed: string, inserted: string): boolean {
+  const present = new Set(wordsIn(inserted.replace(wikiLink, ' ')))
+  const words = wordsIn(removed)
+  const kept = words.filter((word) => present.has(word))
+  return kept.join('').length < words.join('').length / 2
+}
+
+/** A diff may keep one of a passage's blank lines, so a deletion joins the change beyond them. So do two changes that `joins` accepts. */
+function replacementsOf(
+  base: string,
+  side: string,
+  joins?: (removed: string, inserted: string) => boolean,
+): readonly Replacement[] {
+  const isJoinable = ({ from, to, otherFrom, otherTo }: Hunk) =>
+    joins?.(base.slice(from, to), side.slice(otherFrom, otherTo))
+  let previous: Hunk | undefined
   const hunks: Hunk[] = []
   for (const hunk of diffLines(base, side)) {
     const last = hunks.at(-1)
     const isJoined =
       last !== undefined &&
       base.slice(last.to, hunk.from).trim() === '' &&
-      [last, hunk].some(({ otherFrom, otherTo }) => otherFrom === otherTo)
+      ([last, hunk].some(({ otherFrom, otherTo }) => otherFrom === otherTo) ||
+        [previous ?? last, hunk].every(isJoinable))
+    previous = hunk
     if (isJoined) hunks[hunks.length - 1] = { ...last, to: hunk.to, otherTo: hunk.otherTo }
     else hunks.push(hunk)
   }

@@ -2,6 +2,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { remerge } from '../../../src-main/features/history/remerge.ts'
+import { splitText } from '../../../src-main/features/links/composing/split-text.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
 import { merge } from '../../../src-shared/merging/merge.ts'
 import { cases } from '../../support/volume.ts'
@@ -32,6 +33,58 @@ test('an extracted sentence and an edit of the next one are no conflict', () => 
   expect(conflictCounts(line, linked, line.replace('May', 'June'))).toEqual([0, 0])
 })
 
+const cited = [
+  '# Trip',
+  'Leave at 9.[^train]',
+  'Bring eggs[^eggs] and [bread][shop].',
+  'Ask Ann.',
+  '[^train]: From platform 2.',
+  '[^eggs]: Two for each.[^size]',
+  '[^size]: Large ones.',
+  '[shop]: https://example.org/bakery\n',
+].join('\n\n')
+
+test.each([
+  ['its footnote', 'Two for', 'Three for', 1],
+  ['a line added to its footnote', 'each.[^size]', 'each.[^size]\n    And salt.', 1],
+  ['a footnote of its footnote', 'Large', 'Small', 1],
+  ['its link definition', 'bakery', 'market', 1],
+  ['a footnote that stays', 'platform 2', 'platform 3', 0],
+])('an extracted passage and an edit of %s', (_, from, to, count) => {
+  for (const base of [cited, cited.replace('Ask Ann.', 'Ask Ann.[^eggs]')]) {
+    const selection = { from: base.indexOf('Bring'), to: base.indexOf('\n\nAsk') }
+    const { rest } = splitText(base, selection, '[[Food]]').value
+    const edited = base.replace(from, to)
+    expect(conflictCounts(base, rest, edited)).toEqual([count, count])
+    expect(merge(base, rest, edited, null).text).toContain(to)
+  }
+})
+
+test('an extracted passage with a long text typed beside its link', () => {
+  const typed =
+    'Carla says that she knows a farm near the lake, where we can get all of it cheaply.'
+  const edits = [
+    ['2 eggs', '12 eggs'],
+    ['eggs.\n', 'eggs.\nBring salt.\n'],
+    ['at six', 'at seven'],
+    ['## Food', '## Good food'],
+  ]
+  const places = ['[[Food]] §', '[[Food]]\n§', '[[Food]]\n\n§', '§ [[Food]]', '§\n\n[[Food]]']
+  const silent = places.flatMap((place) => {
+    const continued = trip.replace(section, place.replace('§', typed))
+    return edits
+      .filter(([from, to]) => conflictCounts(trip, continued, trip.replace(from, to)).includes(0))
+      .map(([, to]) => [place, to])
+  })
+  expect(silent).toEqual([])
+})
+
+test('a link that is typed into a list, and an item added between two changed ones, are no conflict', () => {
+  const list = '- Ask Ann about the tents\n- Bring two eggs and some bread\n'
+  const linked = list.replace('tents', 'tents for [[Camp]]').replace('bread', 'bread rolls')
+  expect(conflictCounts(list, linked, list.replace('\n', '\n- Maps\n'))).toEqual([0, 0])
+})
+
 test('the review shows the link and the edit', () => {
   const edited = trip.replace('2 eggs', '12 eggs')
   const { text } = merge(trip, extracted, edited, null)
@@ -44,13 +97,20 @@ test('[M8] an edit of any line of an extracted passage stays, with a conflict', 
   const line = fc.constantFrom('- milk', '- [ ] call Ann', '## Monday', 'We meet at six.', 'Rain.')
   const lines = (minLength: number) => fc.array(line, { minLength, maxLength: 4 })
   const gaps = fc.constantFrom('\n', '\n\n')
-  const holds = (above: string[], passage: string[], below: string[], at: number, gap: string) => {
+  const links = fc.constantFrom(
+    '[[Plan]]',
+    '[[Plan]] has all that Carla and I have thought of so far.',
+  )
+  const holds = (above, passage, below, at: number, gap: string, link: string) => {
     const note = (middle: string[]) => `${[...above, ...middle, ...below].join(gap)}\n`
     const changed = at % passage.length
     const edited = note(passage.with(changed, `${passage[changed]} tomorrow`))
-    const { text, conflicts } = merge(note(passage), note(['[[Plan]]']), edited, null)
+    const { text, conflicts } = merge(note(passage), note([link]), edited, null)
     expect(text).toContain('tomorrow')
     expect(conflicts).not.toEqual([])
   }
-  await fc.assert(fc.property(lines(0), lines(1), lines(0), fc.nat(), gaps, holds), cases(150))
+  await fc.assert(
+    fc.property(lines(0), lines(1), lines(0), fc.nat(), gaps, links, holds),
+    cases(150),
+  )
 })
