@@ -12,7 +12,7 @@ import { namesOf } from '../../../src-shared/links/note-names.ts'
 import { movedAwayField } from '../../../src-shared/notes/edited-in-trash.ts'
 import { linkingNotes } from '../../core/link-index/link-queries.ts'
 import type { ReadNote } from '../../core/link-index/note-reader.ts'
-import type { Meaning } from '../../core/link-keeping/meanings.ts'
+import type { LinkPlace, Meaning } from '../../core/link-keeping/meanings.ts'
 import { NameView } from '../../core/link-keeping/name-view.ts'
 import { failWith, noSuchNote, type Result } from '../../core/requests/errors.ts'
 import { embeddedIn, meaningsIn } from './links.ts'
@@ -29,6 +29,8 @@ export interface LeavingNote {
   readonly links: ReadonlyMap<string, Meaning>
   /** The links to what stays, which must find nothing in the target. */
   readonly cut: readonly string[]
+  /** The notes that its view specs and queries name, whether they go along or not. */
+  readonly named: ReadonlyMap<string, NoteId>
 }
 
 export interface Departure {
@@ -47,10 +49,15 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
   const cutLinks: CutLink[] = []
   const deletedFiles = new Set<FileRecord>()
   const slice = slices()
+  // The parsers of views are loaded on first use, because they would slow every start.
+  const { distinctPlaces, viewMeaningsIn } = await import('./view-links.ts')
   const read = await readWithEmbedded(parts, request.ids, moved)
   if (!read.ok) return read
   const going = read.value
-  for (const [id, { note, text, meanings }] of going) {
+  const rows = distinctPlaces(
+    [...going.values()].flatMap(({ note, place }) => (dataKindOf(note.fields) ? [] : place)),
+  )
+  for (const [id, { note, text, meanings, place }] of going) {
     const links = new Map<string, Meaning>()
     const staying = new Set<string>()
     for (const [link, to] of meanings) {
@@ -67,7 +74,8 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
     const cut = [...meanings].flatMap(([link, to]) =>
       links.has(link) || isMovedAway(parts, to) ? [] : link,
     )
-    leaving.push({ note, text, links, cut })
+    const named = viewMeaningsIn(dataKindOf(note.fields), text, { own: place, rows })
+    leaving.push({ note, text, links, cut, named })
     await slice()
   }
   const files = new Set(leaving.flatMap(filesOf))
@@ -84,6 +92,7 @@ function isMovedAway({ links }: MovingParts, to: Meaning): boolean {
 
 interface GoingNote extends Pick<LeavingNote, 'note' | 'text'> {
   readonly meanings: ReadonlyMap<string, Meaning>
+  readonly place: LinkPlace
 }
 
 /** `moved`: those whose originals will go to Trash. */
@@ -111,10 +120,11 @@ async function readWithEmbedded(
     const refusal = bytes > movedBytesMax ? tooMuch : refusalOf(parts, note, !moved.has(id))
     if (refusal !== null) return failWith('not-now', refusal)
     const kind = dataKindOf(note.fields)
-    const meanings = meaningsIn(kind, text, view.place(id))
+    const place = view.place(id)
+    const meanings = meaningsIn(kind, text, place)
     if (meanings.values().some(isDataNote))
-      for (const to of embeddedIn(kind, text, view.place(id))) if (isDataNote(to)) ids.add(to)
-    going.set(id, { note, text, meanings })
+      for (const to of embeddedIn(kind, text, place)) if (isDataNote(to)) ids.add(to)
+    going.set(id, { note, text, meanings, place })
     await slice()
   }
   return ok(going)

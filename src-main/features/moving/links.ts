@@ -83,7 +83,7 @@ export function linkEdits(
 }
 
 /** It is not translated, because a repeated move must give the same text. */
-const cutMark = ' (left behind)'
+export const cutMark = ' (left behind)'
 /** Before the ending of a file's name, and before a query such as `?raw=true`. */
 const fileStemEnd = /(?:\.[^./?]*)?(?:\?.*)?$/
 

@@ -86,7 +86,7 @@ function arrivingNotes(
   const keys = new Map<NoteId | FileRecord, string>(paths)
   for (const { note, text } of notes)
     keys.set(note.id, textHash(salt + note.id + contentOf(note, text)).slice(0, 32))
-  return notes.map(({ note, text, links, cut }) => {
+  return notes.map(({ note, text, links, cut, named }) => {
     const formerName = formerNameOf(note)
     return {
       key: keys.get(note.id) ?? '',
@@ -100,7 +100,10 @@ function arrivingNotes(
       createdAt: note.createdAt,
       updatedAt: note.updatedAt,
       links: [
-        ...Array.from(links, ([link, to]) => ({ link, to: keys.get(to) ?? leftBehind })),
+        ...[...new Map([...named, ...links])].map(([link, to]) => ({
+          link,
+          to: keys.get(to) ?? leftBehind,
+        })),
         ...cut.map((link) => ({ link, to: leftBehind })),
       ],
     }
