@@ -475,6 +475,7 @@ const sweep = [
   'core/link-keeping/assistants.test.ts',
   'core/link-keeping/devices.test.ts',
   'core/link-keeping/kills.test.ts',
+  'core/link-keeping/returning-links.test.ts',
   'core/link-keeping/rule.test.ts',
   'core/link-keeping/stored.test.ts',
   'core/notes/reading/first-text.test.ts',

@@ -192,6 +192,10 @@ export function createFeatureParts(
       mayLinkFiles: (text) => attachments.names.mayBeLinkedFrom(text),
       settle: () => untilCommitted(parts),
       onRestored: (id) => links.keeper.onRestored(id),
+      returningLinks: async (id, rev) => {
+        const history = await historyView.whole(id)
+        return history && links.keeper.returningFrom(history, rev)
+      },
     })),
     confirmed,
     majority: new MajorityWatch({

@@ -10,6 +10,7 @@ import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { commonStart } from '../../../src-shared/merging/common-ends.ts'
 import { type Document, dataKindOfDocument, shownNoteOf } from '../../logic/edits/document.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
+import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import { readDocument } from '../link-index/note-reader.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
@@ -25,6 +26,7 @@ import { type TextWrite, withNewPins } from './pinning.ts'
 import { hasPins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { repairedDocuments } from './repairs.ts'
+import { ReturningLinks } from './returning-links.ts'
 import { runRound } from './rounds.ts'
 import { pinUndoneRewrites, targetsBeforeUndo } from './undone-rewrites.ts'
 
@@ -214,6 +216,15 @@ export class LinkKeeper implements NoteObserver {
   onRestored(id: NoteId): void {
     if (this.#unpinned.has(id) || hasPins(this.#ports.notes.note(id)?.fields ?? {}))
       this.#unpinned.set(id, { ...this.#unpinned.get(id), kind: 'restoration' })
+  }
+
+  /** Call before text comes back from this version, without the names of its time. */
+  async returningFrom(history: NoteHistory, rev: number): Promise<ReturningLinks> {
+    await this.#ports.index.waitForNames()
+    return new ReturningLinks(this.#ports, history, rev, async (links) => {
+      await this.declare(history.note.id, links)
+      this.wake()
+    })
   }
 
   /** Says what the note's new links were written for, where that need not be what they open. Resolves when that is durable. */

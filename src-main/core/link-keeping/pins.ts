@@ -49,8 +49,16 @@ function decodePins(value: FieldMap[string] = ''): readonly Pin[] {
   }))
 }
 
+export function isPinField(field: string): boolean {
+  return field.startsWith(prefix)
+}
+
 export function hasPins(fields: FieldMap): boolean {
-  return Object.keys(fields).some((field) => field.startsWith(prefix))
+  return Object.keys(fields).some(isPinField)
+}
+
+export function holdsPin(value: FieldSetting['value'], pin: Pin): boolean {
+  return String(value).includes(encodePin(pin))
 }
 
 /** The pins of one note. */
@@ -70,7 +78,7 @@ export class NotePins {
     const ownPrefix = deviceField(prefix, selfId)
     const ownFields = fieldLetters.map((letter) => ownPrefix + letter)
     const pinsIn = (names: readonly string[]) => names.flatMap((name) => decodePins(fields[name]))
-    const pinFields = Object.keys(fields).filter((name) => name.startsWith(prefix))
+    const pinFields = Object.keys(fields).filter(isPinField)
     this.own = [...unwritten, ...pinsIn(ownFields)]
     this.all = [...this.own, ...pinsIn(pinFields.filter((name) => !ownFields.includes(name)))]
     this.nextRank = this.all.reduce((highest, { rank }) => Math.max(highest, rank), inferred) + 1

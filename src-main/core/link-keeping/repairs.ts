@@ -75,7 +75,7 @@ interface NoteText {
   readonly markdown: string
 }
 
-function judge(
+export function judge(
   ports: KeepingPorts,
   { id, markdown }: NoteText,
   link: MarkdownLink,

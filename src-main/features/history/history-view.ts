@@ -133,6 +133,16 @@ export class HistoryView {
   }
 
   async version(id: NoteId, rev: number, option: VersionOption = {}): Result<VersionWithText> {
+    const found = await this.versionInHistory(id, rev, option)
+    return found.ok ? ok(found.value.version) : found
+  }
+
+  /** A merge renumbers the pending versions, so only this history is sure to have the version at `rev`. */
+  async versionInHistory(
+    id: NoteId,
+    rev: number,
+    option: VersionOption,
+  ): Result<{ readonly version: VersionWithText; readonly history: NoteHistory }> {
     const found = await this.#covering(id, { from: rev, to: rev }, option, (history) =>
       hasTextAt(history, rev),
     )
@@ -144,7 +154,8 @@ export class HistoryView {
     if (text === null || version === undefined)
       return fail(await versionUnavailable(this.#ports.fetcher, id))
     const hashed = await this.#hashed(text, option)
-    return hashed.ok ? ok({ ...version, text, ...hashed.value }) : hashed
+    if (!hashed.ok) return hashed
+    return ok({ version: { ...version, text, ...hashed.value }, history: found.value })
   }
 
   /** A member needs none: it fetches all histories in the background. */

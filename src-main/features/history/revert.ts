@@ -7,7 +7,8 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { isIdle, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import { offloadEdit } from '../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../core/notes/writes/restoring.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
@@ -19,15 +20,16 @@ import { spliceAll } from '../../logic/edits/text.ts'
 import { type Offload, offloadFor } from '../../logic/scheduling/offload.ts'
 import { changesSince, isEditedByOthers } from './current-text.ts'
 import type { HistoryView, OldChange, RevisionRange, VersionOption } from './history-view.ts'
-import { revertChange } from './revert-change.ts'
+import { type Reverted, revertChange } from './revert-change.ts'
 
 export interface RevertPorts {
   readonly historyView: Pick<HistoryView, 'change' | 'document'>
   readonly offload: Offload
+  readonly links: { readonly keeper: Pick<LinkKeeper, 'returningFrom'> }
 }
 
 export async function previewRevert(
-  { historyView, offload }: RevertPorts,
+  { historyView, offload, links }: RevertPorts,
   id: NoteId,
   range: RevisionRange & VersionOption,
 ): Result<RevertPreview> {
@@ -38,13 +40,15 @@ export async function previewRevert(
   const { args, length } = planRevert(change.value, document)
   const { changes, isOverlapping } = await offloadFor(offload, length).run(revertChange, ...args)
   const current = document.text
-  const { from, to, hash } = change.value
-  const text = splice(current, changes)
+  const { history, from, to, hash } = change.value
+  const returning = await links.keeper.returningFrom(history, from)
+  const reverted = splice(current, changes)
+  const text = splice(reverted, returning.respelling(reverted, current))
   return ok({ from, to, current, text, isOverlapping, ...(hash !== undefined && { hash }) })
 }
 
 export async function revert(
-  { historyView, offload }: RevertPorts,
+  { historyView, offload, links }: RevertPorts,
   writes: Pick<Writes, 'changeAmended'>,
   id: NoteId,
   range: RevisionRange & VersionOption,
@@ -52,10 +56,20 @@ export async function revert(
 ): Result<Written> {
   const change = await historyView.change(id, range)
   if (!change.ok) return change
+  const returning = await links.keeper.returningFrom(change.value.history, range.from)
+  const finish = (now: Document, { changes }: Reverted, at: string) => {
+    const respelling = returning.respelling(splice(now.text, changes), now.text)
+    if (isIdle(respelling)) return pushRestoration(now, { changes }, at)
+    // The respelling may take back a part of the undo, or all of it.
+    const text = spliceAll(now.text, [changes, respelling])
+    return pushRestoration(now, { changes: diff(now.text, text) }, at)
+  }
   const edit = offloadEdit(offload, (document) =>
-    ok({ ...planRevert(change.value, document), work: revertChange, finish: pushRestoration }),
+    ok({ ...planRevert(change.value, document), work: revertChange, finish }),
   )
-  return writes.changeAmended(id, edit, wait)
+  const written = await writes.changeAmended(id, edit, wait)
+  if (written.ok) await returning.pinMissing()
+  return written
 }
 
 /** The arguments for `revertChange`, and the text length that decides whether it runs in a worker thread. */

@@ -1,6 +1,6 @@
 /** Queries on a note's history: the author and the text of each revision. */
 
-import type { NoteCommand } from '../../../src-shared/notes/replicated/command.ts'
+import type { NoteCommand, SetField } from '../../../src-shared/notes/replicated/command.ts'
 import { oldestRetainedRev } from '../../../src-shared/notes/replicated/forgetting.ts'
 import type { Note, TextConflictRecord } from '../../../src-shared/notes/replicated/note.ts'
 import {
@@ -44,6 +44,12 @@ interface Known {
   readonly removed: string
 }
 
+/** `rev`: the revision that the note had when the field was set. */
+export interface PastSetting {
+  readonly rev: number
+  readonly setting: SetField
+}
+
 interface PastRecord {
   readonly record: TextConflictRecord
   readonly isReviewed: boolean
@@ -65,6 +71,8 @@ export interface NoteHistory {
   readonly renames?: ReadonlyMap<number, readonly Rename[]>
   /** The revision that the note had at each request to delete older versions, by the request's value. */
   readonly forgetRequests?: ReadonlyMap<string, number>
+  /** Oldest first. */
+  readonly settings?: readonly PastSetting[]
   /** The conflict records of all merges in the file, oldest first, also those that the note no longer has. */
   readonly pastRecords?: readonly PastRecord[]
   /** Present if pending versions are included. Those up to this revision are committed. */
@@ -84,7 +92,7 @@ export function historyOf(
 ): NoteHistory {
   const known = new Map<number, Known>()
   const texts = new Map<number, string>([[note.rev, note.body]])
-  const records: Records = { renames: new Map(), forgetRequests: new Map() }
+  const records: Records = { renames: new Map(), forgetRequests: new Map(), settings: [] }
   const authors = new Authors(authorOf)
   const merges: TextConflictRecord[] = []
   const reviewed = new Set<number | null>()
@@ -152,10 +160,11 @@ function textFromEarlier(history: NoteHistory, rev: number): string | null {
 interface Records {
   readonly renames: Map<number, readonly Rename[]>
   readonly forgetRequests: Map<string, number>
+  readonly settings: PastSetting[]
 }
 
 function addRecord(
-  { renames, forgetRequests }: Records,
+  { renames, forgetRequests, settings }: Records,
   command: NoteCommand,
   { rev, index, deviceId }: Pick<HistoryVersion, 'rev' | 'index' | 'deviceId'>,
 ): void {
@@ -163,7 +172,9 @@ function addRecord(
     const { at, title } = command
     renames.set(rev, [...(renames.get(rev) ?? []), { index, at, title, deviceId }])
   }
-  const request = command.kind === 'note.set' ? readForgetRequest(command) : null
+  if (command.kind !== 'note.set') return
+  settings.push({ rev, setting: command })
+  const request = readForgetRequest(command)
   if (request !== null) forgetRequests.set(request.value, rev)
 }
 
@@ -178,6 +189,7 @@ export function withPendingSteps(
   const records: Records = {
     renames: new Map(history.renames),
     forgetRequests: new Map(history.forgetRequests),
+    settings: history.settings?.filter(({ rev }) => rev <= history.note.rev) ?? [],
   }
   const authors = new Authors(history.authorOf)
   let { rev } = history.note

@@ -39,6 +39,31 @@ test.for([
   }),
 )
 
+test.for([
+  ['its link was rewritten', null],
+  ['its link was deleted', 'Nothing to see.'],
+  ['its link has got another target', 'Read [[Plan]] now.'],
+])('a note that is restored alone gets its link’s target back: %s', ([, body]) =>
+  withGroup(1, async (cast, on) => {
+    const plan = await create(on, 'Plan')
+    const agenda = await create(on, 'Agenda', 'See [[Plan]].')
+    const shown = async () => [await on.textOf(agenda), await openedBy(on, agenda)]
+    const index = await indexOn(on)
+    await on.call('POST /v1/notes/{id}/rename', { id: plan, name: 'Old' })
+    await create(on, 'Plan')
+    if (body !== null) await on.call('PUT /v1/notes/{id}', { id: agenda, body })
+    await rest(cast)
+    const before = await shown()
+
+    const { undo } = await goBack(on, index, { kind: 'note', id: agenda })
+    await rest(cast)
+    expect(await shown()).toEqual(['See [[Old]].', [plan]])
+    await on.call('past/undo', { undo })
+    await rest(cast)
+    expect(await shown()).toEqual(before)
+  }),
+)
+
 test('a note that is as it was, with the same targets, is not written', () =>
   withGroup(1, async (cast, on) => {
     await create(on, 'Plan')

@@ -36,5 +36,11 @@ export function portsOf({ history, document }: ReturnType<typeof historyOfTexts>
     historyView: { read: async () => ({ history, document }) },
     clock: { now: () => 0 },
     offload: { lengthMin: Number.POSITIVE_INFINITY },
+    links: { keeper: { returningFrom: async () => withoutLinks } },
   }
+}
+
+const withoutLinks = {
+  respelling: (text: string) => diff(text, text),
+  pinMissing: async () => undefined,
 }

@@ -30,6 +30,7 @@ import type { Wait } from '../../../core/requests/wait.ts'
 import { forgetOlderVersions, previewForgetting } from '../../../features/history/forgetting.ts'
 import { historyPageVersions, type VersionOption } from '../../../features/history/history-view.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/resolve-review.ts'
+import { restoreVersion } from '../../../features/history/restore-version.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
 import { fallible, guest, guestMember, guestRowsOn, route, write } from '../operation.ts'
 import {
@@ -144,10 +145,11 @@ export const historyOperations = [
   route('POST /v1/notes/{id}/history/{rev}/restore', 'Restore a text as a new version', {
     params: { id: note, rev: revision, wait, ...seenParams },
     ...written,
-    run: async ({ id, rev, ...option }, device, { wait }) => {
-      const { historyView, writes } = await device.member()
-      const found = await historyView.version(id, rev, option)
-      return found.ok ? writes().restoreText(id, found.value.text, wait) : found
+    run: async ({ id, ...version }, device, { wait }) => {
+      const member = await device.member()
+      return restoreVersion(member, id, version, (text) =>
+        member.writes().restoreText(id, text, wait),
+      )
     },
   }),
   fallible('notes/forget-preview', oneNote, async ({ id }, device) =>
@@ -224,18 +226,19 @@ async function resolveIn(
 async function restoreInWindow(
   device: NotesDevice,
   id: NoteId,
-  { rev, ...option }: { readonly rev: number } & VersionOption,
+  version: { readonly rev: number } & VersionOption,
   window: WindowId,
 ) {
-  const { historyView, offload, links, writes } = await device.member()
-  const found = await historyView.version(id, rev, option)
-  if (!found.ok) return found
-  const restore = restorationEdit(offload, found.value.text)
-  const edit: Edit = (before, at) => {
-    const after = restore(before, at)
-    if (after instanceof Promise || !after.ok) return after
-    links.titles.onTyped(before, after.value, window)
-    return ok(withoutDroppedTags(before, after.value, at))
-  }
-  return writes(window).change(id, edit, { ms: 0 })
+  const member = await device.member()
+  const { offload, links, writes } = member
+  return restoreVersion(member, id, version, (text) => {
+    const restore = restorationEdit(offload, text)
+    const edit: Edit = (before, at) => {
+      const after = restore(before, at)
+      if (after instanceof Promise || !after.ok) return after
+      links.titles.onTyped(before, after.value, window)
+      return ok(withoutDroppedTags(before, after.value, at))
+    }
+    return writes(window).change(id, edit, { ms: 0 })
+  })
 }

@@ -16,6 +16,7 @@ import {
   isInsidePair,
   splice,
 } from '../../../../src-shared/notes/replicated/splice.ts'
+import type { LinkKeeper } from '../../../core/link-keeping/link-keeper.ts'
 import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../../core/notes/writes/restoring.ts'
 import type { Writes } from '../../../core/notes/writes/writes.ts'
@@ -23,6 +24,7 @@ import type { HostPorts } from '../../../core/ports/host-ports.ts'
 import { type ApiError, noSuchNote, type Result } from '../../../core/requests/errors.ts'
 import { type Document, dataKindOfDocument } from '../../../logic/edits/document.ts'
 import { mapRange } from '../../../logic/edits/map-range.ts'
+import { compose } from '../../../logic/edits/text.ts'
 import { type Offload, offloadFor } from '../../../logic/scheduling/offload.ts'
 import type { NoteHistory } from '../../../storage/history-files/note-history.ts'
 import { changesSince } from '../current-text.ts'
@@ -41,11 +43,12 @@ export const passageExcerptLengthMax = 300
 
 export interface PutBackPorts extends HostPorts<'clock' | 'offload'> {
   readonly historyView: Pick<HistoryView, 'read'>
+  readonly links: { readonly keeper: Pick<LinkKeeper, 'returningFrom'> }
 }
 
 /** Resolves to the passage's range in the text. */
 export async function putBack(
-  { historyView, offload, clock }: PutBackPorts,
+  { historyView, offload, clock, links }: PutBackPorts,
   writes: Pick<Writes, 'changeAmended'>,
   id: NoteId,
   words: string,
@@ -54,10 +57,12 @@ export async function putBack(
   const found = await findDeleted({ historyView, clock }, id, words, option)
   if (!found.ok) return found
   const { history, document, query, lastMatch } = found.value
+  const returning = await links.keeper.returningFrom(history, lastMatch.rev)
   let range: Span = { from: 0, to: 0 }
   const finish = (now: Document, found: Reinsertion, time: string) => {
-    range = found.range
-    return pushRestoration(now, { changes: found.changes }, time)
+    const respelling = returning.respelling(splice(now.text, found.changes), now.text)
+    range = mapRange(found.range, respelling)
+    return pushRestoration(now, { changes: compose(found.changes, respelling) }, time)
   }
   const { source, match } = lastMatch
   const oldest = oldestShownIn(history, document)
@@ -82,7 +87,9 @@ export async function putBack(
     return source === undefined ? inText(now, at) : inCard(now, at)
   }
   const written = await writes.changeAmended(id, edit, { ms: 0 })
-  return written.ok ? ok(range) : written
+  if (!written.ok) return written
+  await returning.pinMissing()
+  return ok(range)
 }
 
 /** What `putBack` would insert. Of a long passage, the excerpt has the start and the end. */
@@ -125,7 +132,7 @@ function planReinsertion(
 }
 
 async function findDeleted(
-  { historyView, clock }: Omit<PutBackPorts, 'offload'>,
+  { historyView, clock }: Pick<PutBackPorts, 'historyView' | 'clock'>,
   id: NoteId,
   words: string,
   option: PendingOption,

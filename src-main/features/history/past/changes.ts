@@ -34,6 +34,8 @@ export interface RestorePlan {
   readonly target: Partial<Content> | null
   /** True if the note is restored without the rest of its old notebook, where another note may have taken its path. */
   readonly isAlone?: boolean
+  /** The revision that has the text of `target`. */
+  readonly rev?: number
 }
 
 export function hasPendingText(document: Document | null): boolean {
@@ -96,5 +98,5 @@ export async function planRestore(
     ...(target !== whole && { onlyMovesTo: whole.notebook }),
     isWaiting: isWaiting && aspects.includes('text'),
   }
-  return { change, target, isAlone: scope.kind === 'note' || target !== whole }
+  return { change, target, isAlone: scope.kind === 'note' || target !== whole, rev: then.rev }
 }

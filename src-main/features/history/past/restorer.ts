@@ -17,6 +17,8 @@ import {
   type RestoreScope,
 } from '../../../../src-shared/ipc/past.ts'
 import type { TextChange } from '../../../../src-shared/merging/undoing.ts'
+import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
+import type { ReturningLinks } from '../../../core/link-keeping/returning-links.ts'
 import { withMetadataEdits, withTrashRecord } from '../../../core/notes/writes/metadata-edit.ts'
 import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
 import { pushRestoration, restorationEdit } from '../../../core/notes/writes/restoring.ts'
@@ -59,6 +61,8 @@ export interface RestorerPorts extends ChangePorts, HostPorts<'random' | 'offloa
   settle(): Promise<unknown>
   /** The note's links mean what they open when the batch has ended. */
   onRestored(id: NoteId): void
+  /** Null: the note has no history. */
+  returningLinks(id: NoteId, rev: number): Promise<ReturningLinks | null>
 }
 
 export interface RestoreRequest {
@@ -219,15 +223,20 @@ export class Restorer {
 
   async #restoreNote(
     writes: Writes,
-    { change, target, isAlone }: RestorePlan,
+    plan: RestorePlan,
     replacesWaiting: boolean,
   ): Promise<NoteOutcome> {
+    const { change, target, isAlone } = plan
     const error = missingPastError(change)
     if (error !== null) return fail(error)
     if (target === null && change.kind === 'deleted') return fail(versionDeleted)
     if (target === null)
       return fail(await versionUnavailable(this.#ports.past().ports.fetcher, change.id))
-    const { text } = target
+    const returning = await this.#returningLinks(plan)
+    const text =
+      target.text && returning
+        ? splice(target.text, returning.respelling(target.text))
+        : target.text
     const replace = restorationEdit(this.#ports.offload, text ?? '')
     const editText: Edit = (document, at) => {
       if (text === undefined || text === document.text) return ok(document)
@@ -235,7 +244,17 @@ export class Restorer {
         ? fail(unsyncedEditsError)
         : replace(document, at)
     }
-    return this.#write(writes, change.id, editText, (now) => ({ ...now, ...target }), isAlone)
+    const targetOf = (now: Content) => ({ ...now, ...target, text: text ?? now.text })
+    const written = await this.#write(writes, change.id, editText, targetOf, isAlone)
+    if (written.ok) await returning?.pinMissing()
+    return written
+  }
+
+  /** A note that is restored alone comes back among today's names. Its links are spelled for its present notebook, so it must stay there. */
+  async #returningLinks({ change, isAlone, rev }: RestorePlan): Promise<ReturningLinks | null> {
+    const { id, aspects } = change
+    const isInPlace = isAlone && aspects.includes('text') && !aspects.includes('notebook')
+    return isInPlace && rev !== undefined ? this.#ports.returningLinks(id, rev) : null
   }
 
   #undoNote(writes: Writes, { id, before, after, rev }: NoteRestoration): Promise<NoteOutcome> {

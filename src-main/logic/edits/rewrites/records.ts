@@ -78,7 +78,10 @@ function rewritesField(device: DeviceId): string {
 const signs = ['', '#']
 
 /** Whether the change only makes replacements that these fields record. */
-export function isRewrite({ changes, removed }: AppliedChange, fields: FieldMap): boolean {
+export function isRewrite(
+  { changes, removed }: Pick<AppliedChange, 'changes' | 'removed'>,
+  fields: FieldMap,
+): boolean {
   const recorded = new Set(rewritesIn(fields).map((marks) => marks.join('')))
   let end = 0
   return changes.every((part) => {
