@@ -3,6 +3,7 @@ import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { eachTarget, targetOf } from '../../../src-shared/files/links.ts'
 import { eachLink } from '../../../src-shared/markdown/links.ts'
 import { pairLinks, sitesIn } from '../../core/link-keeping/anchors.ts'
+import { withOriginalCards } from '../../core/note-files/canvas-links.ts'
 import {
   type ChangedLink,
   type ExportLinks,
@@ -10,7 +11,6 @@ import {
   withOriginalLinks,
 } from '../../core/note-files/export-links.ts'
 import type { SavedFile } from '../../core/note-files/export-names.ts'
-import { withOriginalCards } from '../../core/note-files/canvas-links.ts'
 import type { Base } from './record-codec.ts'
 
 /** Undoes the recorded changes of links in the text of the file at `path`, also if it was edited since. */

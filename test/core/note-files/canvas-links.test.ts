@@ -1,12 +1,12 @@
 /** [I18] The links of a canvas lead to the right files in the folder, and come back byte for byte. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { ExportLinks } from '../../../src-main/core/note-files/export-links.ts'
 import {
   canvasInFolder,
   canvasInQuire,
   withOriginalCards,
 } from '../../../src-main/core/note-files/canvas-links.ts'
+import { ExportLinks } from '../../../src-main/core/note-files/export-links.ts'
 import { canvasText, card, fileCard, nodeValues } from '../../support/canvases.ts'
 import { cases } from '../../support/volume.ts'
 

@@ -206,7 +206,8 @@ test('[E49] a device ignores the marks of one that its own user has marked', asy
 test('[E49] a device that is added again forgets the marks that a thief made on it', async () => {
   const { world, machines } = await groupOf(3)
   const [desktop, tablet, stolen] = machines
-  const [desktopId, stolenId] = [desktop.device.id, stolen.device.id]
+  const desktopId = desktop.device.id
+  const stolenId = stolen.device.id
   for (const machine of [desktop, tablet]) world.end(machine, false)
   await world.run(6_000)
   await mark(world, stolen, desktopId)
