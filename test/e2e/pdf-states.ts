@@ -43,7 +43,7 @@ export const pdfStates: readonly State[] = [
     name: 'pdf-deleted',
     set: noteWith('[[lease.pdf]]'),
     go: async (page) => {
-      await command(page, 'Attachments')
+      await command(page, 'Show attachments')
       const tile = page.locator('.file-tile', { hasText: 'lease.pdf' })
       await tile.hover()
       await tile.getByRole('button', { name: 'Delete' }).click()

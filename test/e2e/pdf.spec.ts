@@ -391,7 +391,7 @@ test('a tab asks for a password, and follows a file that arrives, is replaced, d
     file: { ...file, isHere: false, on: ['Desktop'] },
   })
   await editor.open('Nothing')
-  await command(page, 'Attachments')
+  await command(page, 'Show attachments')
   await page.getByRole('button', { name: 'Open lease.pdf' }).click()
   await expect(page.getByText('Syncing from Desktop…')).toBeVisible()
   const claimSize = async (size: number): Promise<void> => {
