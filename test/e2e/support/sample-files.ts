@@ -1,3 +1,4 @@
+import { samplePdf } from '../../support/sample-pdfs.ts'
 import type { TestDevice } from './test-device.ts'
 
 const drawing = (width: number, height: number, hue: number): string =>
@@ -8,8 +9,8 @@ export async function addFiles(device: TestDevice): Promise<void> {
   await device.attach('coast.svg', drawing(900, 600, 190))
   await device.attach('the old lighthouse, seen from the ferry.svg', drawing(400, 700, 20))
   await device.attach('panorama.svg', drawing(1600, 400, 90))
-  await device.attach('timetable.pdf', `%PDF-${' '.repeat(48_000)}`)
-  await device.attach('receipt.pdf', '%PDF-')
+  await device.attach('timetable.pdf', samplePdf('chromium'))
+  await device.attach('receipt.pdf', samplePdf('reportlab-chinese'))
   const links = ['coast.svg', 'the old lighthouse, seen from the ferry.svg', 'timetable.pdf']
   await device.addAll([
     { body: `A week on the island\n\n${links.map((link) => `![[${link}]]\n`).join('')}`, age: 900 },
