@@ -5,6 +5,7 @@ import { drawingStartLengthMax, isDrawing, layoutOf } from '../drawings/layout.t
 import type { Edit } from '../markdown/edits.ts'
 import { frontMatterLengthMax, frontMatterOf } from '../markdown/front-matter.ts'
 import type { Span } from '../markdown/span.ts'
+import { editsExtraction } from '../merging/check/extractions.ts'
 import { lineStart, outlineOf, type Structure } from '../merging/outline.ts'
 import { stateOf } from '../merging/repeating/line-state.ts'
 import { occurrencesIn } from '../merging/repeating/occurrences.ts'
@@ -76,6 +77,11 @@ const kindsOfText: Readonly<Record<string, Row>> = {
     isGarbled: ({ text, ours, theirs }) =>
       editsTakenLine(text, ours, theirs) || editsTakenLine(text, theirs, ours),
   },
+  'a passage that is extracted': {
+    mayApply: ({ ours }, _, theirs) => mayExtract(ours) || mayExtract(theirs),
+    isGarbled: ({ text, ours, theirs }) =>
+      editsExtraction([text, splice(text, ours), splice(text, theirs)]),
+  },
   'words that a program replaces': {
     mayApply: ({ method, ours }) => method !== 'typing' && editsOf(ours).some(isReplacement),
     isGarbled: replacesSameWords,
@@ -107,6 +113,20 @@ function rowsFor(change: OwnChange, theirs: Changes): readonly Row[] {
   const to = Math.min(text.length, text.length - keptLength(ours.at(-1)) + fenceLengthMax)
   const near = text.slice(from, to)
   return Object.values(kindsOfText).filter((row) => row.mayApply(change, near, theirs))
+}
+
+/**
+ * Whether the change may put a link in the place of a passage [M8]. A diff may keep the brackets of a link that the passage had, and
+ * delete the words beside it. False for a key, and for links that are only respelled.
+ */
+export function mayExtract(changes: Changes): boolean {
+  const edits = editsOf(changes)
+  if (edits.every(({ from, to }) => from === to)) return false
+  const deletesWords = ({ from, to, insert }: Edit) => insert === '' && to - from > 1
+  return (
+    edits.some(({ insert }) => insert.includes('[[')) ||
+    (edits.some(isReplacement) && edits.some(deletesWords))
+  )
 }
 
 export function wholeOf(text: Sliceable): string {

@@ -2,6 +2,7 @@
 
 import type { DataKind } from '../basics/data-kind.ts'
 import { applyEdits } from '../markdown/edits.ts'
+import { editsExtraction } from '../merging/check/extractions.ts'
 import { diff } from '../merging/diff.ts'
 import { merge } from '../merging/merge.ts'
 import type { MergedText } from '../merging/merged-text.ts'
@@ -10,11 +11,12 @@ import { type Changes, splice } from '../notes/replicated/splice.ts'
 import { hasScene, needsMerge, wholeOf } from './decision.ts'
 import { editsOf, type Sliceable, type TwoChanges } from './edit-pairs.ts'
 
-/** Like `merge`, for people who see each other type: edits of different words in one sentence need no review. */
+/** Like `merge`, for people who see each other type: edits of different words in one sentence need no review, unless one extracts it. */
 export function mergeLive(texts: Three<string>, kind: DataKind | null): MergedText {
   const [base, ...sides] = texts
   const merged = merge(...texts, kind)
   if (merged.conflicts.length === 0) return merged
+  if (kind === null && editsExtraction(texts)) return merged
   const edits = sides.flatMap((side) => editsOf(diff(base, side))).sort((a, b) => a.from - b.from)
   const areApart = edits.every(({ from }, at) => from > (edits[at - 1]?.to ?? -1))
   return areApart && applyEdits(base, edits) === merged.text ? { ...merged, conflicts: [] } : merged

@@ -42,16 +42,22 @@ export function withExtractionsListed(texts: Three<string>, merged: MergedText):
   return { text: merged.text, conflicts: withSegmentsListed(segments, merged.conflicts, faulty) }
 }
 
+/** Whether one side has edited what the other has extracted. */
+export function editsExtraction([base, one, other]: Three<string>): boolean {
+  return editedExtractions(base, one, other).length + editedExtractions(base, other, one).length > 0
+}
+
 /** The passages of the base that `side` has extracted, or that went along as definitions, and `other` has edited. */
 function editedExtractions(base: string, side: string, other: string): readonly Span[] {
   const known = new Set(other.match(wikiLink))
   const hasNewLink = (text: string) => (text.match(wikiLink) ?? []).some((link) => !known.has(link))
   if (!hasNewLink(side)) return []
-  const extracted = replacementsOf(base, side, isRewrite).filter(
+  const extracted = replacementsOf(base, side, losesMostWords).filter(
     ({ removed, inserted }) =>
       hasNewLink(inserted) &&
       !inserted.includes(removed.trim()) &&
-      (inserted.replace(wikiLink, '').length < removed.length / 2 || isRewrite(removed, inserted)),
+      (inserted.replace(wikiLink, '').length < removed.length / 2 ||
+        losesMostWords(removed, inserted)),
   )
   if (extracted.length === 0) return []
   const edits = replacementsOf(base, other).filter(
@@ -80,7 +86,7 @@ function editedDefinitions(
 }
 
 /** Whether most of the words are gone, however much was typed in their place. */
-function isRewrite(removed: string, inserted: string): boolean {
+function losesMostWords(removed: string, inserted: string): boolean {
   const present = new Set(wordsIn(inserted.replace(wikiLink, ' ')))
   const words = wordsIn(removed)
   const kept = words.filter((word) => present.has(word))
@@ -111,10 +117,25 @@ function replacementsOf(
   return hunks.map((lines) => {
     const before = base.slice(lines.from, lines.to)
     const after = side.slice(lines.otherFrom, lines.otherTo)
-    const head = commonStart(before, after)
-    const tail = commonEnd(before, after, Math.min(before.length, after.length) - head)
+    const { head, tail } = commonEnds(before, after)
     const removed = before.slice(head, before.length - tail)
     const inserted = after.slice(head, after.length - tail)
     return { from: lines.from + head, to: lines.to - tail, lines, removed, inserted }
   })
+}
+
+/** A passage may begin or end with a link. If its other words are gone, those brackets belong to the link that takes its place. */
+function commonEnds(before: string, after: string): { head: number; tail: number } {
+  const head = commonStart(before, after)
+  const tail = commonEnd(before, after, Math.min(before.length, after.length) - head)
+  const linkAround = (at: number) =>
+    after.matchAll(wikiLink).find((link) => link.index < at && at < link.index + link[0].length)
+  const last = linkAround(after.length - tail)
+  const whole = {
+    head: linkAround(head)?.index ?? head,
+    tail: last === undefined ? tail : after.length - last.index - last[0].length,
+  }
+  if (whole.head === head && whole.tail === tail) return whole
+  const inner = (text: string): string => text.slice(whole.head, text.length - whole.tail)
+  return losesMostWords(inner(before).replace(wikiLink, ' '), inner(after)) ? whole : { head, tail }
 }

@@ -33,6 +33,14 @@ test('an extracted sentence and an edit of the next one are no conflict', () => 
   expect(conflictCounts(line, linked, line.replace('May', 'June'))).toEqual([0, 0])
 })
 
+test.each(['Bring all that is in [[Shopping]]', '[[Shopping]] has all that we need'])(
+  'an extracted passage with a link at its edge: %s',
+  (passage) => {
+    const base = trip.replace(section, passage)
+    expect(conflictCounts(base, extracted, base.replace('all', 'nearly all'))).toEqual([1, 1])
+  },
+)
+
 const cited = [
   '# Trip',
   'Leave at 9.[^train]',

@@ -246,3 +246,47 @@ test('two texts that replace one word are listed for review', async () => {
   for (const meet of Object.values(textPaths))
     expect((await meet({ base, first, second, result: null })).hasConflict).toBe(true)
 })
+
+describe.each([
+  ['a sentence', 'Bring 2 eggs and bread.', '\n\nAsk', ' Or\n\nAsk'],
+  ['a part of a line', '2 eggs and bread', '2 eggs', '12 eggs'],
+  ['a word that the link repeats', 'Food for all of us', 'Food', 'Fo-od'],
+  ['a passage that ends with a link', 'Bring all of [[Shopping]]', 'all', 'nearly all'],
+  ['a passage that begins with a link', '[[Shopping]] has it all', 'it all', 'it nearly all'],
+  ['a section', '## Meals\n\nBring 2 eggs.\nBring bread.', '2 eggs', '12 eggs'],
+])('[M8] keys that are typed into %s while it is extracted', (_, passage, from, to) => {
+  const base = `# Trip\n\nLeave at 9.\n\n${passage.startsWith('2') ? 'Bring ' : ''}${passage}\n\nAsk Ann.\n`
+  const extracted = base.replace(passage, '[[Food]]')
+
+  test.for(Object.entries(livePaths))('are listed for review: %s', async ([, meet]) => {
+    const typed = base.replace(from, to)
+    for (const [first, second] of [
+      [extracted, typed],
+      [typed, extracted],
+    ]) {
+      const { text, hasConflict } = await meet({ base, first, second, result: null })
+      expect([text, hasConflict]).toEqual([expect.stringContaining(to), true])
+      expect(text).toContain('[[Food]]')
+    }
+  })
+
+  test.for(Object.entries(livePaths))('need no review elsewhere: %s', async ([, meet]) => {
+    const second = base.replace('at 9', 'at 19')
+    expect(await meet({ base, first: extracted, second, result: null })).toEqual({
+      text: extracted.replace('at 9', 'at 19'),
+      hasConflict: false,
+    })
+  })
+})
+
+test.for([
+  ['brackets around a word', 'Ask Ann, Bo or Cy.', 'Ask [[Ann]], Bo or Cy.'],
+  ['renamed links', 'Ask [[Al]], Bo or [[Al]], [[Al]].', 'Ask [[Di]], Bo or [[Di]], [[Di]].'],
+])('live keys beside %s need no review', async ([, base, first]) => {
+  const second = base.replace('Bo', 'Bob')
+  for (const meet of Object.values(livePaths))
+    expect(await meet({ base, first, second, result: null })).toEqual({
+      text: first.replace('Bo', 'Bob'),
+      hasConflict: false,
+    })
+})
