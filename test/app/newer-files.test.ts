@@ -525,6 +525,7 @@ const caches: Record<string, Planter> = {
   'identity/hours.json': plant,
   'identity/reports.json': plant,
   'identity/log-samples.json': plant,
+  'identity/deletion-times.json': plant,
   'identity/scrubbed.json': plant,
   'history/mark.json': plant,
   'notes/state.db': plantWith(newerState),
@@ -595,6 +596,10 @@ describe('a device whose caches are all newer', () => {
     if (name === memberScrubbedFile.path) await eraseNote()
     if (name === 'encodings/chosen.json')
       value(await upload(device, 'Old.txt', Buffer.from('Café', 'latin1'), { encoding: 'latin1' }))
+    if (name === 'identity/deletion-times.json') {
+      value(await device.files.put('slip.png', [Buffer.from('slip')], wait, true))
+      value(await device.files.mark('slip.png', 'trashed'))
+    }
     if (name === 'mirror/deleted.json') await deleteMirroredFile()
     if (writtenAtStop.includes(name)) await shared.stop(device)
     await until(

@@ -14,6 +14,7 @@ import { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { AttachmentTexts } from '../../features/attachment-text/attachment-texts.ts'
 import { DeletedSearches } from '../../features/history/deleted/searches.ts'
+import { DeletionTimes } from '../../features/history/deletion-times.ts'
 import { DisplacementMarker } from '../../features/history/displacement-marker.ts'
 import { Forgetter } from '../../features/history/forgetter.ts'
 import { HistoryFetcher } from '../../features/history/history-fetcher.ts'
@@ -71,6 +72,7 @@ export function createFeatureParts(
     notes: () => machine.state.notes.values(),
     writes: () => parts.writes(),
   })
+  const deletionTimes = new DeletionTimes({ disk, log, machine })
   const deletedSearches = new DeletedSearches({
     ...host,
     history,
@@ -163,6 +165,7 @@ export function createFeatureParts(
     historyView,
     forgetter,
     displacementMarker,
+    deletionTimes,
     deletedSearches,
     attachments,
     pdfs,
@@ -182,6 +185,7 @@ export function createFeatureParts(
     past: new LazyPast(() => ({
       ...parts,
       attachments,
+      deletionTimes,
       fetcher,
       view,
       derived,

@@ -77,6 +77,7 @@ function emitApplied(applied: Applied, at: LogPosition, member: Parts, views: No
   documents.log.onApplied(applied)
   member.eraser?.onApplied(applied)
   if (applied.kind === 'device' || applied.kind === 'rename') events.status()
+  if (!member.self.isGuest) member.deletionTimes.onApplied(applied, at.index)
   if (applied.kind === 'files') attachments.onFilesApplied(applied.result)
   if (applied.kind !== 'note' || applied.result.kind !== 'applied') return
   const { command, note, change } = applied

@@ -32,7 +32,7 @@ export interface Membership
     Omit<NoteParts, keyof ReplicationParts>,
     Pick<FeatureParts, 'view' | 'links' | 'views' | 'attachments' | 'historyView' | 'fetcher'>,
     Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived' | 'taskHistory'>,
-    Pick<FeatureParts, 'past' | 'majority' | 'ticker'>,
+    Pick<FeatureParts, 'past' | 'deletionTimes' | 'majority' | 'ticker'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals' | 'logFetcher'>,
     Pick<GroupParts, 'logSamples' | 'overwritten' | 'lostExchange'> {
   readonly eraser: Eraser

@@ -9,6 +9,7 @@ import { deleteCopy, findCopies, isArchive } from '../../core/data-dir/copies.ts
 import { foundFrom } from '../../core/data-dir/founding.ts'
 import { copyFiles, forgetJoining, joiningDir } from '../../core/data-dir/layout.ts'
 import { ancestorsOf } from '../../core/data-dir/parent-file.ts'
+import { deletionTimesFile } from '../../features/history/deletion-times.ts'
 import { bringPending } from '../../features/pairing/bringing/bring-notes.ts'
 import { type LastState, lastStateOf } from '../../features/pairing/bringing/last-state.ts'
 import { createIdentity, type Identity, soloIdentity } from '../../network/identity/identity.ts'
@@ -41,6 +42,8 @@ export function recoverGroup(
       await foundFrom(disk, { clock, random }, group)
       const samples = before.logSamples.upTo(from.committedIndex)
       await writeJsonFile(disk, samplesFile, { samples })
+      const deletions = [...(await before.deletionTimes.read())]
+      await writeJsonFile(disk, deletionTimesFile, { deletions })
       await before.history.flush()
       await copyFiles(memberships.ports.disk, 'history', `${joiningDir}/history`)
       const histories = new HistoryFiles(disk, 'history', offload)

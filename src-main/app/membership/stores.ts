@@ -134,6 +134,7 @@ export const stores: readonly Store[] = [
   { name: 'confirmations', close: ({ files }) => files.confirmedFile.close() },
   { name: 'reports', close: ({ memberReports }) => memberReports.close() },
   { name: 'log samples', close: ({ logSamples }) => logSamples?.close() },
+  { name: 'deletion times', close: ({ deletionTimes }) => deletionTimes.close() },
   { name: 'notices', required: [lostFile, unconfirmedFile, parentFile, upgradeNoticeFile] },
 ]
 

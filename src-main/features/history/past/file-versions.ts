@@ -71,12 +71,15 @@ export function replacementStamps(table: FileTable): readonly Dated[] {
   )
 }
 
-/** When attachments were deleted. The table keeps no such time, so it is known only while the log has the command. */
+/** When attachments were deleted. `recorded` lacks the deletions that an earlier release has applied, which the log may still have. */
 export function deletionStamps(
   table: FileTable,
+  recorded: ReadonlyMap<number, string>,
   entryAt: (index: number) => Entry | null,
 ): readonly Dated[] {
   return shownFiles(table).flatMap(({ state, changedAt }) => {
+    const at = recorded.get(changedAt)
+    if (at !== undefined) return [{ indexes: [changedAt], times: [Date.parse(at)] }]
     const entry = state === 'trashed' ? entryAt(changedAt) : null
     const decoded = entry?.data ? decodeEntry(entry.data) : null
     if (!decoded?.ok || decoded.value.kind !== 'command') return []

@@ -27,6 +27,7 @@ import type { StateMachine } from '../../../core/state/machine.ts'
 import type { HistoryFrame } from '../../../storage/history-files/frames.ts'
 import type { History } from '../../../storage/history-files/history.ts'
 import { lengthOf } from '../../../storage/history-files/waiting-steps.ts'
+import type { DeletionTimes } from '../deletion-times.ts'
 import { walkSlices } from '../past-texts.ts'
 import { actionOf } from './actions.ts'
 import { convertedNotes } from './converted-notes.ts'
@@ -53,6 +54,7 @@ export interface TimelinePorts {
   readonly machine: Pick<StateMachine, 'state' | 'index'>
   readonly history: Pick<History, 'frames' | 'framesOfEach' | 'adoptions'>
   readonly replica: Pick<Replica, 'entryAt'>
+  readonly deletionTimes: Pick<DeletionTimes, 'read'>
   readonly clock: Clock
   isClosed(): boolean
 }
@@ -168,8 +170,9 @@ export class Timelines {
       if (ids.length === 0) await slice()
     }
     this.#merges = mergesOf([...this.#byId.values()])
+    const recorded = await this.#ports.deletionTimes.read()
     const { files } = machine.state
-    const deletions = deletionStamps(files, (index) => this.#ports.replica.entryAt(index))
+    const deletions = deletionStamps(files, recorded, (index) => this.#ports.replica.entryAt(index))
     this.#fileChanges = [...replacementStamps(files), ...deletions]
     this.#covered = covered
   }

@@ -12,7 +12,8 @@ async function started() {
   const house = new Household()
   onTestFinished(() => house.close())
   const clock = steppedClock()
-  const device = await house.start('Laptop', undefined, { clock })
+  const dir = await house.newDir()
+  const device = await house.start('Laptop', dir, { clock })
   const { attachments } = await device.member()
   const settled = () =>
     until(
@@ -35,7 +36,7 @@ async function started() {
     const undo = async () => value(await run(device, 'past/undo', { undo: result.undo }))
     return { preview: preview.map(({ path, kind }) => `${path} ${kind}`), result, undo }
   }
-  return { house, clock, device, attachments, settled, put, mark, shown, add, restore }
+  return { house, dir, clock, device, attachments, settled, put, mark, shown, add, restore }
 }
 
 test('a note of the past shows the pictures of then, and never a later content', async () => {
@@ -116,6 +117,29 @@ test('a time brings back only the attachments that were deleted after it', async
   }
   const { index } = value(await run(device, 'past/moment', { at: times[1] }))
   expect((await restore(index)).preview).toEqual(['dog.png deleted'])
+})
+
+test('the time of a deletion is known after a snapshot has replaced its entry, and a restart', async () => {
+  const { house, dir, clock, device, put, mark, add } = await started()
+  for (const path of ['cat.png', 'dog.png']) await put(path, path)
+  await add('![](cat.png) ![](dog.png)')
+  await mark('cat.png', 'trashed')
+  const at = clock.wall()
+  await mark('dog.png', 'trashed')
+  const deleted = await atRest(device)
+  const id = await add('A slip')
+  for (const purge of [false, true]) await run(device, 'DELETE /v1/notes/{id}', { id, purge }, wait)
+  const { eraser, machine } = await device.member()
+  await until('the deletion', () => machine.state.purged.has(id))
+  await until('the snapshot', async () => (await eraser.eraseNow()).ok)
+  await house.stop(device)
+
+  const again = await house.start('Laptop', dir, { clock })
+  expect((await again.member()).replica.entryAt(deleted)).toBeNull()
+  const { index } = value(await run(again, 'past/moment', { at }))
+  expect(value(await run(again, 'past/file-changes', { index, scope: { kind: 'all' } }))).toEqual([
+    { path: 'dog.png', kind: 'deleted' },
+  ])
 })
 
 test('a note brings back only its own attachments, also a renamed one, and Undo keeps a later content', async () => {

@@ -63,6 +63,7 @@ function pastWith(body: string) {
         return () => timers.delete(call)
       },
     },
+    deletionTimes: { read: async () => new Map() },
     offload: noOffload,
     isClosed: () => false,
   })
