@@ -101,6 +101,14 @@ export interface VersionWithText extends NoteVersion {
   readonly hash?: string
 }
 
+/** What restoring a version would write. */
+export interface RestorePreview {
+  /** The version's text, with its links spelled for the targets that they had. */
+  readonly text: string
+  /** One of them opens something else all the same, as when its target is in Trash. */
+  readonly hasMissingLinks: boolean
+}
+
 /** What undoing an old change would do. */
 export interface RevertPreview {
   /** The revisions that were asked for. */

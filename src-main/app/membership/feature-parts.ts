@@ -196,9 +196,9 @@ export function createFeatureParts(
       mayLinkFiles: (text) => attachments.names.mayBeLinkedFrom(text),
       settle: () => untilCommitted(parts),
       onRestored: (id) => links.keeper.onRestored(id),
-      returningLinks: async (id, rev) => {
+      returningLinks: async (id, rev, surroundings) => {
         const history = await historyView.whole(id)
-        return history && links.keeper.returningFrom(history, rev)
+        return history && links.keeper.returningFrom(history, rev, surroundings)
       },
     })),
     confirmed,

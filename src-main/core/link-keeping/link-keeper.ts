@@ -26,7 +26,7 @@ import { type TextWrite, withNewPins } from './pinning.ts'
 import { hasPins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { repairedDocuments } from './repairs.ts'
-import { ReturningLinks } from './returning-links.ts'
+import { ReturningLinks, type Surroundings } from './returning-links.ts'
 import { runRound } from './rounds.ts'
 import { pinUndoneRewrites, targetsBeforeUndo } from './undone-rewrites.ts'
 
@@ -219,12 +219,17 @@ export class LinkKeeper implements NoteObserver {
   }
 
   /** Call before text comes back from this version, without the names of its time. */
-  async returningFrom(history: NoteHistory, rev: number): Promise<ReturningLinks> {
+  async returningFrom(
+    history: NoteHistory,
+    rev: number,
+    surroundings: Surroundings = {},
+  ): Promise<ReturningLinks> {
     await this.#ports.index.waitForNames()
-    return new ReturningLinks(this.#ports, history, rev, async (links) => {
+    const declare = async (links: readonly Omit<Pin, 'rank'>[]): Promise<void> => {
       await this.declare(history.note.id, links)
       this.wake()
-    })
+    }
+    return new ReturningLinks(this.#ports, history, rev, declare, surroundings)
   }
 
   /** Says what the note's new links were written for, where that need not be what they open. Resolves when that is durable. */

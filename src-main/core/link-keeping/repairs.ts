@@ -80,8 +80,8 @@ export function judge(
   { id, markdown }: NoteText,
   link: MarkdownLink,
   { target }: Pin,
+  view = new NameView(ports),
 ): Verdict {
-  const view = new NameView(ports)
   const now = view.meaning(id, link)
   if (target === null || opens(ports, now, target)) return 'right'
   const to = destinationOf(ports, target)

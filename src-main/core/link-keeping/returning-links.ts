@@ -1,10 +1,10 @@
 /** The links in a text that comes back from History were written for the names of that version. Its pins are in History too. */
 import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
+import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
-import { disjointEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
-import { changesOf } from '../../../src-shared/merging/diff.ts'
+import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
-import { type Changes, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import { isRewrite } from '../../logic/edits/rewrites/records.ts'
 import {
   changesBetween,
@@ -13,6 +13,8 @@ import {
   textAt,
 } from '../../storage/history-files/note-history.ts'
 import { pairLinks, type Site, sitesInNote } from './anchors.ts'
+import { indexedNames } from './name-changes.ts'
+import { NameView } from './name-view.ts'
 import { holdsPin, isPinField, NotePins, type Pin } from './pins.ts'
 import type { KeepingPorts } from './ports.ts'
 import { judge } from './repairs.ts'
@@ -30,6 +32,14 @@ interface Miss {
   readonly edits: readonly Edit[]
 }
 
+/** What else comes back together with the text. */
+export interface Surroundings {
+  /** The notebook that the note returns to, from which its links will start. */
+  readonly notebook?: string | null | undefined
+  /** The notes that get their names of that time back. Links that are meant for one of them, or open one, stay as they are. */
+  readonly restored?: ReadonlySet<NoteId>
+}
+
 type Declare = (links: readonly Omit<Pin, 'rank'>[]) => Promise<void>
 
 export class ReturningLinks {
@@ -37,12 +47,20 @@ export class ReturningLinks {
   readonly #history: NoteHistory
   readonly #rev: number
   readonly #declare: Declare
+  readonly #surroundings: Surroundings
   readonly #kind: DataKind | null
   readonly #settings: readonly PastSetting[]
   /** The links of the last text that could not be respelled. */
   #missing: readonly Miss[] = []
 
-  constructor(ports: KeepingPorts, history: NoteHistory, rev: number, declare: Declare) {
+  constructor(
+    ports: KeepingPorts,
+    history: NoteHistory,
+    rev: number,
+    declare: Declare,
+    surroundings: Surroundings,
+  ) {
+    this.#surroundings = surroundings
     this.#ports = ports
     this.#history = history
     this.#rev = rev
@@ -52,27 +70,31 @@ export class ReturningLinks {
   }
 
   /**
-   * The changes of `text` that give the links from the version their targets again. `text` is about to replace `current`, whose links
+   * `text` with the links from the version spelled for their targets. It is about to replace `current`, whose links
    * stay as they are. Write both as one edit: a window's undo could not take back a text that was repaired afterwards.
    */
-  respelling(text: string, current = ''): Changes {
+  respelled(text: string, current = ''): string {
     const misses = this.#missesIn(text, current)
     const edits = sourceEdits(
       this.#kind,
       text,
       misses.flatMap((each) => each.edits),
     )
-    const changes = changesOf(disjointEdits(edits), text.length)
+    const respelled = applyEdits(text, edits)
     const countLinks = (each: string): number => sitesInNote(this.#kind, each).length
     // A new path may turn links into code.
-    const isWhole = edits.length === 0 || countLinks(splice(text, changes)) === countLinks(text)
+    const isWhole = edits.length === 0 || countLinks(respelled) === countLinks(text)
     this.#missing = isWhole ? misses.filter((each) => each.edits.length === 0) : misses
-    return isWhole ? changes : changesOf([], text.length)
+    return isWhole ? respelled : text
+  }
+
+  get hasMissing(): boolean {
+    return this.#missing.length > 0
   }
 
   /** Call when the text is written. A link that could not be respelled, as for a target in Trash, gets its pin back, so that a round reports it. */
   async pinMissing(): Promise<void> {
-    if (this.#missing.length > 0) await this.#declare(this.#missing.map(({ pin }) => pin))
+    if (this.hasMissing) await this.#declare(this.#missing.map(({ pin }) => pin))
   }
 
   #missesIn(text: string, current: string): readonly Miss[] {
@@ -83,14 +105,18 @@ export class ReturningLinks {
     const staying = pairLinks(text === version ? [] : sitesInNote(this.#kind, current), sites)
     const pins = this.#pinsOf(earlier)
     const note = { id: this.#history.note.id, markdown: asMarkdown(this.#kind, text) }
+    const view = this.#viewAfter()
+    const isRestored = (id: unknown) =>
+      typeof id === 'string' && this.#surroundings.restored?.has(id)
     const stood = new Map<string, boolean>()
     const misses: Miss[] = []
     for (const [site, origin] of pairLinks(earlier, sites)) {
       const { link, mark, around } = site
       const past = staying.has(site) ? undefined : pins.get(origin)
       if (past === undefined) continue
-      const verdict = judge(this.#ports, note, link, past.pin)
+      const verdict = judge(this.#ports, note, link, past.pin, view)
       if (verdict === 'right' || verdict === 'waiting') continue
+      if ([past.pin.target, view.meaning(note.id, link)].some(isRestored)) continue
       const spelling = note.markdown.slice(link.pathSpan.from - 1, link.pathSpan.to)
       const key = `${past.from} ${past.to} ${spelling}`
       if (!stood.has(key)) stood.set(key, this.#hasSpelling(spelling, past))
@@ -99,6 +125,17 @@ export class ReturningLinks {
       misses.push({ pin, edits: verdict === 'missing' ? [] : verdict })
     }
     return misses
+  }
+
+  /** Today's names, with the note in the notebook that it returns to. */
+  #viewAfter(): NameView {
+    const { id } = this.#history.note
+    const { notebook } = this.#surroundings
+    const view = new NameView(this.#ports)
+    const own = indexedNames(this.#ports.index, id)
+    if (own !== null && notebook !== undefined)
+      view.set(id, { ...own, names: { ...own.names, folder: notebook ?? '' } })
+    return view
   }
 
   /** A link that had no pin yet, as in an import, got one when Quire first rewrote it. */

@@ -7,7 +7,7 @@ import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import type { RevertPreview } from '../../../src-shared/ipc/history.ts'
 import { diff } from '../../../src-shared/merging/diff.ts'
-import { isIdle, splice } from '../../../src-shared/notes/replicated/splice.ts'
+import { splice } from '../../../src-shared/notes/replicated/splice.ts'
 import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import { offloadEdit } from '../../core/notes/writes/planned-edit.ts'
 import { pushRestoration } from '../../core/notes/writes/restoring.ts'
@@ -42,8 +42,7 @@ export async function previewRevert(
   const current = document.text
   const { history, from, to, hash } = change.value
   const returning = await links.keeper.returningFrom(history, from)
-  const reverted = splice(current, changes)
-  const text = splice(reverted, returning.respelling(reverted, current))
+  const text = returning.respelled(splice(current, changes), current)
   return ok({ from, to, current, text, isOverlapping, ...(hash !== undefined && { hash }) })
 }
 
@@ -58,10 +57,10 @@ export async function revert(
   if (!change.ok) return change
   const returning = await links.keeper.returningFrom(change.value.history, range.from)
   const finish = (now: Document, { changes }: Reverted, at: string) => {
-    const respelling = returning.respelling(splice(now.text, changes), now.text)
-    if (isIdle(respelling)) return pushRestoration(now, { changes }, at)
+    const reverted = splice(now.text, changes)
+    const text = returning.respelled(reverted, now.text)
+    if (text === reverted) return pushRestoration(now, { changes }, at)
     // The respelling may take back a part of the undo, or all of it.
-    const text = spliceAll(now.text, [changes, respelling])
     return pushRestoration(now, { changes: diff(now.text, text) }, at)
   }
   const edit = offloadEdit(offload, (document) =>

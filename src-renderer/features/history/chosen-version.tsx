@@ -4,6 +4,7 @@ import type { ChangeSet, Text } from '@codemirror/state'
 import { useId, useMemo, useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
+import { attempt, useBridge } from '../../bridge/bridge.ts'
 import type { NameOf } from '../../bridge/status.ts'
 import { pictureUrl } from '../../editor/media/embedded-files.ts'
 import { ownTitleOf } from '../../editor/title/title-display.ts'
@@ -11,11 +12,11 @@ import { difference } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
 import { asRestoration } from '../../session/undo-groups.ts'
 import { Segments } from '../../ui/segments.tsx'
-import { useStore } from '../../ui/store.ts'
+import { until, useStore } from '../../ui/store.ts'
 import { useNow } from '../../ui/time.ts'
 import { shortTime } from './merge-times.ts'
 import { RenderedVersion, type VersionContext } from './rendered-version.tsx'
-import { useText } from './use-versions.ts'
+import { useRestorePreview, useText } from './use-versions.ts'
 import { namesOf } from './version-group-list.tsx'
 import type { VersionGroup } from './version-groups.ts'
 import { VersionText } from './version-text.tsx'
@@ -139,16 +140,25 @@ type ComparisonProps = Pick<ChosenVersionProps, 'note' | 'session' | 'version' |
 
 function ComparisonWithCurrent({ note, session, version, blocked }: ComparisonProps) {
   useStore(session.edits)
-  const then = useText(note, version)
+  const bridge = useBridge()
+  const then = useRestorePreview(note, version)
   if (then === null) return null
   if (!then.ok) return <p className="history-hint">{then.error}</p>
   const now = session.text
-  if (now === then.value)
+  if (now === then.value.text)
     return <p className="history-hint">{t('This is the same as the current version.')}</p>
   // A part of JSON or YAML may not be valid alone.
   const hasParts = blocked === null && session.summary.get()?.dataKind === undefined
-  // Others may have written since the text was shown.
-  const restorePart = (visible: Text, part: ChangeSet) =>
+  const pinLinks = async (before: string): Promise<void> => {
+    await until(session.status, () => session.status.get().unsent === 0)
+    const request = { id: note, rev: version.rev, pending: true, before }
+    await attempt(bridge.call('notes/passage-restored', request))
+  }
+  const restorePart = (visible: Text, part: ChangeSet): void => {
+    const before = session.text
+    // Others may have written since the text was shown.
     session.change((state) => asRestoration(state, part.map(difference(visible, state.doc))))
-  return <VersionText before={then.value} after={now} onPart={hasParts ? restorePart : null} />
+    if (then.value.hasMissingLinks) void pinLinks(before)
+  }
+  return <VersionText before={then.value.text} after={now} onPart={hasParts ? restorePart : null} />
 }

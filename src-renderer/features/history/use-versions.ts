@@ -9,6 +9,7 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type {
   ForgetPreview,
   NoteVersion,
+  RestorePreview,
   VersionWithText,
 } from '../../../src-shared/ipc/history.ts'
 import { attempt, useBridge } from '../../bridge/bridge.ts'
@@ -88,6 +89,17 @@ export function useText(
   if (rev === 0) return ok('')
   if (error !== null) return fail(error)
   return data && (data.ok ? ok(data.value.text) : fail(errorText(data.error)))
+}
+
+/** What restoring the version would write, or an error message. Null before the first result. */
+export function useRestorePreview(
+  id: string,
+  { rev, at, pending }: NoteVersion,
+): Outcome<RestorePreview, string> | null {
+  const options = { version: [at, pending] }
+  const { data, error } = useCall('notes/restore-preview', { id, rev, pending: true }, options)
+  if (error !== null) return fail(error)
+  return data && (data.ok ? data : fail(errorText(data.error)))
 }
 
 /**

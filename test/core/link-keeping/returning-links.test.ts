@@ -152,6 +152,8 @@ test.for(['undoing its deletion', 'putting it back'])(
       await write(on, id, 'Monday\nTuesday\nRead [[Plan]].\n')
       const text = 'Monday\nDiscuss [[Old]] first.\nTuesday\nRead [[Plan]].\n'
       if (way === 'putting it back') {
+        const preview = await on.call('history/put-back-preview', { id, query: 'Discuss', pending })
+        expect(preview.excerpt).toBe('Discuss [[Old]] first.')
         const range = await on.call('history/put-back', { id, query: 'Discuss', pending })
         expect(text.slice(range.from, range.to).trim()).toBe('Discuss [[Old]] first.')
       } else {
@@ -163,6 +165,96 @@ test.for(['undoing its deletion', 'putting it back'])(
       expect([await on.textOf(id), await openedBy(on, id)]).toEqual([text, [plan, newPlan]])
     }),
 )
+
+test('the preview of a deleted card shows the link that comes back', () =>
+  withGroup(1, async (_, on) => {
+    const plan = await create(on, 'Plan')
+    const kept = card('kept', { text: 'Monday' })
+    const text = canvasText([card('words', { text: 'Discuss [[Plan]].' }), kept])
+    await on.call('files/new-text', { kind: 'canvas', name: 'Board', notebook: null, text })
+    await on.world.run(roundMs)
+    const id = await idWith(on, '"words"')
+    await write(on, id, canvasText([kept]))
+    await reuseName(on, plan)
+
+    const preview = await on.call('history/put-back-preview', { id, query: 'Discuss', pending })
+    expect(preview.excerpt).toBe('Discuss [[Old]].')
+  }))
+
+test.for([
+  ['is respelled', false, 'Discuss [[Old]].'],
+  ['is reported if its target is in Trash', true, 'Discuss [[Plan]].'],
+] as const)('a link in a single restored passage %s', ([, isTrashed, passage]) =>
+  withGroup(1, async (cast, on) => {
+    const plan = await create(on, 'Plan')
+    const id = await create(on, 'Agenda', 'Discuss [[Plan]].\n\nMonday\n')
+    await write(on, id, 'Monday\n')
+    const newPlan = await reuseName(on, plan)
+    const before = 'Monday\n\nRead [[Plan]].\n'
+    await write(on, id, before)
+    if (isTrashed) await on.call('notes/trash', { ids: [plan] })
+
+    const compared = await on.call('notes/restore-preview', { id, rev: 1, pending })
+    expect(compared).toEqual({ text: `${passage}\n\nMonday\n`, hasMissingLinks: isTrashed })
+    await write(on, id, `${passage}\n\n${before}`)
+    if (isTrashed) await on.call('notes/passage-restored', { id, rev: 1, pending, before })
+    await rest(cast)
+    expect(await reportsOn(on)).toEqual(isTrashed ? [[id, 'Plan']] : [])
+
+    if (isTrashed) await on.call('notes/restore', { ids: [plan] })
+    await rest(cast)
+    expect(await openedBy(on, id)).toEqual([plan, newPlan])
+  }),
+)
+
+/** Returns a function that restores notes to this moment. */
+async function markMoment(on: Computer) {
+  const { machine, past } = await on.done('the member', on.device.member())
+  const { index } = machine
+  // Its code is loaded in real time, for which a simulated call would not wait.
+  await past.load()
+  return async (scope: object): Promise<void> => {
+    const ids = (await on.call('past/changes', { index, scope })).map(({ id }) => id)
+    await on.call('past/restore', { index, scope, ids, replacesWaiting: false })
+    await on.world.run(roundMs)
+  }
+}
+
+test.for([
+  ['has a namesake there by now', true, 'See [[Old]].'],
+  ['has a namesake only beside the note', false, 'See [[Plan]].'],
+] as const)('a note that goes back to its notebook keeps a target that %s', ([, isReused, text]) =>
+  withGroup(1, async (cast, on) => {
+    const plan = await create(on, 'Work/Plan')
+    const id = await create(on, 'Work/Agenda', 'See [[Plan]].')
+    const goBack = await markMoment(on)
+    await write(on, id, 'Nothing to see.')
+    await on.call('PATCH /v1/notes/{id}', { id, notebook: 'Home' })
+    if (isReused) await on.call('links/rename', { id: plan, name: 'Old' })
+    await create(on, isReused ? 'Work/Plan' : 'Home/Plan')
+    await goBack({ kind: 'note', id })
+    await rest(cast)
+
+    expect([await on.textOf(id), await openedBy(on, id)]).toEqual([text, [plan]])
+  }),
+)
+
+test('a restored notebook keeps the targets outside it, and the spelling of links within it', () =>
+  withGroup(1, async (cast, on) => {
+    const plan = await create(on, 'Plan')
+    const ideas = await create(on, 'Work/Ideas')
+    const id = await create(on, 'Work/Agenda', 'See [[Plan]] and [[Ideas]].')
+    const goBack = await markMoment(on)
+    await write(on, id, 'Nothing to see.')
+    await reuseName(on, plan)
+    await on.call('links/rename', { id: ideas, name: 'Old ideas' })
+    await create(on, 'Work/Ideas')
+    await goBack({ kind: 'notebook', notebook: 'Work' })
+    await rest(cast)
+
+    expect(await on.textOf(id)).toBe('See [[Old]] and [[Ideas]].')
+    expect(await openedBy(on, id)).toEqual([plan, ideas])
+  }))
 
 const steps = fc.array(fc.constantFrom('add', 'add', 'delete', 'reuse', 'restore'), {
   minLength: 6,

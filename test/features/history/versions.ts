@@ -41,6 +41,6 @@ export function portsOf({ history, document }: ReturnType<typeof historyOfTexts>
 }
 
 const withoutLinks = {
-  respelling: (text: string) => diff(text, text),
+  respelled: (text: string) => text,
   pinMissing: async () => undefined,
 }

@@ -19,7 +19,11 @@ import {
   string,
   stringOrNull,
 } from '../../../../src-shared/ipc/public-schema.ts'
-import { bodyBytesMax, sectionsMax } from '../../../../src-shared/notes/replicated/limits.ts'
+import {
+  bodyBytesMax,
+  mergedBodyBytesMax,
+  sectionsMax,
+} from '../../../../src-shared/notes/replicated/limits.ts'
 import type { NotesDevice } from '../../../app/guest/notes-device.ts'
 import { listLimitDefault, listLimitMax } from '../../../core/notes/reading/note-list.ts'
 import type { Edit } from '../../../core/notes/writes/planned-edit.ts'
@@ -30,7 +34,11 @@ import type { Wait } from '../../../core/requests/wait.ts'
 import { forgetOlderVersions, previewForgetting } from '../../../features/history/forgetting.ts'
 import { historyPageVersions, type VersionOption } from '../../../features/history/history-view.ts'
 import { type ResolveReview, resolveReview } from '../../../features/history/resolve-review.ts'
-import { restoreVersion } from '../../../features/history/restore-version.ts'
+import {
+  pinRestoredPassage,
+  previewRestore,
+  restoreVersion,
+} from '../../../features/history/restore-version.ts'
 import { previewRevert, revert } from '../../../features/history/revert.ts'
 import { fallible, guest, guestMember, guestRowsOn, route, write } from '../operation.ts'
 import {
@@ -63,6 +71,7 @@ const seenParams = { pending: flag, hash: text }
 const olderVersions = oneNote.extend({ before: int.min(0), ...seenVersion })
 const range = { from: int.min(0), to: int.min(0) }
 const page = oneNote.extend({ cursor: string.max(20).nullable(), ...pendingField })
+const oneRevision = oneNote.extend({ rev: int.min(1), ...seenVersion })
 const oldChange = oneNote.extend({ ...range, ...seenVersion })
 
 const revision = parameter(
@@ -137,10 +146,16 @@ export const historyOperations = [
       })),
       present: (found, { id }) => ({ ...found, id, body: found.text }),
     }),
-  guest.write(
-    'notes/restore-version',
-    oneNote.extend({ rev: int.min(1), ...seenVersion }),
-    ({ id, ...version }, device, { window }) => restoreInWindow(device, id, version, window),
+  guestMember.fallible('notes/restore-preview', oneRevision, ({ id, ...version }, member) =>
+    previewRestore(member, id, version),
+  ),
+  guestMember.fallible(
+    'notes/passage-restored',
+    oneRevision.extend({ before: string.max(mergedBodyBytesMax) }),
+    ({ id, ...passage }, member) => pinRestoredPassage(member, id, passage),
+  ),
+  guest.write('notes/restore-version', oneRevision, ({ id, ...version }, device, { window }) =>
+    restoreInWindow(device, id, version, window),
   ),
   route('POST /v1/notes/{id}/history/{rev}/restore', 'Restore a text as a new version', {
     params: { id: note, rev: revision, wait, ...seenParams },

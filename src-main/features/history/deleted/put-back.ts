@@ -60,7 +60,8 @@ export async function putBack(
   const returning = await links.keeper.returningFrom(history, lastMatch.rev)
   let range: Span = { from: 0, to: 0 }
   const finish = (now: Document, found: Reinsertion, time: string) => {
-    const respelling = returning.respelling(splice(now.text, found.changes), now.text)
+    const inserted = splice(now.text, found.changes)
+    const respelling = diff(inserted, returning.respelled(inserted, now.text))
     range = mapRange(found.range, respelling)
     return pushRestoration(now, { changes: compose(found.changes, respelling) }, time)
   }
@@ -102,8 +103,15 @@ export async function previewPutBack(
   const found = await findDeleted(ports, id, words, option)
   if (!found.ok) return found
   const { history, document, lastMatch } = found.value
-  const { insert } = await planReinsertion(ports.offload, lastMatch, history, document)
-  const passage = insert.trim()
+  const { insert, changes } = await planReinsertion(ports.offload, lastMatch, history, document)
+  const returning = await ports.links.keeper.returningFrom(history, lastMatch.rev)
+  const inserted = splice(document.text, changes)
+  const respelled = returning.respelled(inserted, document.text)
+  const wordsOf = (text: string): string => searchableText(dataKindOfDocument(document), text)
+  const passage =
+    respelled === inserted
+      ? insert.trim()
+      : passageAfter(insert.trim(), wordsOf(inserted), wordsOf(respelled))
   const toCharacterStart = (at: number): number => (isInsidePair(passage, at) ? at - 1 : at)
   const half = passageExcerptLengthMax / 2
   const excerpt =
@@ -111,6 +119,14 @@ export async function previewPutBack(
       ? passage
       : `${passage.slice(0, toCharacterStart(half))} … ${passage.slice(toCharacterStart(passage.length - half))}`
   return ok({ excerpt: excerpt.replace(/\s*\n\s*/g, '\n'), length: passage.length })
+}
+
+/** What has become of a passage of `before` in `after`. The searched words are in no other place. */
+function passageAfter(passage: string, before: string, after: string): string {
+  const start = before.indexOf(passage)
+  if (start < 0) return passage
+  const { from, to } = mapRange({ from: start, to: start + passage.length }, diff(before, after))
+  return after.slice(from, to)
 }
 
 function planReinsertion(

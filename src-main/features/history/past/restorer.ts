@@ -17,8 +17,7 @@ import {
   type RestoreScope,
 } from '../../../../src-shared/ipc/past.ts'
 import type { TextChange } from '../../../../src-shared/merging/undoing.ts'
-import { splice } from '../../../../src-shared/notes/replicated/splice.ts'
-import type { ReturningLinks } from '../../../core/link-keeping/returning-links.ts'
+import type { ReturningLinks, Surroundings } from '../../../core/link-keeping/returning-links.ts'
 import { withMetadataEdits, withTrashRecord } from '../../../core/notes/writes/metadata-edit.ts'
 import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
 import { pushRestoration, restorationEdit } from '../../../core/notes/writes/restoring.ts'
@@ -62,7 +61,11 @@ export interface RestorerPorts extends ChangePorts, HostPorts<'random' | 'offloa
   /** The note's links mean what they open when the batch has ended. */
   onRestored(id: NoteId): void
   /** Null: the note has no history. */
-  returningLinks(id: NoteId, rev: number): Promise<ReturningLinks | null>
+  returningLinks(
+    id: NoteId,
+    rev: number,
+    surroundings: Surroundings,
+  ): Promise<ReturningLinks | null>
 }
 
 export interface RestoreRequest {
@@ -154,7 +157,10 @@ export class Restorer {
     const { steps, errors } = await this.#writeInBatches(all, inPlace, async (id, writes) => {
       const plan = await planRestore(past, this.#ports, collection.value, scope, id)
       if (plan !== null && !wanted.has(id)) return ok(null)
-      const done = plan === null ? ok(null) : await this.#restoreNote(writes, plan, replacesWaiting)
+      const returning =
+        plan && scope.kind !== 'all' ? await this.#returningLinks(plan, wanted) : null
+      const done =
+        plan === null ? ok(null) : await this.#restoreNote(writes, plan, returning, replacesWaiting)
       if (done.ok && scope.kind !== 'note' && !plan?.isAlone) inPlace.push(id)
       return done
     })
@@ -224,6 +230,7 @@ export class Restorer {
   async #restoreNote(
     writes: Writes,
     plan: RestorePlan,
+    returning: ReturningLinks | null,
     replacesWaiting: boolean,
   ): Promise<NoteOutcome> {
     const { change, target, isAlone } = plan
@@ -232,11 +239,7 @@ export class Restorer {
     if (target === null && change.kind === 'deleted') return fail(versionDeleted)
     if (target === null)
       return fail(await versionUnavailable(this.#ports.past().ports.fetcher, change.id))
-    const returning = await this.#returningLinks(plan)
-    const text =
-      target.text && returning
-        ? splice(target.text, returning.respelling(target.text))
-        : target.text
+    const text = target.text && returning ? returning.respelled(target.text) : target.text
     const replace = restorationEdit(this.#ports.offload, text ?? '')
     const editText: Edit = (document, at) => {
       if (text === undefined || text === document.text) return ok(document)
@@ -250,11 +253,14 @@ export class Restorer {
     return written
   }
 
-  /** A note that is restored alone comes back among today's names. Its links are spelled for its present notebook, so it must stay there. */
-  async #returningLinks({ change, isAlone, rev }: RestorePlan): Promise<ReturningLinks | null> {
-    const { id, aspects } = change
-    const isInPlace = isAlone && aspects.includes('text') && !aspects.includes('notebook')
-    return isInPlace && rev !== undefined ? this.#ports.returningLinks(id, rev) : null
+  /** A note or a notebook comes back among today's names of all other notes. */
+  async #returningLinks(
+    { change, target, isAlone, rev }: RestorePlan,
+    restored: ReadonlySet<NoteId>,
+  ): Promise<ReturningLinks | null> {
+    if (rev === undefined || !change.aspects.includes('text')) return null
+    const surroundings = { notebook: target?.notebook, ...(!isAlone && { restored }) }
+    return this.#ports.returningLinks(change.id, rev, surroundings)
   }
 
   #undoNote(writes: Writes, { id, before, after, rev }: NoteRestoration): Promise<NoteOutcome> {
