@@ -6,6 +6,10 @@ export interface AddressedData {
   readonly bytes: Uint8Array<ArrayBuffer>
 }
 
+export function dataUrlOf(data: { readonly type: string; readonly bytes: Uint8Array }): string {
+  return `data:${data.type};base64,${data.bytes.toBase64()}`
+}
+
 /** Reads a `data:` address. A device has no `fetch` that is synchronous, and the window's policy does not let it fetch one. */
 export function dataIn(address: string): AddressedData {
   const head = address.slice('data:'.length, address.indexOf(','))

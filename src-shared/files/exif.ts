@@ -9,7 +9,7 @@ const entryBytes = 12
 export function orientationOf(file: Uint8Array): number {
   try {
     const exif = exifOf(file)
-    return exif === null ? uprightOrientation : orientationIn(exif)
+    return exif === null ? uprightOrientation : readOrientation(exif)
   } catch {
     return uprightOrientation
   }
@@ -35,7 +35,16 @@ function exifOf(file: Uint8Array): Uint8Array | null {
   return null
 }
 
-function orientationIn(exif: Uint8Array): number {
+/** The same for Exif data alone, which some programs begin with its name. */
+export function orientationIn(exif: Uint8Array): number {
+  try {
+    return readOrientation(hasBytes(exif, 0, 'Exif') ? exif.subarray(6) : exif)
+  } catch {
+    return uprightOrientation
+  }
+}
+
+function readOrientation(exif: Uint8Array): number {
   const view = viewOf(exif)
   const isLittleEndian = hasBytes(exif, 0, 'II')
   const directory = view.getUint32(4, isLittleEndian)

@@ -1,9 +1,10 @@
 /** Changes a copy of a page for the formats that have only text, tables and pictures: Word and Markdown. */
+import { dataUrlOf } from '../../../src-shared/basics/data-address.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { element } from '../../markdown/element.ts'
 import { flattenFootnotes } from './flat-footnotes.ts'
 import { pageStyles } from './html-file.ts'
-import { dataUrlOf, rasterPicture } from './picture-files.ts'
+import { rasterPicture } from './picture-files.ts'
 import { inlinePictures, leaveOut, type PictureReader } from './pictures.ts'
 import type { AddRemark } from './remarks.ts'
 import { xmlText } from './xml-text.ts'

@@ -1,8 +1,8 @@
 /** Removes what a page holds but does not show, and lists what it shows in place of something else. */
-import { dataIn } from '../../../src-shared/basics/data-address.ts'
+import { dataIn, dataUrlOf } from '../../../src-shared/basics/data-address.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { decodeEntities } from '../../../src-shared/markdown/entities.ts'
-import { dataUrlOf, rasterPicture } from './picture-files.ts'
+import { rasterPicture } from './picture-files.ts'
 import type { AddRemark } from './remarks.ts'
 import { trimCards } from './trim-cards.ts'
 

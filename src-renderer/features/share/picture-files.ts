@@ -1,5 +1,6 @@
 /** A picture's bytes as an address, and drawn anew. */
 
+import { dataUrlOf } from '../../../src-shared/basics/data-address.ts'
 import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
 import type { Size } from '../../editor/media/picture-sizes.ts'
 
@@ -13,10 +14,6 @@ const vectorScale = 3
 /** The longer side of a picture that is drawn anew, in pixels. */
 const drawnSideMax = 4_096
 const photoQuality = 0.92
-
-export function dataUrlOf({ bytes, type }: PictureFile): string {
-  return `data:${type};base64,${bytes.toBase64()}`
-}
 
 async function load(file: PictureFile): Promise<HTMLImageElement> {
   const image = Object.assign(new Image(), { src: dataUrlOf(file) })

@@ -1,10 +1,10 @@
 /** The pictures of a shared page as files. */
-import { dataIn } from '../../../src-shared/basics/data-address.ts'
+import { dataIn, dataUrlOf } from '../../../src-shared/basics/data-address.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
+import { withoutMetadata } from '../../../src-shared/files/picture-metadata.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { dataUrlOf, type PictureFile, redrawn } from './picture-files.ts'
-import { withoutMetadata } from './picture-metadata.ts'
+import { type PictureFile, redrawn } from './picture-files.ts'
 import type { SharePorts } from './ports.ts'
 import type { AddRemark } from './remarks.ts'
 

@@ -2,6 +2,7 @@
 
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { PaperSize } from '../../../src-shared/files/paper-size.ts'
+import { keepsMetadata, withoutMetadata } from '../../../src-shared/files/picture-metadata.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import { type FileInfo, isAvailable } from '../../../src-shared/ipc/files.ts'
 import { element } from '../../markdown/element.ts'
@@ -16,7 +17,6 @@ import {
   resolveLinks,
   unlinkOthers,
 } from './page-links.ts'
-import { keepsMetadata, withoutMetadata } from './picture-metadata.ts'
 import { type PictureReader, pictureReader } from './pictures.ts'
 import type { SharePorts } from './ports.ts'
 import { type AddRemark, type Remark, remarkOf } from './remarks.ts'

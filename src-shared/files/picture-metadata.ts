@@ -1,13 +1,13 @@
 /** Removes what a picture's file says beside the picture: where and by whom it was taken, its captions, or the scene that it was drawn from. */
 
-import { concatBytes, viewOf } from '../../../src-shared/basics/bytes.ts'
-import { dataIn } from '../../../src-shared/basics/data-address.ts'
-import { hasBytes, orientationOf, uprightOrientation } from '../../../src-shared/files/exif.ts'
-import type { FileInfo } from '../../../src-shared/ipc/files.ts'
-import { dataUrlOf } from './picture-files.ts'
+import { concatBytes, viewOf } from '../basics/bytes.ts'
+import { dataIn, dataUrlOf } from '../basics/data-address.ts'
+import { fromUtf8, toUtf8 } from '../basics/utf8.ts'
+import { hasBytes, orientationIn, orientationOf, uprightOrientation } from './exif.ts'
+import type { NamedFile } from './file.ts'
 
 /** A picture's name or type says that it may have metadata which `withoutMetadata` cannot remove. */
-export function keepsMetadata({ type, path }: Pick<FileInfo, 'type' | 'path'>): boolean {
+export function keepsMetadata({ type, path }: Pick<NamedFile, 'type' | 'path'>): boolean {
   if (/^image\/(?:jpeg|png|gif|webp|bmp|svg\+xml)$/.test(type)) return false
   return type.startsWith('image/') || otherPhotoNames.test(path)
 }
@@ -66,9 +66,16 @@ function nextMarker(file: Uint8Array, from: number): number {
 }
 
 function exifSegment(orientation: number): Uint8Array {
-  const header = '\xff\xe1\0\x22Exif\0\0MM\0*\0\0\0\x08'
-  const directory = `\0\x01\x01\x12\0\x03\0\0\0\x01\0${String.fromCharCode(orientation)}\0\0\0\0\0\0`
-  return Uint8Array.from(header + directory, (each) => each.charCodeAt(0))
+  return fromLatin1(`\xff\xe1\0\x22Exif\0\0${exifWith(orientation)}`)
+}
+
+/** Exif data of 26 bytes, which has nothing but the orientation. */
+function exifWith(orientation: number): string {
+  return `MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0${String.fromCharCode(orientation)}\0\0\0\0\0\0`
+}
+
+function fromLatin1(text: string): Uint8Array {
+  return Uint8Array.from(text, (each) => each.charCodeAt(0))
 }
 
 /** The pixels, their colors and size, and an animation. */
@@ -77,9 +84,10 @@ const neededPngChunks =
     ' ',
   )
 
-/** One that its Exif data turns would look different without it. */
-function barePng(file: Uint8Array): Uint8Array | null {
-  if (orientationOf(file) !== uprightOrientation) return null
+/** The CRC of the chunk with `exifWith`, for the orientations from 2 to 8. */
+const exifChunkSums = '22286f7a 845f64ce 41f85a40 e78f51f4 d6674b69 701040dd 86583034'.split(' ')
+
+function barePng(file: Uint8Array): Uint8Array {
   const kept = [file.subarray(0, 8)]
   for (let at = 8; at + 12 <= file.length;) {
     const end = at + 12 + viewOf(file).getUint32(at)
@@ -89,6 +97,10 @@ function barePng(file: Uint8Array): Uint8Array | null {
     if (hasBytes(file, at + 4, 'IEND')) break
     at = end
   }
+  const orientation = orientationOf(file)
+  const sum = exifChunkSums[orientation - 2]
+  if (sum !== undefined)
+    kept.splice(2, 0, fromLatin1(`\0\0\0\x1aeXIf${exifWith(orientation)}`), Uint8Array.fromHex(sum))
   return concatBytes(kept)
 }
 
@@ -105,7 +117,7 @@ function bareGif(file: Uint8Array): Uint8Array {
       kept.push(file.subarray(at, end + 1))
     at = end + 1
   }
-  return concatBytes([...kept, new TextEncoder().encode(';')])
+  return concatBytes([...kept, fromLatin1(';')])
 }
 
 const neededWebpChunks = ['VP8 ', 'VP8L', 'VP8X', 'ALPH', 'ANIM', 'ANMF', 'ICCP']
@@ -115,8 +127,13 @@ function bareWebp(file: Uint8Array): Uint8Array {
   const bare = Uint8Array.from(file.subarray(0, 8 + viewOf(file).getUint32(4, true)))
   for (let at = 12; at + 8 <= bare.length;) {
     const size = viewOf(bare).getUint32(at + 4, true)
-    if (!neededWebpChunks.some((name) => hasBytes(bare, at, name)))
-      bare.fill(0, at + 8, at + 8 + size)
+    if (!neededWebpChunks.some((name) => hasBytes(bare, at, name))) {
+      const data = bare.subarray(at + 8, at + 8 + size)
+      const orientation = hasBytes(bare, at, 'EXIF') ? orientationIn(data) : uprightOrientation
+      data.fill(0)
+      if (orientation !== uprightOrientation)
+        data.set(fromLatin1(exifWith(orientation)).subarray(0, data.length))
+    }
     at += 8 + size + (size % 2)
   }
   return bare
@@ -124,8 +141,9 @@ function bareWebp(file: Uint8Array): Uint8Array {
 
 /** Editors keep their own data in comments, in `metadata` and in attributes. Null also if it is not UTF-8. */
 function bareSvg(file: Uint8Array): Uint8Array | null {
-  const svg = withBarePictures(new TextDecoder().decode(file))
-  if (svg === null || svg.includes('\ufffd') || svg.includes('\0')) return null
+  const text = fromUtf8(file)
+  const svg = text === null ? null : withBarePictures(text)
+  if (svg === null || svg.includes('\0')) return null
   const usedIds = new Set(
     svg.match(/(?<=#)[^\s"'(){},;]+/g)?.flatMap((id) => [id, ...id.split(/[.:>[]/)]),
   )
@@ -143,11 +161,11 @@ function bareSvg(file: Uint8Array): Uint8Array | null {
         isUnused(name, value ?? other, tag) ? '' : attribute,
       ),
     )
-  return new TextEncoder().encode(bare)
+  return toUtf8(bare)
 }
 
 /** An SVG holds its photos whole, as addresses. Null: one of them would keep its metadata. */
-function withBarePictures(svg: string): string | null {
+export function withBarePictures(svg: string): string | null {
   let isBare = true
   const changed = svg.replace(/data:image\/[\w.+-]+;base64,[^"')<]*/gi, (address) => {
     const { bytes, type } = dataIn(address.replace(/&#\w+;/g, ''))

@@ -1,10 +1,9 @@
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  keepsMetadata,
-  withoutMetadata,
-} from '../../../src-renderer/features/share/picture-metadata.ts'
-import { orientationOf } from '../../../src-shared/files/exif.ts'
-import { pngChunk, samplePicture } from '../../support/sample-pictures.ts'
+import { orientationIn, orientationOf } from '../../../src-shared/files/exif.ts'
+import { keepsMetadata, withoutMetadata } from '../../../src-shared/files/picture-metadata.ts'
+import { pngChunk, samplePicture, withOrientation } from '../../support/sample-pictures.ts'
+import { cases } from '../../support/volume.ts'
 
 const bare = (file: string, type = '') =>
   Buffer.from(withoutMetadata(Buffer.from(file, 'latin1'), type)).toString('latin1')
@@ -56,6 +55,23 @@ test('a JPEG loses what stands between its scans and after its end', () => {
   expect(bare(bare(latin1('meadow.jpg')) + appended)).toBe(bare(latin1('meadow.jpg')))
 })
 
+test('whatever a camera adds to a photo, the same pixels and orientation remain, and nothing else', async () => {
+  const plain = Buffer.from(bare(latin1('meadow.jpg')), 'latin1')
+  const segment = fc
+    .tuple(fc.constantFrom(0xe1, 0xe2, 0xeb, 0xed, 0xfe), fc.uint8Array({ maxLength: 200 }))
+    .map(([marker, data]) => Buffer.of(0xff, marker, 0, data.length + 2, ...data))
+  const turn = fc.integer({ min: 1, max: 8 })
+  await fc.assert(
+    fc.property(fc.array(segment), turn, fc.uint8Array(), (added, orientation, appended) => {
+      const file = Buffer.concat([plain.subarray(0, 2), ...added, plain.subarray(2), appended])
+      const cleaned = withoutMetadata(withOrientation(file, orientation, 'II'), '')
+      const wanted = orientation === 1 ? plain : withOrientation(plain, orientation, 'MM')
+      expect(wanted.equals(cleaned)).toBe(true)
+    }),
+    cases(100),
+  )
+})
+
 test('a GIF keeps its frames and their repetition, and loses comments, XMP data and what follows its end', () => {
   const file = latin1('signed.gif')
   const plain = file.replaceAll('!\xfe\rSECRETcomment\0', '')
@@ -66,15 +82,25 @@ test('a GIF keeps its frames and their repetition, and loses comments, XMP data 
   expect(bare(`${file.slice(0, -1)}${xmp};Home`)).toBe(plain)
 })
 
-test('a PNG loses the chunks of other programs, and one that is turned must be drawn anew', () => {
+test('a PNG loses the chunks of other programs, and one that is turned stays so', () => {
   const file = bare(latin1('receipt.png'))
   const withChunk = (name: string, data: string) =>
     file.slice(0, 33) +
     pngChunk(name, Buffer.from(data, 'latin1')).toString('latin1') +
     file.slice(33)
   expect(bare(withChunk('caBX', 'Ada'))).toBe(file)
-  const turned = withChunk('eXIf', 'II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0Home')
-  expect(withoutMetadata(Buffer.from(turned, 'latin1'), 'image/png')).toBeNull()
+  for (let orientation = 2; orientation <= 8; orientation++) {
+    const only = `MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0${byte(orientation)}\0\0\0\0\0\0`
+    expect(bare(withChunk('eXIf', `${only}Home`))).toBe(withChunk('eXIf', only))
+  }
+})
+
+test.each(['', 'Exif\0\0'])('a WebP that is turned stays so (%j)', (name) => {
+  const exif = `${name}II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0\0\0\0\0Home`
+  const start = `RIFFsizeWEBPVP8 \x01\0\0\0p\0EXIF${byte(exif.length)}\0\0\0`
+  const file = bare(start + exif)
+  expect(file).not.toContain('Home')
+  expect(orientationIn(Buffer.from(file.slice(start.length), 'latin1'))).toBe(6)
 })
 
 test('an animated WebP stays as it is, without what follows its end', () => {
