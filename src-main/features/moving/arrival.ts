@@ -117,9 +117,10 @@ async function plan(
     // A copy that is here already may go on linking to one that has been edited since.
     const idOf = (key: string): NoteId | undefined =>
       copies.get(key)?.find((copy) => linked?.has(copy)) ?? ids.get(key)
-    const inLinks = linkEdits(note, places.own, (to) => destinationOf(to, idOf(to)))
+    const copyOf = (to: string): Destination | undefined => destinationOf(to, idOf(to))
+    const inLinks = linkEdits(note, places.own, copyOf)
     const relinked = applyEdits(note.body, inLinks)
-    const body = withViewLinksKept(note, relinked, places, (key) => names.get(idOf(key) ?? ''))
+    const body = withViewLinksKept(note, relinked, places, copyOf)
     if (!body.ok) return failWith('not-now', nameLost(note.title, body.error))
     const missing = stored === null ? missingName(note, numberings) : undefined
     if (missing !== undefined) return failWith('not-now', nameLost(note.title, missing))

@@ -26,7 +26,7 @@ export const arrivingNote = z.strictObject({
   ...someFields,
   createdAt: timeSchema,
   updatedAt: timeSchema,
-  /** For each link as `fileLinkOf` writes it, and each note's name in a view spec as `link("name")`: the key of an arriving note, the path of an attachment that has arrived, or `leftBehind`. */
+  /** For each link as `fileLinkOf` writes it, and each name of a note or a file in a view spec as `link("name")`: the key of an arriving note, the path of an attachment that has arrived, or `leftBehind`. */
   links: z.array(z.strictObject({ link: string, to: string })),
 })
 

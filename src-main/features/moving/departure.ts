@@ -20,7 +20,8 @@ import type { MovingParts } from './parts.ts'
 
 /** The texts of one move, in UTF-8. They travel in one request. */
 export const movedBytesMax = 32 * 1024 * 1024
-const namedMax = 3
+/** How many names a refusal lists. */
+export const namedMax = 3
 
 export interface LeavingNote {
   readonly note: ReadNote
@@ -29,8 +30,8 @@ export interface LeavingNote {
   readonly links: ReadonlyMap<string, Meaning>
   /** The links to what stays, which must find nothing in the target. */
   readonly cut: readonly string[]
-  /** The notes that its view specs and queries name, whether they go along or not. */
-  readonly named: ReadonlyMap<string, NoteId>
+  /** The notes and files that its view specs and queries name, whether they go along or not. */
+  readonly named: ReadonlyMap<string, Meaning>
 }
 
 export interface Departure {
@@ -74,7 +75,8 @@ export async function readDeparture(parts: MovingParts, request: MoveRequest): R
     const cut = [...meanings].flatMap(([link, to]) =>
       links.has(link) || isMovedAway(parts, to) ? [] : link,
     )
-    const named = viewMeaningsIn(dataKindOf(note.fields), text, { own: place, rows })
+    const inViews = viewMeaningsIn(dataKindOf(note.fields), text, { own: place, rows })
+    const named = new Map(inViews.entries().filter(([, to]) => !isMovedAway(parts, to)))
     leaving.push({ note, text, links, cut, named })
     await slice()
   }

@@ -83,9 +83,14 @@ export function linkEdits(
 }
 
 /** It is not translated, because a repeated move must give the same text. */
-export const cutMark = ' (left behind)'
+const cutMark = ' (left behind)'
 /** Before the ending of a file's name, and before a query such as `?raw=true`. */
 const fileStemEnd = /(?:\.[^./?]*)?(?:\?.*)?$/
+
+export function withCutMark(path: string, isFile: boolean): string {
+  const at = isFile ? path.search(fileStemEnd) : splitNoteEnding(path).stem.length
+  return path.slice(0, at) + cutMark + path.slice(at)
+}
 
 function cuttingEdits(
   markdown: string,
@@ -97,9 +102,7 @@ function cuttingEdits(
     .filter((link) => cut.has(fileLinkOf(link)) && meaningOf(link, place) !== undefined)
     .map((link) => {
       const { path, pathSpan, quote } = link
-      const isFile = place.files.resolve(link, place.home) !== null
-      const at = isFile ? path.search(fileStemEnd) : splitNoteEnding(path).stem.length
-      const marked = path.slice(0, at) + cutMark + path.slice(at)
+      const marked = withCutMark(path, place.files.resolve(link, place.home) !== null)
       return { ...pathSpan, insert: escapeForQuote(fileLinkSource(link, marked), quote) }
     })
     .toArray()

@@ -2,16 +2,12 @@
 import { folderOf } from '../../../src-shared/basics/paths.ts'
 import type { MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { namesOf, pathOf } from '../../../src-shared/links/note-names.ts'
-import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { homeOfNote, vaultFolderOf } from '../../core/notes/note-home.ts'
 import { withNotebookSpaces } from '../../logic/evaluator/equality.ts'
-import type { Query, QueryName } from '../../logic/evaluator/query-names.ts'
-import { foundBy, type Spellings } from '../../logic/evaluator/renamed-queries.ts'
+import type { Spellings } from '../../logic/evaluator/renamed-queries.ts'
 import { pathParts } from '../../logic/evaluator/tasks/path-parts.ts'
 import type { LeavingNote } from './departure.ts'
-
-/** How a filter uses a name. `inFolder` is the function of view specs. */
-export type Use = 'inFolder' | (Pick<QueryName, 'field' | 'test'> & Pick<Query, 'language'>)
+import type { PathName } from './view-names.ts'
 
 /** The paths by which a filter finds a note: here also by that in its vault, and in the target only by `after`. */
 interface Filing {
@@ -41,9 +37,9 @@ export class Pickings {
   }
 
   /** The name that picks the same of the leaving notes in the target. Null if there is none. `view`: the note with the filter. */
-  nameAfter(name: string, use: Use, view: LeavingNote): string | null {
-    const key = JSON.stringify([name, use])
-    const candidates = this.#known.get(key) ?? candidatesFor(name, use, this.#filings)
+  nameAfter(written: PathName, view: LeavingNote): string | null {
+    const key = JSON.stringify([written.name, written.use])
+    const candidates = this.#known.get(key) ?? candidatesFor(written, this.#filings)
     this.#known.set(key, candidates)
     // A page that holds or shows a table usually lies outside the table's notebook, and may become one of its rows.
     const showsView = ({ leaving }: Filing): boolean =>
@@ -68,15 +64,15 @@ function filingOf(leaving: LeavingNote, notebook: MoveRequest['notebook']): Fili
 }
 
 /** The best comes first, which is the name itself. */
-function candidatesFor(name: string, use: Use, filings: readonly Filing[]): readonly Candidate[] {
+function candidatesFor(written: PathName, filings: readonly Filing[]): readonly Candidate[] {
+  const { name, isFixed, picks } = written
   const pickedBy = (text: string, pathsOf: (filing: Filing) => Spellings): Set<Filing> => {
-    const found = foundAmong(filings.map(pathsOf), plain(text), use)
+    const found = picks(plain(text), filings.map(pathsOf))
     return new Set(filings.filter((_, at) => found[at]))
   }
   const picked = pickedBy(name, ({ before }) => before)
   const [first] = picked
-  const isPattern = use !== 'inFolder' && use.test === 'pattern'
-  const names = first === undefined || isPattern ? [name] : [name, ...namesFor(name, use, first)]
+  const names = first === undefined || isFixed ? [name] : [name, ...namesFor(written, first)]
   return [...new Set(names)].map((candidate) => {
     const found = pickedBy(candidate, ({ after }) => [after])
     return {
@@ -87,24 +83,20 @@ function candidatesFor(name: string, use: Use, filings: readonly Filing[]): read
   })
 }
 
-function foundAmong(paths: readonly Spellings[], text: string, use: Use): readonly boolean[] {
-  if (use !== 'inFolder') return foundBy({ ...use, text }, use.language, paths)
-  return paths.map((each) => each.some((path = '') => isInNotebook(folderOf(path), text)))
-}
-
 /** What a name that picks this note may become: its whole path if it was one in a vault, the new notebook, or the note's new path. */
-function namesFor(name: string, use: Use, { before, after }: Filing): readonly string[] {
+function namesFor({ name, part }: PathName, { before, after }: Filing): readonly string[] {
   const [own, inVault] = before
   const bare = name.replace(/^\/|\/$/g, '')
   const stem = after.replace(/\.[^./]+$/, '')
   const isOfNote = before.some((path = '') => [bare, `${bare}.md`].includes(path))
-  const isRoot = use !== 'inFolder' && use.field === 'root'
-  const notebook = isRoot ? pathParts.root(after).slice(0, -1) : folderOf(after)
+  const notebook = part === 'root' ? pathParts.root(after).slice(0, -1) : folderOf(after)
   const whole = inVault === undefined ? '' : own.slice(0, -inVault.length) + bare
   const moved = isOfNote ? (bare.endsWith('.md') ? after : stem) : notebook
   const lead = name.startsWith('/') ? '/' : ''
   const end = name.endsWith('/') ? '/' : ''
-  return [whole, moved].flatMap((each) => (each === '' ? [] : [lead + each + end, each + end]))
+  return [whole, moved].flatMap((each) =>
+    each === '' ? [] : [lead + each + end, each + end, each],
+  )
 }
 
 /** As filters compare names. */

@@ -1,28 +1,22 @@
-/** [MV8] Which notes the view specs and queries of a note name, and the text that keeps that in another collection. Pure. */
+/** [MV8] Which notes and files the view specs and queries of a note name, and the text that keeps that in another collection. Pure. */
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
-import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
-import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
+import type { Outcome } from '../../../src-shared/basics/outcome.ts'
+import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import { numberedName, pathLink } from '../../../src-shared/links/link-spelling.ts'
 import type { NameTable } from '../../../src-shared/links/name-table.ts'
+import { fileLinkOfName } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, pathOf } from '../../../src-shared/links/note-names.ts'
-import { applyEdits, disjointEdits } from '../../../src-shared/markdown/edits.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
 import {
-  escapeInQuotes,
-  viewSpecFenceEdits,
-} from '../../../src-shared/views/editing/view-spec-texts.ts'
-import { type LinkPlace, meaningOf } from '../../core/link-keeping/meanings.ts'
-import {
-  eachQuery,
-  namesInQuery,
-  type Query,
-  queryEdits,
-} from '../../logic/evaluator/query-names.ts'
-import { renameInViewSpec } from '../../logic/evaluator/renamed-names.ts'
-import { foundBy } from '../../logic/evaluator/renamed-queries.ts'
+  type Destination,
+  type LinkPlace,
+  leadsTo,
+  type Meaning,
+  meaningOf,
+} from '../../core/link-keeping/meanings.ts'
 import { type ArrivingNote, leftBehind } from './arriving-note.ts'
-import { cutMark } from './links.ts'
+import { withCutMark } from './links.ts'
+import { type ViewLink, viewNamesIn, withViewNames } from './view-names.ts'
 
 /** A query reads a name as its own note would, and a view spec as each of its rows would. */
 export interface ViewPlaces {
@@ -31,30 +25,22 @@ export interface ViewPlaces {
   readonly rows: readonly LinkPlace[]
 }
 
-interface ViewLink {
-  readonly name: string
-  readonly isInSpec: boolean
-}
-
 export function distinctPlaces(places: readonly LinkPlace[]): readonly LinkPlace[] {
   const keyOfPlace = ({ location, home }: LinkPlace) =>
     JSON.stringify([location.source, location.folder, home])
   return [...new Map(places.map((place) => [keyOfPlace(place), place])).values()]
 }
 
-/** By each name that means one Markdown note, as `ArrivingNote.links` writes it. */
+/** By each name that means one note or file, as `ArrivingNote.links` writes it. */
 export function viewMeaningsIn(
   kind: DataKind | null,
   text: string,
   places: ViewPlaces,
-): ReadonlyMap<string, NoteId> {
-  const meanings = new Map<string, NoteId>()
-  for (const link of viewLinksIn(kind, text)) {
-    const found = new Set(meaningsOf(link, places).filter((each) => each !== undefined))
-    const [id] = found
-    const note = typeof id === 'string' ? places.own.names.get(id) : undefined
-    if (found.size === 1 && note !== undefined && note.dataKind === undefined)
-      meanings.set(keyOf(link), note.id)
+): ReadonlyMap<string, Meaning> {
+  const meanings = new Map<string, Meaning>()
+  for (const link of viewNamesIn(kind, text).filter((each) => each.kind === 'link')) {
+    const [only, ...others] = new Set(meaningsOf(link, places).filter((each) => each !== undefined))
+    if (only !== undefined && others.length === 0) meanings.set(keyOf(link), only)
   }
   return meanings
 }
@@ -64,23 +50,16 @@ export function withViewLinksKept(
   { dataKind, links }: ArrivingNote,
   text: string,
   places: ViewPlaces,
-  copyOf: (key: string) => NoteNames | undefined,
+  copyOf: (key: string) => Destination | undefined,
 ): Outcome<string, string> {
-  const kind = dataKind ?? null
-  const written = viewLinksIn(kind, text)
-  if (written.length === 0) return ok(text)
   const keys = new Map(links.map(({ link, to }) => [link, to]))
-  const spell = (link: ViewLink): string | null => {
+  return withViewNames(dataKind ?? null, text, (link) => {
+    if (link.kind !== 'link') return link.name
     const key = keys.get(keyOf(link))
     if (key === leftBehind) return cutName(link, places)
     const copy = key === undefined ? undefined : copyOf(key)
     return copy === undefined ? link.name : nameOfCopy(link, copy, places)
-  }
-  const after = withViewLinks(kind, text, (link) => spell(link) ?? link.name)
-  // A new name may have a sign that its place cannot hold.
-  const read = viewLinksIn(kind, after)
-  const lost = written.find((link, at) => read[at]?.name !== spell(link))
-  return lost === undefined ? ok(after) : fail(lost.name)
+  })
 }
 
 /** The paths of a copy that has a number. */
@@ -103,20 +82,21 @@ export function numberingOf(title: string, copy: NoteNames, names: NameTable): N
   }
 }
 
-/** A text that a query compares with names or paths, and that no longer picks one of the numbered copies. */
+/** A text that a view compares with names or paths, and for which the number of a copy decides whether it picks that copy. */
 export function missingName(
   { dataKind, body }: ArrivingNote,
   numberings: readonly Numbering[],
 ): string | undefined {
   if (numberings.length === 0) return undefined
-  for (const query of eachQuery(asMarkdown(dataKind ?? null, body))) {
-    for (const name of namesInQuery(query)) {
-      if (name.field === 'link' || name.field === 'tag') continue
-      const picks = (path: string) => foundBy(name, query.language, [[path]])[0]
-      const misses = ({ plain, titled, counted }: Numbering) =>
-        picks(plain) && !picks(name.field === 'name' ? titled : counted)
-      if (numberings.some(misses)) return name.text
-    }
+  for (const each of viewNamesIn(dataKind ?? null, body)) {
+    if (each.kind !== 'path') continue
+    const pickedAs = (form: keyof Numbering) =>
+      each.picks(
+        each.name,
+        numberings.map((numbering) => [numbering[form]]),
+      )
+    const after = pickedAs(each.part === 'name' ? 'titled' : 'counted')
+    if (pickedAs('plain').some((isPicked, at) => isPicked !== after[at])) return each.name
   }
   return undefined
 }
@@ -133,15 +113,18 @@ function meaningsOf({ name, isInSpec }: ViewLink, { own, rows }: ViewPlaces) {
 /** Marked as the links in texts are, so that a filter still finds those. */
 function cutName(link: ViewLink, places: ViewPlaces): string {
   if (meaningsOf(link, places).every((each) => each === undefined)) return link.name
-  const { stem, ending } = splitNoteEnding(link.name)
-  return stem + cutMark + ending
+  const { files, home } = places.own
+  const file = files.find(fileLinkOfName({ form: 'wiki', name: link.name }), home)
+  return withCutMark(link.name, file !== null)
 }
 
-function nameOfCopy(link: ViewLink, copy: NoteNames, places: ViewPlaces): string | null {
+function nameOfCopy(link: ViewLink, copy: Destination, places: ViewPlaces): string | null {
+  const reaches = (name: string) =>
+    meaningsOf({ ...link, name }, places).every((each) => leadsTo(each, copy))
+  if (!('id' in copy))
+    return [link.name, fileNameOf(copy.path), copy.path, `/${copy.path}`].find(reaches) ?? null
   const { names, location } = places.own
   const like = { form: 'wiki', name: link.name } as const
-  const reaches = (name: string) =>
-    meaningsOf({ ...link, name }, places).every((each) => each === copy.id)
   // The target's own notes are rows too, and one of them may lie nearer to a namesake.
   const others = names.with([])
   others.hide(copy.id)
@@ -151,35 +134,4 @@ function nameOfCopy(link: ViewLink, copy: NoteNames, places: ViewPlaces): string
   const pathFrom = (name: string) =>
     pathLink(names, location, copy, { like: { ...like, name }, ending })
   return [pathFrom(''), pathFrom('/')].find(reaches) ?? null
-}
-
-function viewLinksIn(kind: DataKind | null, text: string): readonly ViewLink[] {
-  const links: ViewLink[] = []
-  withViewLinks(kind, text, (link) => {
-    links.push(link)
-    return link.name
-  })
-  return links
-}
-
-function withViewLinks(
-  kind: DataKind | null,
-  text: string,
-  spell: (link: ViewLink) => string,
-): string {
-  const inViewSpec = (yaml: string): string =>
-    renameInViewSpec(yaml, 'note', (name) => spell({ name, isInSpec: true }))
-  if (kind === 'base') return inViewSpec(text)
-  const inQuery = (query: Query): string => {
-    const links = namesInQuery(query).filter(({ field }) => field === 'link')
-    const edits = links.flatMap(({ text: name, from, to, isQuoted }) => {
-      const after = spell({ name, isInSpec: false })
-      const insert = isQuoted ? escapeInQuotes('"', after) : after
-      return after === name ? [] : { from, to, insert }
-    })
-    return applyEdits(query.source, edits)
-  }
-  const markdown = asMarkdown(kind, text)
-  const edits = [...viewSpecFenceEdits(markdown, inViewSpec), ...queryEdits(markdown, inQuery)]
-  return applyEdits(text, disjointEdits(sourceEdits(kind, text, edits)))
 }

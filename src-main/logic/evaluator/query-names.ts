@@ -26,8 +26,8 @@ interface PlacedQuery extends Query {
 interface Use {
   /** What the text is compared with. `source`: a path after `FROM`. */
   readonly field: 'tag' | 'link' | 'source' | 'name' | 'filename' | 'path' | 'folder' | 'root'
-  /** `part` ignores case, and `exact-part` does not. */
-  readonly test: 'whole' | 'part' | 'exact-part' | 'pattern'
+  /** `part` ignores case, and the others do not. */
+  readonly test: 'whole' | 'part' | 'exact-part' | 'start' | 'end' | 'pattern'
 }
 
 /** The span is that of the text in the query's source, without quotes. It is empty if the text goes over several lines. */
@@ -124,8 +124,8 @@ function namesInTasks(source: string): readonly QueryName[] {
 const testsOfFunctions: ReadonlyMap<string, Use['test']> = new Map([
   ['econtains', 'exact-part'],
   ['contains', 'exact-part'],
-  ['startswith', 'exact-part'],
-  ['endswith', 'exact-part'],
+  ['startswith', 'start'],
+  ['endswith', 'end'],
   ['icontains', 'part'],
 ])
 

@@ -161,6 +161,10 @@ function matcherOf({
       return (part) => foldName(part).includes(folded)
     case 'exact-part':
       return (part) => part.includes(text)
+    case 'start':
+      return (part) => part.startsWith(text)
+    case 'end':
+      return (part) => part.endsWith(text)
     case 'pattern': {
       const [, source = '', flags = ''] = patternLiteral.exec(text) ?? []
       const pattern = attempt(() => compilePattern(source, flags, () => undefined))

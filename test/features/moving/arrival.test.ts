@@ -116,3 +116,45 @@ test.each([
   const loose = await home.add(`All\n\n${query('LIST WHERE contains(file.name, "Plan")')}`)
   value((await home.send(work.target, [loose, plan])).result)
 })
+
+const filtered = (filter: string) => `filters: ${filter}\nviews:\n  - type: table\n    name: All\n`
+
+test.each([
+  ['file.name == "Plan"', { notebook: 'Old' }],
+  ['file.basename != "Plan"', { notebook: 'Old' }],
+  ['file.path.endsWith("Plan.md")', {}],
+])('[MV8] a move is refused if a base’s %s would miss a numbered copy', async (filter, place) => {
+  await work.add('Plan', place)
+  await work.add('Budget\n\n[[Plan]]')
+  const addBase = (title: string, text: string) =>
+    home.add(filtered(text), { title, dataKind: 'base' })
+  const plan = await home.add('Plan')
+  const { result } = await home.send(work.target, [await addBase('Steps', filter), plan])
+  expect(errorOf(result).message).toContain('“Steps” picks notes by the name “Plan')
+  expect(await work.notes()).toHaveLength(2)
+  const loose = await addBase('All', 'file.name.startsWith("Plan")')
+  value((await home.send(work.target, [loose, plan])).result)
+})
+
+test.each([
+  ['map.png', true],
+  ['map.png', false],
+  ['Board.canvas', true],
+  ['Board.canvas', false],
+])('[MV8] a filter means no namesake of %s (which goes along: %s)', async (name, isGoing) => {
+  for (const side of [home, work]) {
+    await side.attach('map.png', side === home ? 'our map' : 'their map')
+    await side.add('{"nodes":[],"edges":[]}', { title: 'Board', dataKind: 'canvas' })
+  }
+  await work.add(`Budget\n\n![[${name}]]`)
+  const ids = [
+    await home.add(spec(name), { title: 'Steps', dataKind: 'base' }),
+    await home.add(isGoing ? `Pack\n\n![[${name}]]` : 'Pack'),
+  ]
+  const { result, copies } = await home.send(work.target, ids)
+  value(result)
+  const source = (await work.read(copies[0])).text
+  const rows = JSON.stringify(await run(work.device, 'POST /v1/views/query', { source }))
+  expect([...new Set(rows.match(/Pack|Budget/g))]).toEqual(isGoing ? ['Pack'] : [])
+  if (!isGoing) expect(source).toBe(spec(name.replace('.', ' (left behind).')))
+})

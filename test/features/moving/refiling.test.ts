@@ -27,7 +27,23 @@ const chosen = [undefined, null, 'Books', 'Books/Old', 'Shared', 'Mom’s "best"
 /** `§` stands for a name. */
 const spec = (filter: string) =>
   `# Books\nfilters: ${filter}\nviews:\n  - type: table\n    name: Books\n`
-const specs = ['file.inFolder("§")', 'file.folder == "§"', 'file.folder != "§"'].map(spec)
+const specs = [
+  'file.inFolder("§")',
+  'file.folder == "§"',
+  'file.folder != "§"',
+  'file.folder.startsWith("§")',
+  'file.folder.endsWith("§")',
+  'file.folder.contains("§")',
+  'file.folder.containsAny("§", "§")',
+  'file.folder.lower().contains("§") && file.name != "Books"',
+  'file.folder.split("/")[0] == "§"',
+  'file.folder.isEmpty()',
+  'file.path.startsWith("§")',
+  'file.path == "§.md"',
+  `'!file.path.contains("§")'`,
+  `'["§", "§"].contains(file.folder)'`,
+  '/^Books/.matches(file.path)',
+].map(spec)
 const fence = (language: string) => (source: string) => `\`\`\`${language}\n${source}\`\`\`\n`
 const fences = [
   ...specs.map(fence('base')),
@@ -37,6 +53,8 @@ const fences = [
     'LIST FROM "§" OR "§"\n',
     'LIST WHERE file.folder = "§"\n',
     'LIST WHERE contains(file.path, "§")\n',
+    'LIST WHERE startswith(file.folder, "§")\n',
+    'LIST WHERE endswith(file.folder, "§")\n',
   ].map(fence('dataview')),
   ...[
     'path includes §\n',
@@ -121,4 +139,43 @@ test('a moved view picks the same moved notes, or the move is refused', async ()
   )
   expect(rewritten).toBeGreaterThanOrEqual(expectedAtLeast(0.02, options.numRuns))
   expect(refused).toBeLessThan(options.numRuns / 2)
+})
+
+const refiled = (text: string, folder = 'Books/Old') =>
+  refile(
+    [leaving('Index', { folder: '' }, text, { dataKind: 'base' }), leaving('Row0', { folder }, '')],
+    'Club',
+    async () => {},
+  )
+
+test.each([
+  ['file.folder.startsWith("§")', 'Books', 'Club'],
+  [`file.folder.contains('§')`, 'old', 'Club'],
+  ['file.folder.containsAny("Films", "§")', 'Books', 'Club'],
+  ['file.path.startsWith("§")', 'Books/', 'Club/'],
+  ['file.path != "§"', 'Books/Old/Row0.md', 'Club/Row0.md'],
+  ['file.name.contains("§")', 'Row', 'Row'],
+  ['file.path != this.file.path && shelf.contains("§")', 'Books', 'Books'],
+])('in %s, "%s" becomes "%s"', async (filter, before, after) => {
+  const result = await refiled(spec(filter.replace('§', before)))
+  expect(result.value[0].text).toBe(spec(filter.replace('§', after)))
+})
+
+test.each(['', '/'])('a filter for the top level, "%s", gets the notebook', async (top) => {
+  const result = await refiled(spec(`file.folder == "${top}"`), '')
+  expect(result.value[0].text).toBe(spec('file.folder == "Club"'))
+})
+
+test.each([
+  ['a pattern', spec('/^Books/.matches(file.folder)'), '/^Books/.matches(file.folder)'],
+  ['an alias', 'filters: &own file.inFolder("Books")\nviews:\n  - name: *own\n', 'Books'],
+])('a move is refused if the name in %s cannot be rewritten', async (_, text, name) => {
+  expect((await refiled(text)).error.message).toContain(`by the notebook “${name}”`)
+})
+
+test('a Dataview test for the start of a folder is not taken for one for any part', async () => {
+  const text = fence('dataview')('LIST WHERE startswith(file.folder, "Books")\n')
+  const rows = ['Books', 'Work/Books'].map((folder, at) => leaving(`Row${at}`, { folder }, ''))
+  const notes = [leaving('Index', { folder: '' }, text), ...rows]
+  expect((await refile(notes, 'Club', async () => {})).ok).toBe(false)
 })
