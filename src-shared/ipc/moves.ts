@@ -7,6 +7,10 @@ export interface MoveRequest {
   readonly isCopy: boolean
   /** Where all notes arrive; null: in no notebook. Absent: each keeps its own. */
   readonly notebook?: string | null | undefined
+  /** True: the pictures that could be cleaned keep their metadata, such as their location. */
+  readonly keepsMetadata?: boolean | undefined
+  /** True: what is `uncleanable` goes along unchanged. Otherwise the move is refused if there is any. */
+  readonly sendsUncleanable?: boolean | undefined
   /** The `digest` of the preview that the user saw. Nothing is sent if a preview would now name something else. */
   readonly previewed?: string | undefined
 }
@@ -27,6 +31,8 @@ export interface MoveContents {
   readonly formerNames: readonly string[]
   /** The names of the attachments. */
   readonly files: readonly string[]
+  /** The photos and films whose metadata cannot be removed, and the notes that have such a photo in their text. */
+  readonly uncleanable: readonly string[]
   readonly notebooks: readonly string[]
   /** Also those in texts and properties. */
   readonly tags: readonly string[]
@@ -35,6 +41,8 @@ export interface MoveContents {
 
 export interface MovePreview extends MoveContents {
   readonly attachments: number
+  /** How many of them are pictures whose metadata can be removed. */
+  readonly cleanable: number
   readonly cutLinks: readonly CutLink[]
   /** The names of the deleted attachments that the notes still show. They stay behind. */
   readonly deletedFiles: readonly string[]

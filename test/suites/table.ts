@@ -518,6 +518,7 @@ const sweep = [
   'features/mirror/group-names.test.ts',
   'features/mirror/power-cuts.test.ts',
   'features/moving/arrival.test.ts',
+  'features/moving/pictures.test.ts',
   'features/pairing/copied-folder.test.ts',
   'features/pairing/data-notes.test.ts',
   'features/pairing/forwarded-port.test.ts',

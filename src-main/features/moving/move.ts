@@ -5,7 +5,7 @@ import { fail, ok } from '../../../src-shared/basics/outcome.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
 import type { Random } from '../../../src-shared/basics/random.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
-import { causeOf, TextError } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, listOf, quoteName, TextError } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
 import type { Moved, MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { applyEdits } from '../../../src-shared/markdown/edits.ts'
@@ -21,13 +21,14 @@ import {
 import type { Edit } from '../../core/notes/writes/planned-edit.ts'
 import { type ApiError, failWith, notNow, type Result } from '../../core/requests/errors.ts'
 import { type Arrived, type ArrivingNote, leftBehind } from './arriving-note.ts'
-import { filesOf, formerNameOf, type LeavingNote, readDeparture } from './departure.ts'
+import { filesOf, formerNameOf, type LeavingNote, namedMax, readDeparture } from './departure.ts'
 import type { MovingParts } from './parts.ts'
+import { fileToSend, picturesOf, type SentFile } from './pictures.ts'
 import { previewOf } from './preview.ts'
 
 /** The other collection. A write resolves when it is durable there, and every failure rejects. */
 export interface MoveTarget {
-  addFile(name: string, bytes: AsyncIterable<Uint8Array>): Promise<{ readonly path: string }>
+  addFile(name: string, bytes: SentFile['bytes']): Promise<{ readonly path: string }>
   addNotes(notes: readonly ArrivingNote[]): Promise<Arrived>
   /** `hashes`: of the attachments that the note shows, and whose bytes are there. */
   read(id: NoteId): Promise<{ readonly text: string; readonly hashes: readonly string[] }>
@@ -39,6 +40,14 @@ const notAsPreviewed = message(
   'The notes have changed since the preview, so nothing was sent. Try again.',
 )
 
+function uncleanableAmong(names: readonly string[]) {
+  return message(
+    'move.uncleanable',
+    'Quire can’t remove the location from {names}, so nothing was sent.',
+    { names: listOf(names.map(quoteName), namedMax) },
+  )
+}
+
 export async function moveNotes(
   parts: MovingParts,
   target: MoveTarget,
@@ -49,21 +58,30 @@ export async function moveNotes(
   if (!departure.ok) return departure
   const { notes, files } = departure.value
   const { previewed, notebook } = request
-  if (previewed !== undefined && previewed !== (await previewOf(parts, departure.value)).digest)
-    return failWith('not-now', notAsPreviewed)
+  const pictures = await picturesOf(parts, departure.value)
+  if (previewed !== undefined) {
+    const { digest } = await previewOf(parts, departure.value, pictures)
+    if (previewed !== digest) return failWith('not-now', notAsPreviewed)
+  }
+  if (pictures.uncleanable.length > 0 && !request.sendsUncleanable)
+    return failWith('not-now', uncleanableAmong(pictures.uncleanable))
   // The parsers of views are loaded on first use, because they would slow every start.
   const { refile } = await import('./refiling.ts')
   const refiled = await refile(notes, notebook, parts.links.slices())
   if (!refiled.ok) return refiled
   try {
-    const { stream } = parts.attachments.forExport
     const paths = new Map<FileRecord, string>()
-    for (const file of files)
-      paths.set(file, (await target.addFile(fileNameOf(file.path), stream(file))).path)
+    const sentHashes = new Map<FileRecord, string>()
+    for (const file of files) {
+      const { bytes, hash } = await fileToSend(parts, file, pictures, request)
+      paths.set(file, (await target.addFile(fileNameOf(file.path), bytes)).path)
+      sentHashes.set(file, hash)
+    }
     // A move that is repeated finds its copies, and a copy never does.
     const salt = request.isCopy ? newEpoch(random) : parts.selfId
     const sent = refiled.value
-    await compare(target, sent, await target.addNotes(arrivingNotes(sent, paths, salt)))
+    const arrived = await target.addNotes(arrivingNotes(sent, paths, salt))
+    await compare(target, sent, sentHashes, arrived)
   } catch (error) {
     return failWith(
       'not-now',
@@ -115,16 +133,17 @@ function contentOf({ explicitTitle, tags, fields }: ReadNote, text: string): str
   return JSON.stringify([explicitTitle, tags, fieldsWithDefaults(fields), text])
 }
 
-/** Reads each copy back. Rejects unless it has the original's text, apart from its new links, and shows the same bytes. */
+/** Reads each copy back. Rejects unless it has the original's text, apart from its new links, and shows the bytes that were sent. */
 async function compare(
   target: MoveTarget,
   notes: readonly LeavingNote[],
+  sentHashes: ReadonlyMap<FileRecord, string>,
   arrived: Arrived,
 ): Promise<void> {
   for (const [at, leaving] of notes.entries()) {
     const { id = '', edits = [] } = arrived.notes[at] ?? {}
     const { text, hashes } = await target.read(id)
-    const hasFiles = filesOf(leaving).every(({ hash }) => hashes.includes(hash))
+    const hasFiles = filesOf(leaving).every((file) => hashes.includes(sentHashes.get(file) ?? ''))
     if (hasFiles && text === applyEdits(leaving.text, edits)) continue
     const { title } = leaving.note
     throw new TextError(

@@ -18,18 +18,23 @@ import type { Result } from '../../core/requests/errors.ts'
 import { type Departure, formerNameOf, readDeparture } from './departure.ts'
 import { hiddenPartsOf } from './hidden-parts.ts'
 import type { MovingParts } from './parts.ts'
+import { type Pictures, picturesOf } from './pictures.ts'
 
 export async function previewMove(parts: MovingParts, request: MoveRequest): Result<MovePreview> {
   const departure = await readDeparture(parts, request)
   if (!departure.ok) return departure
-  const preview = await previewOf(parts, departure.value)
+  const preview = await previewOf(parts, departure.value, await picturesOf(parts, departure.value))
   const { notebook } = request
   if (notebook === undefined) return ok(preview)
   return ok({ ...preview, notebooks: notebook === null ? [] : [notebook] })
 }
 
 /** With each note in its own notebook. */
-export async function previewOf(parts: MovingParts, departure: Departure): Promise<MovePreview> {
+export async function previewOf(
+  parts: MovingParts,
+  departure: Departure,
+  pictures: Pictures,
+): Promise<MovePreview> {
   const { notes, files, cutLinks, deletedFiles } = departure
   const tags = new Set<string>()
   const hidden: { title: string; parts: readonly HiddenPart[] }[] = []
@@ -48,6 +53,7 @@ export async function previewOf(parts: MovingParts, departure: Departure): Promi
     titles: notes.map(({ note }) => note.title),
     formerNames: notes.flatMap(({ note }) => formerNameOf(note) ?? []),
     files: fileNamesOf(files),
+    uncleanable: pictures.uncleanable,
     notebooks: [...notebooks].sort(),
     tags: [...tags].sort(),
     hidden,
@@ -55,6 +61,7 @@ export async function previewOf(parts: MovingParts, departure: Departure): Promi
   return {
     ...contents,
     attachments: files.size,
+    cleanable: pictures.cleanable.size,
     cutLinks,
     deletedFiles: fileNamesOf(deletedFiles),
     digest: textHash(JSON.stringify(contents)),

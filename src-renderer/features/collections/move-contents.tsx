@@ -1,7 +1,8 @@
 /** The preview of a move: what goes along, and what stays behind. */
 import { useState } from 'react'
 import { t } from '../../../src-shared/i18n/translate.ts'
-import type { HiddenPart, MovePreview } from '../../../src-shared/ipc/moves.ts'
+import type { HiddenPart, MovePreview, MoveRequest } from '../../../src-shared/ipc/moves.ts'
+import { Checkbox } from '../../ui/form.tsx'
 import { formatList } from '../../ui/number-format.ts'
 import { displayTitle } from '../../workspace/open-button.tsx'
 
@@ -35,13 +36,57 @@ export function GoingAlong({ preview }: { readonly preview: MovePreview }) {
         <Names label={t('Attachments')} names={files} />
       </dl>
       <p>{t('Notes keep their dates and icons, and stay pinned or archived.')}</p>
-      {files.length > 0 && (
-        <p>{t('Attachments go along unchanged, so a photo may still say where it was taken.')}</p>
-      )}
       <Lines
         intro={t('The reading view hides these parts, but they go along too:')}
         lines={hiddenLines}
       />
+    </>
+  )
+}
+
+export type PictureChoices = Pick<MoveRequest, 'keepsMetadata' | 'sendsUncleanable'>
+
+interface PicturesProps {
+  readonly preview: MovePreview
+  readonly choices: PictureChoices
+  onChange(choices: PictureChoices): void
+}
+
+/** There are two choices, so that sending one film does not give away the location of every photo. */
+export function Locations({ preview, choices, onChange }: PicturesProps) {
+  const { cleanable, uncleanable } = preview
+  const { keepsMetadata = false, sendsUncleanable = false } = choices
+  return (
+    <>
+      {cleanable > 0 && (
+        <>
+          <p>
+            {t(
+              'Quire removes the location, date and other metadata from the pictures that it sends. The original files stay here.',
+            )}
+          </p>
+          <Checkbox
+            className="move-choice"
+            checked={keepsMetadata}
+            onChange={(isChecked) => onChange({ ...choices, keepsMetadata: isChecked })}
+          >
+            {t('Keep the pictures’ location and metadata')}
+          </Checkbox>
+        </>
+      )}
+      <Lines
+        intro={t('These may say where a photo or video was taken, and Quire can’t remove that:')}
+        lines={uncleanable.map(displayTitle)}
+      />
+      {uncleanable.length > 0 && (
+        <Checkbox
+          className="move-choice"
+          checked={sendsUncleanable}
+          onChange={(isChecked) => onChange({ ...choices, sendsUncleanable: isChecked })}
+        >
+          {t('Send them unchanged')}
+        </Checkbox>
+      )}
     </>
   )
 }

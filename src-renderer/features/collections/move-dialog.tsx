@@ -6,14 +6,16 @@ import { notebookProblem } from '../../notes/name-problems.ts'
 import { Confirm } from '../../ui/confirm.tsx'
 import type { DialogProps } from '../../ui/dialog.tsx'
 import { Checkbox, Radio } from '../../ui/form.tsx'
-import { GoingAlong, StayingBehind } from './move-contents.tsx'
+import { GoingAlong, Locations, type PictureChoices, StayingBehind } from './move-contents.tsx'
 import '../../notes/name-dialog.css'
 import './move-dialog.css'
+
+export type MoveChoices = PictureChoices & Pick<MoveRequest, 'notebook'>
 
 interface MoveProps extends DialogProps, MoveRequest {
   readonly preview: MovePreview
   readonly targets: readonly CollectionInfo[]
-  onConfirm(target: CollectionInfo, notebook: MoveRequest['notebook']): void
+  onConfirm(target: CollectionInfo, choices: MoveChoices): void
 }
 
 export function MoveDialog(props: MoveProps) {
@@ -22,8 +24,13 @@ export function MoveDialog(props: MoveProps) {
   const [target, setTarget] = useState(targets.length === 1 ? targets[0] : undefined)
   const [isRefiled, setRefiled] = useState(false)
   const [typed, setTyped] = useState('')
+  const [pictures, setPictures] = useState<PictureChoices>({})
   const notebook = isRefiled ? typed.trim() || null : undefined
   const problem = notebookProblem(notebook ?? null)
+  const isUnanswered = preview.uncleanable.length > 0 && !pictures.sendsUncleanable
+  const unanswered = isUnanswered
+    ? t('Check “Send them unchanged”, or leave those notes out.')
+    : null
   const chosen = notebook ? [notebook] : []
   const count = ids.length
   return (
@@ -34,8 +41,8 @@ export function MoveDialog(props: MoveProps) {
           : t('Move {count, plural, one {# note} other {# notes}} to another collection', { count })
       }
       confirmLabel={isCopy ? t('Copy') : t('Move')}
-      blocked={target === undefined ? t('Choose a collection.') : problem}
-      onConfirm={() => target && onConfirm(target, notebook)}
+      blocked={target === undefined ? t('Choose a collection.') : (problem ?? unanswered)}
+      onConfirm={() => target && onConfirm(target, { ...pictures, notebook })}
       onClose={onClose}
     >
       <div className="move-dialog">
@@ -51,7 +58,7 @@ export function MoveDialog(props: MoveProps) {
             </Radio>
           ))}
         </fieldset>
-        <Checkbox className="move-refile" checked={isRefiled} onChange={setRefiled}>
+        <Checkbox className="move-choice" checked={isRefiled} onChange={setRefiled}>
           {t('Choose another notebook there')}
         </Checkbox>
         {isRefiled && (
@@ -68,6 +75,7 @@ export function MoveDialog(props: MoveProps) {
           </div>
         )}
         <GoingAlong preview={isRefiled ? { ...preview, notebooks: chosen } : preview} />
+        <Locations preview={preview} choices={pictures} onChange={setPictures} />
         <StayingBehind preview={preview} isCopy={isCopy} />
       </div>
     </Confirm>

@@ -5,7 +5,7 @@ import type { CollectionInfo } from '../../../src-shared/ipc/collections.ts'
 import type { MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { type ErrorMessage, errorMessage } from '../../bridge/bridge.ts'
 import type { Services } from '../../workspace/services.ts'
-import { MoveDialog } from './move-dialog.tsx'
+import { type MoveChoices, MoveDialog } from './move-dialog.tsx'
 
 /** False: the notes cannot go, and the user was told why. */
 export async function askToMove(services: Services, request: MoveRequest): Promise<boolean> {
@@ -17,8 +17,8 @@ export async function askToMove(services: Services, request: MoveRequest): Promi
   if (!preview.ok) return notices.report(errorText(preview.error))
   const { all, current } = await bridge.collections.get()
   const targets = all.filter(({ dataDir }) => dataDir !== current.dataDir)
-  const confirm = (target: CollectionInfo, notebook: MoveRequest['notebook']): void =>
-    void move(services, { ...request, notebook, previewed: preview.value.digest }, target)
+  const confirm = (target: CollectionInfo, choices: MoveChoices): void =>
+    void move(services, { ...request, ...choices, previewed: preview.value.digest }, target)
   dialogs.open((props) => (
     <MoveDialog
       {...props}

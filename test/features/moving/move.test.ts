@@ -59,6 +59,8 @@ test('a move keeps text, fields, dates and attachments, and leaves history and o
   const incoming = { from: 'Diary', to: 'Trip' }
   expect(value(await preview([id]))).toEqual({
     attachments: 1,
+    cleanable: 0,
+    uncleanable: [],
     cutLinks: [outgoing, incoming],
     titles: ['Trip'],
     formerNames: [],

@@ -16,6 +16,8 @@ import { bodyChunks } from '../shared-schemas.ts'
 export const moveRequest = chosenNotesSchema.extend({
   isCopy: boolean,
   notebook: someFields.notebook,
+  keepsMetadata: boolean.optional(),
+  sendsUncleanable: boolean.optional(),
   previewed: string.optional(),
 })
 
