@@ -3,12 +3,14 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { expect } from '@playwright/test'
 import { changeCollections } from '../../../src-main/entry/collections/changes.ts'
 import { type ApiClient, findRunningDevice } from '../../../src-main/entry/serve/api-client.ts'
 import { SettingsFile } from '../../../src-main/entry/shell/desktop-settings.ts'
 import { noteLink } from '../../../src-shared/ipc/note-link.ts'
 import { HeadlessDevice } from '../../support/headless-device.ts'
+import { samplePicture } from '../../support/sample-pictures.ts'
 import { test } from './support/fixture.ts'
 import type { Machine } from './support/machine.ts'
 import { root } from './support/runtime.ts'
@@ -246,7 +248,12 @@ test('a note moves to a collection that is not running, which gets no word of th
   const api = await home.api()
   await api.call('POST /v1/notes', {}, { body: 'Diary\nmarmalade' })
   const tags = [...'abcdefghijk']
-  const budget = { body: 'Budget\nSee [[Diary]]. %%ask Ann%%', notebook: 'Clinic', tags }
+  const photo = Buffer.concat([samplePicture('meadow.jpg'), Buffer.from('Elm Street')])
+  await api.call('POST /v1/arrivals/files', { name: 'a.jpg' }, Readable.from(photo))
+  const film = Buffer.from('\0\0\0\x0cftypqt  ')
+  await api.call('POST /v1/arrivals/files', { name: 'b.mov' }, Readable.from(film))
+  const body = 'Budget\nSee [[Diary]]. %%ask Ann%% [[a.jpg]] [[b.mov]]'
+  const budget = { body, notebook: 'Clinic', tags }
   const { id } = await api.call('POST /v1/notes', {}, budget)
   machine.start([noteLink(id)])
   await machine.display.focus(await machine.display.window('Budget · Home · Quire'))
@@ -256,20 +263,25 @@ test('a note moves to a collection that is not running, which gets no word of th
   await expect(dialog).toContainText('From “Budget” to “Diary”')
   await expect(dialog).toContainText('“Budget”: comments')
   const named = dialog.getByRole('definition').getByRole('listitem')
-  await expect(named).toHaveText(['Budget', 'Clinic', ...tags.slice(0, -1)])
+  await expect(named).toHaveText(['Budget', 'Clinic', ...tags.slice(0, -1), 'a.jpg', 'b.mov'])
   await dialog.getByText('1 more').click()
   await dialog.getByLabel('Choose another notebook there').check()
   const notebook = dialog.getByRole('textbox', { name: 'Notebook' })
   await notebook.fill('Money/')
   await expect(dialog.getByRole('alert')).toContainText('needs text before and after')
   await notebook.fill('Money')
-  await expect(named).toHaveText(['Budget', 'Money', ...tags])
-  await page.getByRole('button', { name: 'Move', exact: true }).click()
+  await expect(named).toHaveText(['Budget', 'Money', ...tags, 'a.jpg', 'b.mov'])
+  await expect(dialog.getByLabel('Keep the pictures’ location and metadata')).not.toBeChecked()
+  const move = page.getByRole('button', { name: 'Move', exact: true })
+  await expect(move).toBeDisabled()
+  await dialog.getByLabel('Send them unchanged').check()
+  await move.click()
   await expect.poll(() => titles(api)).toEqual(['Diary'])
 
   // The original is in Trash only once the copy outlasts a kill.
   await machine.killAll()
   expect(filesWith('marmalade', work, `${work}-window`)).toEqual([])
+  expect(filesWith('Elm Street', work, `${work}-window`)).toEqual([])
   expect(filesWith('Clinic', work, `${work}-window`)).toEqual([])
   machine.start(['--collection=Work', '--background'])
   const { notes } = await (await reach(work)).call('GET /v1/notes')
