@@ -2,17 +2,16 @@
 
 import { join, resolve } from 'node:path'
 import { Lock } from '../../../src-shared/basics/lock.ts'
-import { causeOf, englishOf, type Text, textField } from '../../../src-shared/i18n/fields.ts'
+import { causeOf, type Text } from '../../../src-shared/i18n/fields.ts'
 import { message } from '../../../src-shared/i18n/message.ts'
-import { plainWarning } from '../../../src-shared/ipc/backup-passphrase.ts'
 import type { BackupInfo, BackupStatus, DeletedBackups } from '../../../src-shared/ipc/backups.ts'
 import type { HostPorts } from '../../core/ports/host-ports.ts'
 import type { Vault } from '../../network/identity/vault.ts'
-import { writeJsonFile } from '../../storage/disk/json-file.ts'
 import type { GivenPassphrase, OpenKeys } from '../../storage/sealed/keys.ts'
+import { BackupState, intervalMs } from './backup-state.ts'
 import { Cleaning } from './cleaning.ts'
-import { type BackupKeys, DeviceKeys, type KeySummary } from './device-keys.ts'
-import { BackupError, PassphraseError, setMissing, toBackupError } from './errors.ts'
+import { type BackupKeys, DeviceKeys } from './device-keys.ts'
+import { BackupError, PassphraseError, toBackupError } from './errors.ts'
 import {
   backupAt,
   backupsIn,
@@ -27,21 +26,11 @@ import { unlock } from './identity-file.ts'
 import { cleaningMsMax, Patience, type PatiencePorts } from './patience.ts'
 import { countPlain, deletePlain, findPlain, type PlainBackups } from './plain-backups.ts'
 import { clearScratch } from './scratch.ts'
-import {
-  type BackupSettings,
-  newerSettings,
-  noSettings,
-  readBackupSettings,
-  settingsFile,
-  unreadableSettings,
-} from './settings.ts'
+import { noSettings } from './settings.ts'
 import type { BackupInput } from './write.ts'
 
-const hourMs = 3_600_000
-export const intervalMs = 24 * hourMs
-export const overdueMs = 2 * intervalMs
 /** How often the schedule is checked, and so how soon a failed backup is tried again. */
-export const checkMs = hourMs / 4
+export const checkMs = 15 * 60_000
 /** The first check waits, so that it does not slow the start. */
 const afterStartMs = 60_000
 const rememberedMax = 20
@@ -86,15 +75,9 @@ export class Backups {
   readonly #closing = new AbortController()
   /** Where a trial restore goes. */
   readonly #scratch: string
-  #settings = noSettings
-  #summary: KeySummary = { isInUse: false, isDefault: false, secrets: [] }
+  readonly #state: BackupState
   readonly #lock = new Lock()
-  #loading: Promise<void> | null = null
   #running = 0
-  /** The last error of this run. Only its English is stored. */
-  #error: Text = unreadableSettings
-  /** Set if a later release wrote the settings or the keys. Every change and every backup is then refused. */
-  #newer: Text | null = null
   readonly #cleaning: Cleaning
   /** [K15] The passphrase that has opened a collection without notes. A restore into that brings identities, which need it too. */
   #heldPassphrase: GivenPassphrase | undefined
@@ -103,6 +86,7 @@ export class Backups {
   constructor(ports: BackupsPorts) {
     this.#ports = ports
     this.keys = new DeviceKeys(ports.disk, ports.vault, ports.folderKeys)
+    this.#state = new BackupState(ports, this.keys)
     this.#cleaning = new Cleaning({
       ...this.#patiencePorts,
       install: ports.install,
@@ -113,12 +97,12 @@ export class Backups {
 
   /** `passphrase`: the one that has opened the collection. */
   async start(passphrase?: GivenPassphrase): Promise<void> {
-    await this.#load()
+    await this.#state.load()
     void this.#inTurn(() => clearScratch(this.#scratch)).catch(() => undefined) // the next trial tries again
     void this.#inTurn(() => this.keys.reseal()).catch(() => undefined) // or the next start
     if (passphrase !== undefined) this.followCollection(passphrase)
     this.#checkIn(afterStartMs)
-    if (this.#settings !== noSettings || this.#isEncrypted) this.#ports.changed()
+    if (this.#state.settings !== noSettings || this.#state.isEncrypted) this.#ports.changed()
   }
 
   async close(): Promise<void> {
@@ -128,44 +112,14 @@ export class Backups {
   }
 
   get status(): BackupStatus {
-    const { schedule, verifiedAt, scheduledAt, error, plainBackups, missingFiles } = this.#settings
-    const isEncrypted = this.#isEncrypted
-    const isOverdue = schedule !== null && this.#msSince(scheduledAt ?? schedule.since) > overdueMs
-    const untidy =
-      this.#cleaning.problemIn(this.#settings.folders[0]) ??
-      this.#cleaning.problemIn(schedule?.folder)
-    const missingIn = this.#usedFolders.find((folder) => error === setMissing(folder).text)
-    const cause = missingIn === undefined ? this.#error : setMissing(missingIn)
-    return {
-      folder: schedule?.folder ?? null,
-      lastFolder: this.#settings.folders[0] ?? null,
-      isRunning: this.#running > 0,
-      verifiedAt,
-      ...textField('error', error === englishOf(cause) ? cause : error),
-      ...(missingIn !== undefined && { missingIn }),
-      isOverdue,
-      ...(missingFiles ? { missingFiles } : {}),
-      isEncrypted,
-      opensWith: isEncrypted ? this.#summary.secrets : [],
-      ...textField('warning', isEncrypted && plainBackups > 0 ? plainWarning(plainBackups) : null),
-      ...(untidy === undefined ? {} : textField('cleanupError', untidy)),
-    }
-  }
-
-  get #isEncrypted(): boolean {
-    return this.#settings.isEncrypted || this.#summary.isDefault
-  }
-
-  get #usedFolders(): readonly string[] {
-    const { folders, schedule } = this.#settings
-    return schedule === null ? folders : [schedule.folder, ...folders]
+    return this.#state.status(this.#running > 0, this.#cleaning)
   }
 
   /** Null: all folders that this device has used. */
   async list(folder: string | null): Promise<readonly BackupInfo[]> {
-    await this.#load()
+    await this.#state.load()
     const cipher = (await this.keys.open())?.cipher ?? null
-    const folders = folder === null ? this.#settings.folders : [folder]
+    const folders = folder === null ? this.#state.settings.folders : [folder]
     const found = await Promise.all(folders.map((each) => backupsIn(each, cipher)))
     const infos = found.flat().map((each) => this.#infoOf(each))
     return infos.sort((a, b) => b.createdAt.localeCompare(a.createdAt))
@@ -173,11 +127,11 @@ export class Backups {
 
   /** A passphrase turns encryption on. If it is on, it must be one that opens the backups, and no vault is needed. */
   async create(given: string, { passphrase, startNew }: Creation = {}): Promise<BackupInfo> {
-    await this.#loadForChange()
+    await this.#state.loadForChange()
     const folder = await this.#prepare(given, startNew)
     if (passphrase === undefined) return this.#backUp(folder, false)
     const keys = await this.#inTurn(async () => {
-      const device = { ...this.#ports, keys: this.keys, isOn: this.#isEncrypted }
+      const device = { ...this.#ports, keys: this.keys, isOn: this.#state.isEncrypted }
       return this.#encryptWith(await keysForSecret(passphrase, device))
     })
     return this.#backUp(folder, false, keys)
@@ -221,8 +175,8 @@ export class Backups {
         patience: new Patience(this.#patiencePorts, cleaningMsMax),
         verify: (path) => this.#verifyAndRecord(path, keys),
       })
-      await this.#save({
-        plainBackups: await countPlain(this.#settings.folders, this.#ports.install),
+      await this.#state.save({
+        plainBackups: await countPlain(this.#state.settings.folders, this.#ports.install),
       })
       return { deleted: found.replaced.map(({ path }) => path), kept: found.kept }
     })
@@ -235,8 +189,8 @@ export class Backups {
         await this.#encryptWith(await this.keys.renew(passphrase, this.#ports.workFactor))
       else {
         await this.keys.retire()
-        this.#summary = await this.keys.summary()
-        await this.#save({ isEncrypted: false })
+        await this.#state.readKeys()
+        await this.#state.save({ isEncrypted: false })
       }
       return this.status
     })
@@ -244,11 +198,11 @@ export class Backups {
 
   /** Null turns the daily backup off. The first one starts at once. */
   async schedule(given: string | null, startNew?: boolean): Promise<BackupStatus> {
-    await this.#loadForChange()
+    await this.#state.loadForChange()
     const folder = given === null ? null : await this.#prepare(given, startNew)
     if (folder !== this.status.folder || folder === null) {
       const schedule = folder === null ? null : { folder, since: this.#ports.clock.wall() }
-      await this.#inTurn(() => this.#save({ schedule, scheduledAt: null, error: null }))
+      await this.#inTurn(() => this.#state.save({ schedule, scheduledAt: null, error: null }))
     }
     this.#check()
     return this.status
@@ -267,8 +221,8 @@ export class Backups {
   whileRestoring<T>(restore: (closing: AbortSignal) => Promise<T>): Promise<T> {
     return this.#inTurn(async () => {
       const restored = await restore(this.#closing.signal)
-      this.#summary = await this.keys.summary()
-      if (this.#summary.isInUse) await this.#save({ isEncrypted: true })
+      await this.#state.readKeys()
+      if (this.#state.summary.isInUse) await this.#state.save({ isEncrypted: true })
       this.followCollection(this.#heldPassphrase)
       this.forgetPassphrase()
       return restored
@@ -276,15 +230,15 @@ export class Backups {
   }
 
   async #verifyAndRecord(path: string, keys: BackupKeys | null): Promise<void> {
-    const others = this.#settings.failed.filter((each) => each !== path)
+    const others = this.#state.settings.failed.filter((each) => each !== path)
     try {
       await this.#verify(path, keys)
     } catch (error) {
       const isDamage = error instanceof BackupError && !this.#closing.signal.aborted
-      if (isDamage) await this.#save({ failed: [path, ...others].slice(0, rememberedMax) })
+      if (isDamage) await this.#state.save({ failed: [path, ...others].slice(0, rememberedMax) })
       throw error
     }
-    await this.#save({ failed: others })
+    await this.#state.save({ failed: others })
   }
 
   async #findPlain(folder: string, keys: BackupKeys | null): Promise<PlainBackups> {
@@ -293,35 +247,16 @@ export class Backups {
   }
 
   #prepare(given: string, startNew: boolean | undefined): Promise<string> {
-    return prepareFolder(given, this.#ports, { used: this.#usedFolders, startNew })
-  }
-
-  /** Once. A request may come before `start`, while the device still reads its log. */
-  #load(): Promise<void> {
-    this.#loading ??= readBackupSettings(this.#ports.disk).then(async (settings) => {
-      this.#summary = await this.keys.summary()
-      // Either file is enough, so that losing one never turns encryption off.
-      this.#settings = this.#summary.isInUse ? { ...settings, isEncrypted: true } : settings
-      this.#newer = await newerSettings(this.#ports.disk)
-      if (this.#newer === null) return
-      this.#error = this.#newer
-      this.#settings = { ...this.#settings, schedule: null, error: englishOf(this.#newer) }
-    })
-    return this.#loading
-  }
-
-  async #loadForChange(): Promise<void> {
-    await this.#load()
-    if (this.#newer !== null) throw new BackupError(this.#newer)
+    return prepareFolder(given, this.#ports, { used: this.#state.usedFolders, startNew })
   }
 
   async #encryptWith(keys: BackupKeys | null): Promise<BackupKeys> {
     if (keys === null) throw new PassphraseError('unavailable')
     await this.keys.use()
-    this.#summary = await this.keys.summary()
-    await this.#cleaning.share(this.#settings.folders, keys)
-    const plainBackups = await countPlain(this.#settings.folders, this.#ports.install)
-    await this.#save({ isEncrypted: true, plainBackups })
+    await this.#state.readKeys()
+    await this.#cleaning.share(this.#state.settings.folders, keys)
+    const plainBackups = await countPlain(this.#state.settings.folders, this.#ports.install)
+    await this.#state.save({ isEncrypted: true, plainBackups })
     return keys
   }
 
@@ -332,9 +267,9 @@ export class Backups {
 
   async #follow(passphrase?: GivenPassphrase): Promise<void> {
     const changed = await this.keys.follow(passphrase)
-    this.#summary = await this.keys.summary()
+    await this.#state.readKeys()
     if (changed === null) return
-    await this.#cleaning.share(this.#settings.folders, changed)
+    await this.#cleaning.share(this.#state.settings.folders, changed)
     this.#ports.changed()
   }
 
@@ -344,11 +279,11 @@ export class Backups {
   }
 
   #check(): void {
-    const { schedule, scheduledAt } = this.#settings
+    const { schedule, scheduledAt } = this.#state.settings
     this.#checkIn(checkMs)
     if (schedule === null || this.#running > 0) return
     // A clock that was set back must not put the next backup off.
-    const isDue = scheduledAt === null || Math.abs(this.#msSince(scheduledAt)) >= intervalMs
+    const isDue = scheduledAt === null || Math.abs(this.#state.msSince(scheduledAt)) >= intervalMs
     const work = isDue ? this.#backUp(schedule.folder, true) : this.#cleanUpAgain(schedule.folder)
     work.catch(() => undefined) // the status has the error
   }
@@ -356,14 +291,14 @@ export class Backups {
   async #cleanUpAgain(folder: string): Promise<void> {
     if (this.#cleaning.problemIn(folder) === undefined) return
     await this.#inTurn(async () =>
-      this.#cleaning.cleanUp(folder, await this.keys.open(), this.#isEncrypted),
+      this.#cleaning.cleanUp(folder, await this.keys.open(), this.#state.isEncrypted),
     )
     this.#ports.changed()
   }
 
   #checkIn(ms: number): void {
     this.#stopTimer()
-    if (this.#settings.schedule === null || this.#closing.signal.aborted) return
+    if (this.#state.settings.schedule === null || this.#closing.signal.aborted) return
     this.#stopTimer = this.#ports.clock.after(ms, () => this.#check())
   }
 
@@ -378,21 +313,21 @@ export class Backups {
           isScheduled,
           (await this.keys.open()) ?? keys ?? null,
         )
-        const others = this.#settings.folders.filter((each) => each !== folder)
+        const others = this.#state.settings.folders.filter((each) => each !== folder)
         const scheduled = folder === this.status.folder ? { scheduledAt: info.createdAt } : {}
         const folders = [folder, ...others].slice(0, rememberedMax)
         const plainBackups = info.isEncrypted ? await countPlain([folder], this.#ports.install) : 0
         const made = { verifiedAt: info.createdAt, missingFiles: info.missingFiles }
-        await this.#save({ folders, ...made, plainBackups, error: null, ...scheduled })
+        await this.#state.save({ folders, ...made, plainBackups, error: null, ...scheduled })
         this.#ports.ended?.(null)
         return info
       } catch (cause) {
         const error = toBackupError(cause, folder)
         this.#ports.log.error(`backup: ${String(cause)}`)
-        this.#error = causeOf(error)
+        this.#state.error = causeOf(error)
         if (this.#closing.signal.aborted) throw error
-        this.#ports.ended?.(this.#error)
-        await this.#save({ error: error.message })
+        this.#ports.ended?.(this.#state.error)
+        await this.#state.save({ error: error.message })
         throw error
       } finally {
         this.#running--
@@ -408,8 +343,8 @@ export class Backups {
     known: BackupKeys | null,
   ): Promise<BackupInfo> {
     const { clock, install } = this.#ports
-    const isEncrypted = this.#isEncrypted
-    if (isEncrypted && (known === null || !this.#settings.isEncrypted))
+    const isEncrypted = this.#state.isEncrypted
+    if (isEncrypted && (known === null || !this.#state.settings.isEncrypted))
       await this.#encryptWith(known)
     if (isEncrypted) await this.keys.use()
     const keys = isEncrypted ? known : null
@@ -435,24 +370,10 @@ export class Backups {
 
   #infoOf(found: FoundBackup): BackupInfo {
     const info = infoOf(found)
-    return this.#settings.failed.includes(info.path) ? { ...info, verified: false } : info
-  }
-
-  /** The status shows the change even if the data directory cannot store it. */
-  async #save(change: Partial<BackupSettings>): Promise<void> {
-    const { disk, log, changed } = this.#ports
-    this.#settings = { ...this.#settings, ...change }
-    changed()
-    await writeJsonFile(disk, settingsFile, this.#settings).catch((error: unknown) =>
-      log.error(`backup: ${String(error)}`),
-    )
-  }
-
-  #msSince(time: string): number {
-    return Date.parse(this.#ports.clock.wall()) - Date.parse(time)
+    return this.#state.settings.failed.includes(info.path) ? { ...info, verified: false } : info
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    return this.#lock.run(() => this.#loadForChange().then(work))
+    return this.#lock.run(() => this.#state.loadForChange().then(work))
   }
 }

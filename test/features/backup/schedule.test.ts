@@ -2,12 +2,8 @@ import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import {
-  Backups,
-  checkMs,
-  intervalMs,
-  overdueMs,
-} from '../../../src-main/features/backup/backups.ts'
+import { intervalMs, overdueMs } from '../../../src-main/features/backup/backup-state.ts'
+import { Backups, checkMs } from '../../../src-main/features/backup/backups.ts'
 import { freeze, newState } from '../../../src-main/logic/replicated/state.ts'
 import { fileVault } from '../../../src-main/network/identity/vault.ts'
 import { NodeDisk } from '../../../src-main/storage/host/node-disk.ts'

@@ -4,7 +4,8 @@ import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { Backups, checkMs, intervalMs } from '../../../src-main/features/backup/backups.ts'
+import { intervalMs } from '../../../src-main/features/backup/backup-state.ts'
+import { Backups, checkMs } from '../../../src-main/features/backup/backups.ts'
 import { setOf } from '../../../src-main/features/backup/folder.ts'
 import {
   cleaningMsMax,
