@@ -29,7 +29,6 @@ import type {
 import type { FileInfo } from '../../src-shared/ipc/files.ts'
 import { noteHash } from '../../src-shared/ipc/note-address.ts'
 import { createService } from '../ui/service.ts'
-import { tryToStore } from '../ui/storage.ts'
 import { createStore, type Readable } from '../ui/store.ts'
 import { followLock, type LockableTransport } from './device-lock.ts'
 import { entriesOf, locateOnDesktop, type PickedEntry, pickOnDesktop } from './picked-files.ts'
@@ -42,6 +41,7 @@ import {
   socketBridge,
   unlessLost,
 } from './socket-bridge.ts'
+import { consumeToken, originIn, saveToken, tokenIn } from './tab-token.ts'
 import type { Bytes } from './upload.ts'
 
 export { type Connection, LostConnection, unlessLost } from './socket-bridge.ts'
@@ -192,8 +192,6 @@ function toExported(saved: Outcome<string | null, CallError>): Exported {
   return saved.value === null ? { kind: 'cancelled' } : { kind: 'saved', name: saved.value }
 }
 
-const tokenKey = 'quire.token'
-
 function browserBridge(): WindowBridge {
   let token = consumeToken()
   const filesKey = crypto.getRandomValues(new Uint8Array(16)).toHex()
@@ -270,34 +268,6 @@ function browserBridge(): WindowBridge {
     dismiss: () => {},
     onLeaving: () => () => {},
   }
-}
-
-/**
- * The printed address has the token in its fragment, which browsers never send. This moves the token to the tab's sessionStorage
- * at once, so that it appears neither in the history nor in a copied address.
- */
-function consumeToken(): string | null {
-  const found = tokenIn(location.hash)
-  if (found === null) return sessionStorage.getItem(tokenKey)
-  saveToken(found)
-  history.replaceState(null, '', location.pathname + location.search)
-  return found
-}
-
-function saveToken(token: string): void {
-  tryToStore(sessionStorage, tokenKey, token)
-}
-
-/** From `http://127.0.0.1:4810/#token=…`, `#token=…` or the bare token. */
-function tokenIn(text: string): string | null {
-  const inAddress = /#(?:.*&)?token=([A-Za-z0-9_-]+)/.exec(text)
-  const bare = /^\s*([A-Za-z0-9_-]{16,})\s*$/.exec(text)
-  return inAddress?.[1] ?? bare?.[1] ?? null
-}
-
-/** Null if the text is not a URL. */
-function originIn(text: string): string | null {
-  return URL.canParse(text.trim()) ? new URL(text.trim()).origin : null
 }
 
 /** Returns a function that cancels the timer. */

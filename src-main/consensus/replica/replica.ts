@@ -9,13 +9,7 @@
 
 import { assert } from '../../../src-shared/basics/assert.ts'
 import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
-import {
-  type ConfChangeV2,
-  type ConfState,
-  type Entry,
-  type NodeId,
-  nobody,
-} from '../raft/entry.ts'
+import type { ConfChangeV2, ConfState, Entry, NodeId } from '../raft/entry.ts'
 import type { MemoryStorage } from '../raft/log/memory-storage.ts'
 import { isPlainHeartbeat, type Message, type MessageOf, newMessage } from '../raft/message.ts'
 import type { BasicStatus, RaftStatus } from '../raft/raw-node.ts'
@@ -23,6 +17,7 @@ import type { Ready } from '../raft/ready.ts'
 import type { Committed, Taking } from '../raft/take-committed.ts'
 import { Applier } from './applier.ts'
 import { batchMessages, DuplicateAcks } from './batching.ts'
+import { LeaderDuties } from './leader-duties.ts'
 import { LogWriter } from './log-writer.ts'
 import { Node, type NodeError } from './node.ts'
 import type { CommittedEntryId, ReplicaEvents, ReplicaOptions, ReplicaPorts } from './options.ts'
@@ -31,7 +26,6 @@ import { type ReadError, Reads } from './reads.ts'
 import { Snapshots } from './snapshots.ts'
 import { StagedSnapshots } from './staged-snapshots.ts'
 import { appliedRun, entriesAfter, logEndOf } from './stored-log.ts'
-import { successor } from './successor.ts'
 
 export class Replica {
   readonly #node: Node
@@ -42,6 +36,7 @@ export class Replica {
   readonly #snapshots: Snapshots
   readonly #writer: LogWriter
   readonly #applier: Applier
+  readonly #duties: LeaderDuties
   readonly #duplicateAcks = new DuplicateAcks()
   readonly #staged = new StagedSnapshots((error) => this.#halt(error))
   /** Requests for votes wait here until their term is durable [R3]. */
@@ -51,12 +46,11 @@ export class Replica {
   #isHolding = false
   /** The commit index of the member that last sent entries. */
   #announcedCommit = 0
-  /** A write has failed, and no successor was found for this leader yet. */
-  #isHandOverDue = false
   #running: Promise<void> | null = null
 
   constructor(options: ReplicaOptions) {
     this.#node = new Node(options.raw, options.ports.log)
+    this.#duties = new LeaderDuties(this.#node)
     this.#storage = options.storage
     this.#ports = options.ports
     this.#events = options.events
@@ -70,10 +64,10 @@ export class Replica {
       },
       idle: () => this.#applier.kick(),
       blocked: (failure) => {
-        if (failure === null) this.#isHandOverDue = false
+        if (failure === null) this.#duties.cancelHandOver()
         this.#events.blocked(failure)
       },
-      postponed: () => this.#handOver(),
+      postponed: () => this.#duties.handOver(),
       failed: (error) => this.#halt(error),
     })
     this.#term = this.#writer.saved.term
@@ -122,8 +116,7 @@ export class Replica {
     this.#node.tick()
     this.#reads.tick()
     this.#writer.tick()
-    if (this.#isHandOverDue) this.#handOver()
-    if (this.confState.autoLeave) this.#leaveJoint()
+    this.#duties.tick(this.confState)
     this.#writer.kick()
     if (this.#applier.applying === null) this.#applier.snapshotIfDue()
   }
@@ -378,25 +371,6 @@ export class Replica {
     this.#voteRequests = this.#voteRequests.filter((request) => request.term === term)
     if (term > this.#writer.saved.term) return
     for (const request of this.#voteRequests.splice(0)) this.#ports.transport.send(request)
-  }
-
-  /** A leader that cannot write transfers its leadership. Right after a quorum check nobody counts as active, so later ticks retry. */
-  #handOver(): void {
-    const status = this.#node.status()
-    const isLeader = status?.basic.softState.raftState === 'StateLeader'
-    const best = isLeader ? successor(status) : null
-    this.#isHandOverDue = isLeader && best === null
-    if (best !== null) this.#node.transferLeadership(best)
-  }
-
-  /**
-   * Raft drops its proposal to leave a joint configuration during a leadership transfer, and retries only when it applies an entry.
-   * An empty entry triggers that.
-   */
-  #leaveJoint(): void {
-    const status = this.#node.basicStatus()
-    if (status?.softState.raftState !== 'StateLeader' || status.applied < status.lastIndex) return
-    if (status.leadTransferee === nobody) this.#node.proposeNow(new Uint8Array(0))
   }
 
   /** Delivers the responses of a finished write or apply: to this member directly, to others over the network. */
