@@ -6,37 +6,29 @@
 import { join } from 'node:path'
 import { type DeviceId, newEpoch } from '../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../src-shared/basics/lock.ts'
-import { englishOf, type Text } from '../../../src-shared/i18n/fields.ts'
-import type { McpLaunch } from '../../../src-shared/ipc/assistants.ts'
+import { englishOf } from '../../../src-shared/i18n/fields.ts'
 import type { Status } from '../../../src-shared/ipc/status.ts'
 import { parseAttachmentFolder } from '../../../src-shared/notes/attachment-folder.ts'
 import { DiscoveryState } from '../../core/cluster/discovery/discovery-state.ts'
-import type { DeviceSettings } from '../../core/data-dir/device-settings.ts'
 import { Activity } from '../../features/activity/activity.ts'
 import { Assistants } from '../../features/assistants/assistants.ts'
 import { BackupApi } from '../../features/backup/backup-api.ts'
 import { StoredDrafts } from '../../features/drafts/stored-drafts.ts'
 import { FileApi } from '../../features/files/file-api.ts'
-import type { WebOptions } from '../../features/files/web/web-request.ts'
 import { GuestHost } from '../../features/guests/guest-host.ts'
-import type { GuestTable } from '../../features/guests/guest-table.ts'
-import type { StartListener } from '../../features/guests/phones/listener-port.ts'
 import { Phones } from '../../features/guests/phones/phones.ts'
-import type { StoredPhones } from '../../features/guests/phones/phones-file.ts'
-import type { ImportOptions } from '../../features/import/apply/import.ts'
+import { revokedPhones } from '../../features/guests/phones/revoked-phones.ts'
 import { ClipApi } from '../../features/import/clip/clip-api.ts'
 import { MirrorApi } from '../../features/mirror/mirror-api.ts'
 import { mayJoinAny } from '../../features/pairing/joiner-info.ts'
 import { LostDevices } from '../../features/pairing/lost/lost-devices.ts'
-import { PairingApi, type PairingPorts } from '../../features/pairing/pairing-api.ts'
-import type { PeerListener } from '../../network/transport/listener.ts'
+import { PairingApi } from '../../features/pairing/pairing-api.ts'
 import { Contents } from '../../storage/contents/contents.ts'
 import { NotesApi } from '../api/notes-api.ts'
 import { TransferApi } from '../api/transfer-api.ts'
 import { WindowsApi } from '../api/windows-api.ts'
 import { DeviceLock } from '../encryption/device-lock.ts'
-import type { DataDisk } from '../encryption/encrypted-folder.ts'
-import { Encryption, type EncryptionPorts } from '../encryption/encryption.ts'
+import { Encryption } from '../encryption/encryption.ts'
 import { WindowStorage } from '../encryption/window-storage.ts'
 import { CurrentMembership, type MembershipsPorts } from '../membership/current-membership.ts'
 import { joinGroup, redirectJoin } from '../membership/join.ts'
@@ -45,72 +37,11 @@ import { recoverGroup } from '../membership/start-over.ts'
 import { appVersion } from '../version.ts'
 import type { KeptCopiesPorts } from './deleted-data/kept-copies.ts'
 import { DeviceEvents } from './device-events.ts'
+import type { DevicePorts } from './device-ports.ts'
 import { GroupApi } from './group-api.ts'
 import { Notices } from './notices.ts'
 import { PictureReading } from './picture-reading.ts'
-import type { CreateCollection } from './restoring/new-collection.ts'
 import { StoredSettings } from './stored-settings.ts'
-
-/** The options of `openDevice` that are passed on to the parts. */
-export interface OptionalPorts {
-  /** Without it, no phone can be added or served. */
-  readonly startPhoneListener?: StartListener | undefined
-  /** Without it, a backup can be restored only while this collection is empty. */
-  readonly createCollection?: CreateCollection | undefined
-  /** For a system that sends no event about its battery. Asked while pictures are read; it must not reject. */
-  readonly isOnBattery?: (() => Promise<boolean>) | undefined
-  /** Replaces the stored table, for guests that connect without the listener. */
-  readonly guestTable?: GuestTable | undefined
-  /** The limits of the process that reads imports, and the size of a batch. */
-  readonly importing?: ImportOptions
-  /** Replaces how the names of web servers are resolved, and which addresses are public. */
-  readonly web?: Pick<WebOptions, 'scopeOf' | 'resolve'> | undefined
-  /** A lower cost for new passphrases. */
-  readonly workFactor?: number | undefined
-}
-
-export interface DevicePorts
-  extends OptionalPorts,
-    Pick<
-      MembershipsPorts,
-      | 'disk'
-      | 'clock'
-      | 'random'
-      | 'log'
-      | 'offload'
-      | 'startProcess'
-      | 'channel'
-      | 'vault'
-      | 'tickMs'
-      | 'limits'
-      | 'measureSpace'
-    > {
-  readonly dataDir: string
-  /** Has a port, but is not listening yet. */
-  readonly listener: PeerListener
-  /** The user has named no peer port. */
-  readonly isPortAutomatic: boolean
-  readonly findFreePort: PairingPorts['findFreePort']
-  readonly settings: DeviceSettings
-  /** Whether others are looked for, and found, by multicast. */
-  readonly discovery: boolean
-  /** The device's id at startup. */
-  readonly id: DeviceId
-  /** A name that the person chose just now. */
-  readonly requestedName: string | null
-  /** The shell's warning about this machine, if any. */
-  readonly caution: Text | null
-  readonly folder: DataDisk & Pick<EncryptionPorts, 'onTurned' | 'isRecovered'>
-  readonly startsLocked: boolean
-  readonly storedPhones: StoredPhones
-  /** The address that the user has named for the peer listener. */
-  readonly peerHost: string | null
-  mcpLaunch(): McpLaunch
-  collectionName(): string | null
-  otherCollections(): readonly string[]
-  /** Unlocks the data directory. Called last. */
-  release(): Promise<void>
-}
 
 export class DeviceParts {
   readonly ports: DevicePorts
@@ -196,6 +127,7 @@ export class DeviceParts {
         this.events.status()
       },
     })
+    const passOnRevocations = () => this.hostingMember()?.revocationExchange.sendToAll()
     this.pictures = new PictureReading(settings, ports, () => void this.#followPictureChoice())
     this.memberships = new CurrentMembership({
       ...ports,
@@ -205,6 +137,14 @@ export class DeviceParts {
         isLost: (id) => this.lost.has(id),
       },
       lost: () => this.lost,
+      revocations: revokedPhones({
+        stored: ports.storedPhones,
+        guests: this.guests,
+        changed: () => {
+          passOnRevocations()
+          this.events.emit({ name: 'phones', event: null })
+        },
+      }),
       contents: this.contents,
       recorder: this.assistants,
       guests: this.guests,
@@ -354,6 +294,7 @@ export class DeviceParts {
       member,
       name,
       changed: () => this.events.emit({ name: 'phones', event: null }),
+      revoked: passOnRevocations,
       record: (event) => {
         this.activity.record(event)
         this.events.status()

@@ -54,7 +54,7 @@ import type { FolderKey } from '../encryption/folder-key.ts'
 import type { MemberLimits } from '../membership/membership-options.ts'
 import { threads } from '../threads/threads.ts'
 import { Device } from './device.ts'
-import type { OptionalPorts } from './device-parts.ts'
+import type { OptionalPorts } from './device-ports.ts'
 import {
   type DeviceOpenError,
   fromIdentityError,

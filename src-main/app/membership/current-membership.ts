@@ -48,6 +48,7 @@ export interface MembershipsPorts
     | 'limits'
     | 'measureSpace'
     | 'recorder'
+    | 'revocations'
   > {
   readonly disk: HostDisk
   readonly listener: PeerListener

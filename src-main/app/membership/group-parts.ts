@@ -14,6 +14,7 @@ import { GroupChanges } from '../../core/cluster/group-changes.ts'
 import { LostExchange } from '../../core/cluster/lost-exchange.ts'
 import { MemberExchange } from '../../core/cluster/member-exchange.ts'
 import { OutdatedMembers } from '../../core/cluster/outdated-members.ts'
+import { RevocationExchange } from '../../core/cluster/revocation-exchange.ts'
 import { exportedNotes } from '../../core/note-files/note-outlines.ts'
 import { OverwrittenEdits } from '../../core/notes/overwritten/overwritten-edits.ts'
 import { DigestRecount } from '../../core/state/digest-recount.ts'
@@ -235,6 +236,7 @@ export function createGroupParts(parts: NoteParts, listeners: GroupListeners) {
     logServer,
     logFetcher,
     lostExchange: new LostExchange(peers, options.isProvisional ? undefined : options.lost?.()),
+    revocationExchange: new RevocationExchange(peers, options.revocations),
     memberExchange,
     memberAddresses,
     unreachedJoiners,

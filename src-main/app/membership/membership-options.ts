@@ -9,6 +9,7 @@ import type { SizeChoice } from '../../core/attachments/skipping.ts'
 import type { Removal } from '../../core/cluster/conf-state.ts'
 import type { GuestPeers } from '../../core/cluster/guest-peers.ts'
 import type { LostMarks } from '../../core/cluster/lost-exchange.ts'
+import type { Revocations } from '../../core/cluster/revocation-exchange.ts'
 import type { RecoverOptions, StorageLimits } from '../../core/data-dir/recover.ts'
 import type { LinkReport } from '../../core/link-keeping/ports.ts'
 import type { Recorder } from '../../core/notes/writes/recorder.ts'
@@ -50,6 +51,8 @@ export interface MemberOptions extends HostPorts<'clock' | 'random' | 'log' | 'o
   readonly guests?: GuestPeers | undefined
   /** Absent: it has no marks of lost devices, and takes none. */
   readonly lost?: () => LostMarks
+  /** Absent: it knows of no revoked phones, and takes none. A provisional membership takes them too. */
+  readonly revocations?: Revocations
   /** Creates the network; called once. */
   readonly network: (wiring: NetworkWiring) => MemberNetwork
   /** Absent: no PDFs are read, as on a phone and in the simulator. */

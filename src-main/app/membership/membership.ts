@@ -34,7 +34,7 @@ export interface Membership
     Pick<FeatureParts, 'pdfs' | 'deletedSearches' | 'derived' | 'taskHistory'>,
     Pick<FeatureParts, 'past' | 'deletionTimes' | 'majority' | 'ticker'>,
     Pick<GroupParts, 'group' | 'memberAddresses' | 'outdatedMembers' | 'arrivals' | 'logFetcher'>,
-    Pick<GroupParts, 'logSamples' | 'overwritten' | 'lostExchange'> {
+    Pick<GroupParts, 'logSamples' | 'overwritten' | 'lostExchange' | 'revocationExchange'> {
   readonly eraser: Eraser
   readonly lifecycle: Lifecycle
   readonly reports: Reports

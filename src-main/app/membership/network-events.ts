@@ -50,6 +50,7 @@ export function networkEvents(member: Parts, lifecycle: Lifecycle): NetworkEvent
       const isUnconfirmed = member.roster.listUnconfirmed().some(({ id }) => id === from)
       const members = isUnconfirmed ? [] : hello.members
       member.lostExchange.send(from)
+      member.revocationExchange.send(from)
       member.roster.onHello(from, hello)
       if (hello.lastIndex !== null && member.replication.disprove(from, hello.lastIndex))
         member.options.events.notes(member.machine.state.notes.keys())

@@ -188,8 +188,8 @@ export class GuestHost implements GuestPeers {
   }
 
   online(): readonly DeviceId[] {
-    return [...this.#connections.values()].flatMap(({ id, stage }) =>
-      stage === 'following' ? id : [],
+    return [...this.#connections.values()].flatMap(({ id, stage, member }) =>
+      stage === 'following' && !isCutOff(member) ? id : [],
     )
   }
 
@@ -225,6 +225,7 @@ export class GuestHost implements GuestPeers {
     if (!isListed) return fail(notAllowed)
     if (member !== this.#ports.member()) return fail(notNow)
     if (name === helloRequest) return this.#greet(connection, body)
+    if (isCutOff(member)) return fail(notNow)
     if (stage === 'new' || (isCarrying && stage !== 'following')) return fail(notNow)
     if (name === logRequest) return this.#readLog(connection, body)
     return member.peers.handleFromPeer(id, name, body)
@@ -254,4 +255,9 @@ export class GuestHost implements GuestPeers {
     connection.stage = isFollowing ? 'following' : 'switching'
     return ok(greeting)
   }
+}
+
+/** The group gives it no link, so it cannot learn of a revocation that it has lost [V58]. */
+function isCutOff({ self }: HostingMember): boolean {
+  return self.isFenced || self.isRemoved
 }

@@ -18,6 +18,7 @@ export type MergeTurn =
 
 export interface GuestRecord {
   readonly id: DeviceId
+  /** Empty for a revoked phone of another host [V58]. */
   readonly name: string
   /** It stays after revocation, so that the guest can be told of that. */
   readonly tokenHash: string

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
+import { revocationsMax } from '../../../src-main/core/cluster/revocation-exchange.ts'
 import { guestsMax } from '../../../src-main/features/guests/guest-host.ts'
 import { confirmMsMax } from '../../../src-main/features/guests/phones/invitation.ts'
 import { refreshEveryMs } from '../../../src-main/features/guests/phones/phones.ts'
 import { phonesFile, saveLaterMs } from '../../../src-main/features/guests/phones/phones-file.ts'
+import { revokedPhones } from '../../../src-main/features/guests/phones/revoked-phones.ts'
 import { triesMax, windowMs } from '../../../src-main/network/identity/pairing.ts'
-import { isDeviceId, isPhoneId } from '../../../src-shared/basics/ids.ts'
+import { systemRandom } from '../../../src-main/storage/host/system-random.ts'
+import { isDeviceId, isPhoneId, newPhoneId } from '../../../src-shared/basics/ids.ts'
 import { errorOf, value } from '../../app/support/devices.ts'
 import { Rig, settled } from './rig.ts'
 
@@ -162,6 +165,24 @@ test('on a full disk no phone is added, and a revocation holds and is saved late
   await rig.pass(saveLaterMs, 10_000)
   await rig.crash()
   expect(await rig.names()).toEqual([])
+})
+
+test('a revocation from another member closes the phone’s link, and is kept with a limited number of others [V58]', async () => {
+  const rig = await new Rig().start()
+  const pairing = await rig.pair()
+  const link = await rig.link(pairing)
+  let changes = 0
+  const revocations = () => revokedPhones({ ...rig, changed: () => changes++ })
+  const others = Array.from({ length: revocationsMax + 1 }, () => newPhoneId(systemRandom))
+  revocations().receive(others)
+  revocations().receive(others)
+  expect([changes, link.status.connection]).toEqual([1, 'connected'])
+  revocations().receive([pairing.id])
+  await settled()
+  expect([changes, link.status.connection]).toEqual([2, 'revoked'])
+  await rig.crash()
+  expect(revocations().list()).toEqual([pairing.id, ...others.slice(0, revocationsMax)])
+  expect(rig.phones.names()).toEqual([{ id: pairing.id, name: 'Phone' }])
 })
 
 test('a phone is not served until its first contact is saved, however often it dials [V18]', async () => {

@@ -23,6 +23,7 @@ const member = {
   selfId: '7',
   identity: { clusterId: 'ab'.repeat(16) },
   machine: { index: 0, state: { members: new Map([['7', {}]]) } },
+  self: { isFenced: false, isRemoved: false },
   carrier: { onConnectionChange: nothing },
 }
 
@@ -31,6 +32,7 @@ export class Rig {
   disk = new LyingDisk()
   phones: Phones
   stored: StoredPhones
+  guests: GuestHost
   /** The running listener's. */
   request: ListenerRequest | null = null
   starts = 0
@@ -47,13 +49,14 @@ export class Rig {
     const log = { warn: nothing }
     const stored = await StoredPhones.open({ disk, clock, log })
     this.stored = stored
+    this.guests = new GuestHost({ table: stored, clock, log, member: () => member })
     this.phones = new Phones({
       disk,
       clock,
       log,
       random: systemRandom,
       stored,
-      guests: new GuestHost({ table: stored, clock, log, member: () => member }),
+      guests: this.guests,
       startListener: async (request) => this.#listen(request),
       peerHost: null,
       member: async () => member,

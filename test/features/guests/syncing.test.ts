@@ -1,6 +1,6 @@
 /** A real guest, over the real listener. */
 import { once } from 'node:events'
-import { readdirSync } from 'node:fs'
+import { cpSync, readdirSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -8,6 +8,7 @@ import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { membersOn, run, versionsOf } from '../../app/support/operations.ts'
 import { invitePhone, pairPhone, servingPhones, type TestPhone } from '../../support/phones.ts'
+import { unassignedPort } from '../../support/tcp-proxy.ts'
 
 async function household() {
   const house = new Household()
@@ -153,4 +154,48 @@ test('a busy port is reported, and the device starts all the same', async () => 
     problem: expect.stringContaining(`another program is using port ${port}`),
   })
   expect(value(await again.phones.invite({ port: 0 })).problem).toBeNull()
+})
+
+test('[V58] a host that is put back from a system backup learns of a later revocation, and serves the other phone', async () => {
+  const { house, dir, start, host: first } = await household()
+  const desktopDir = await house.newDir()
+  const listen = { host: '127.0.0.1', port: await unassignedPort() }
+  const startDesktop = () => house.start('Desktop', desktopDir, { listen })
+  let desktop = await startDesktop()
+  await house.pair(first, desktop)
+  await house.settled([first, desktop])
+  const { id } = applied(await first.notes.create({ body: '- tent\n' }, wait))
+  const stolen = await phoneOf(first, 'Stolen')
+  const kept = await phoneOf(first, 'Kept')
+  for (const phone of [stolen, kept]) await shows(phone, id, '- tent\n')
+  stolen.link.close()
+  await house.stop(first)
+  const backup = await house.newDir()
+  cpSync(dir, backup, { recursive: true })
+
+  let host = await start()
+  await house.settled([host, desktop])
+  value(await host.phones.revoke(stolen.guest.id))
+  applied(await host.notes.putText(id, { body: '- tent\n- map\n', baseRev: null }, wait))
+  await reaches(desktop, id, '- tent\n- map\n')
+  expect((await desktop.status()).phoneNames).toBeUndefined()
+  for (const device of [host, desktop]) await house.stop(device)
+  rmSync(dir, { recursive: true })
+  cpSync(backup, dir, { recursive: true })
+
+  desktop = await startDesktop()
+  host = await start()
+  await until('the host has stopped', async () => (await host.status()).trouble)
+  await until('the phone knows', () => kept.guest.standing.problem === 'stopped')
+  await write(kept, id, '- big tent\n')
+  expect(host.guests.online()).toEqual([])
+  const { code, address } = value(await host.pairing.open())
+  const { deviceId } = value(
+    await desktop.pairing.add({ ref: null, address, code, bring: true, recover: true }),
+  )
+  await until('the host has joined', () => host.id === deviceId)
+  const socket = { send: () => undefined, close: () => undefined }
+  expect((await host.phones.state()).phones.map(({ name }) => name)).toEqual(['Kept'])
+  expect(host.guests.connect(stolen.guest.id, socket)).toBeNull()
+  await reaches(desktop, id, '- big tent\n- map\n')
 })

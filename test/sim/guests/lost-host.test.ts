@@ -606,6 +606,10 @@ test('a host in a group of three is put back: the phone waits until it is added 
   expect(home.phone.badge(id)).toBe('only-here')
   home.wires.heal()
   await home.waitFor(() => ['stopped', 'removed'].includes(home.guest.standing.problem))
+  // The host may have lost a revocation, so it only greets [V58].
+  const { ask, greet } = home.wire()
+  await greet()
+  for (const name of ['log/read', 'parcels/offer']) expect(await ask(name, [])).toBe('not-now')
   await home.replace(home.guest.current, 'Ann', 'Bob')
   await home.rejoin(home.machines[1])
   await home.sync()

@@ -76,7 +76,7 @@ interface Ports {
   readonly log: Pick<Log, 'warn'>
 }
 
-/** The table of guests and the listener's settings. The file does not exist until phones are turned on. */
+/** The table of guests and the listener's settings. The file does not exist until phones are turned on, or another host revokes one. */
 export class StoredPhones implements GuestTable {
   readonly #ports: Ports
   readonly #records: Map<DeviceId, GuestRecord>
@@ -124,7 +124,11 @@ export class StoredPhones implements GuestTable {
   }
 
   put(record: GuestRecord): Promise<void> {
-    this.#records.set(record.id, record)
+    return this.putAll([record])
+  }
+
+  putAll(records: readonly GuestRecord[]): Promise<void> {
+    for (const record of records) this.#records.set(record.id, record)
     return this.#save()
   }
 
@@ -147,7 +151,7 @@ export class StoredPhones implements GuestTable {
   async erase(): Promise<void> {
     await this.#lock.settled()
     this.#stopLater()
-    const hasFile = this.#listener !== null
+    const hasFile = this.#listener !== null || this.#records.size > 0
     this.#records.clear()
     this.#listener = null
     this.#error = null

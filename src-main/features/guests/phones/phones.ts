@@ -46,6 +46,8 @@ export interface PhonesPorts extends ListenerPorts {
   member(): Promise<HostingMember>
   name(): string
   changed(): void
+  /** The user has revoked a phone, which the other members are to learn [V58]. */
+  revoked?(): void
   record(event: { readonly kind: 'added' | 'removed'; readonly device: DeviceId }): void
 }
 
@@ -106,9 +108,9 @@ export class Phones {
     })
   }
 
-  /** Of all phones that were ever added, revoked ones too. */
+  /** Of all phones that were ever added here, revoked ones too. */
   names(): readonly { readonly id: DeviceId; readonly name: string }[] {
-    return this.#ports.stored.all().map(({ id, name }) => ({ id, name }))
+    return this.#ports.stored.all().flatMap(({ id, name }) => (name === '' ? [] : { id, name }))
   }
 
   /** Turns the listener on, and shows a new code. */
@@ -154,7 +156,9 @@ export class Phones {
     const { stored, guests, changed } = this.#ports
     if (stored.get(id) === undefined) return failWith('unknown-device', noSuchPhone)
     if (guests.isAdmitted(id)) this.#ports.record({ kind: 'removed', device: id })
-    const failure = await guests.revoke(id).then(() => null, causeOf)
+    const saving = guests.revoke(id).then(() => null, causeOf)
+    this.#ports.revoked?.()
+    const failure = await saving
     changed()
     return failure === null
       ? ok(await this.state())
