@@ -17,7 +17,7 @@ test('a device returns to one that has recovered twice under 0.6.0, and undoes n
   const parent = () =>
     JSON.parse(readFileSync(joinPath(desk.dataDir, 'identity/parent.json'), 'utf8'))
   await get(desk, '/v1/status') // it answers once the notes are open
-  expect(parent()).toMatchObject({ version: 2, earlier: [{}] })
+  expect(parent()).toMatchObject({ version: 3, earlier: [{}] })
   await edit(laptop, bill, (text) => `${text} for May`, '?wait=0')
   await join(desk, laptop)
   await settled(desk, laptop)

@@ -44,6 +44,8 @@ export interface Founding {
   readonly at: string
   /** A copy of each other member's files has turned up [E12]. */
   readonly isAfterCopy?: boolean
+  /** `from` is a backup, so its device may have gone on in the old group. */
+  readonly isRestored?: boolean
   /** Loads the texts that `from.state` does not hold. */
   readonly freezing?: Freezing
 }
@@ -73,7 +75,12 @@ export async function foundFrom(
     const records = frozenRecords(freeze(state), founding.freezing)
     await journal.saveSnapshot({ index, term, confState }, records, 0)
     // After this index the old group may have committed different entries.
-    await writeParent(disk, [{ clusterId, index: committedIndex }, ...ancestors], at)
+    const parent = {
+      clusterId,
+      index: committedIndex,
+      ...(founding.isRestored && { restoredAt: at }),
+    }
+    await writeParent(disk, [parent, ...ancestors], at)
   } finally {
     await journal.close()
   }

@@ -7,7 +7,12 @@ import {
   writeJsonFile,
 } from '../../storage/disk/json-file.ts'
 
-const ancestorSchema = z.object({ clusterId: z.string(), index: z.int().min(0) })
+const ancestorSchema = z.object({
+  clusterId: z.string(),
+  index: z.int().min(0),
+  /** When this device restored a backup of that group. Absent after a recovery. */
+  restoredAt: z.string().optional(),
+})
 const parentSchema = ancestorSchema.extend({
   /** ISO 8601 UTC. */
   at: z.string(),
@@ -21,12 +26,12 @@ export type Ancestor = Readonly<z.infer<typeof ancestorSchema>>
 /** The group that this one was recovered from. */
 export type Parent = Readonly<z.infer<typeof parentSchema>>
 
-/** Stored with the identity, so that both move together. Version 2 adds `earlier`. */
+/** Stored with the identity, so that both move together. Version 2 adds `earlier`, and 3 `restoredAt`. */
 export const parentFile: JsonFile<Parent> = {
   path: 'identity/parent.json',
-  version: 2,
+  version: 3,
   schema: parentSchema,
-  migrations: { 1: parentSchema },
+  migrations: { 1: parentSchema, 2: parentSchema },
   stringify: oneLine,
 }
 
@@ -47,5 +52,6 @@ export function readParent(disk: Disk): Promise<Parent | null> {
 /** Nearest first. */
 export function ancestorsOf(parent: Parent | null): readonly Ancestor[] {
   if (parent === null) return []
-  return [{ clusterId: parent.clusterId, index: parent.index }, ...parent.earlier]
+  const { at: _foundedAt, earlier, ...nearest } = parent
+  return [nearest, ...earlier]
 }

@@ -211,7 +211,8 @@ export async function writeGroup(
   }
   const from = { state, clusterId, committedIndex: index, logEnd: { index, term } }
   const freezing = { ...allLoaded, whole }
-  await foundFrom(disk, ports, { from, identity, name, addresses: [], at, freezing })
+  const founding = { from, identity, name, addresses: [], at, freezing, isRestored: true }
+  await foundFrom(disk, ports, founding)
   return pending
 }
 

@@ -12,7 +12,8 @@ export interface InvitationPorts {
 }
 
 export function invitedAncestors({ parent }: Pick<InvitationPorts, 'parent'>): readonly Ancestor[] {
-  return ancestorsOf(parent).slice(0, invitedAncestorsMax)
+  const nearest = ancestorsOf(parent).slice(0, invitedAncestorsMax)
+  return nearest.map(({ clusterId, index }) => ({ clusterId, index }))
 }
 
 /** What the host tells a joiner of its group. */

@@ -20,7 +20,8 @@ const [first, second, third] = ['a', 'b', 'c'].map((letter, number) => ({
   clusterId: letter.repeat(32),
   index: 10 * (number + 1),
 }))
-const fixture = readFileSync(new URL('./parent-2.fixture', import.meta.url), 'utf8')
+const fixtureOf = (version: number) =>
+  readFileSync(new URL(`./parent-${version}.fixture`, import.meta.url), 'utf8')
 
 const writeFirstVersion = (disk, parent) =>
   replaceFile(disk, parentFile.path, Buffer.from(JSON.stringify({ version: 1, ...parent, at })))
@@ -58,13 +59,19 @@ test('a recovery stores the old group in front of its ancestors', async () => {
   expect(ancestorsOf(await readParent(disk))).toEqual([third, second, first])
 })
 
-test('a start fills in the ancestors from old/, and stores them as version 2', async () => {
+test('a start fills in the ancestors from old/, and stores them as version 3', async () => {
   const disk = await recoveredThrice()
   expect(JSON.parse(stored(disk))).toEqual({ version: 1, ...third, at })
   expect(ancestorsOf(await readCompletedParent(disk))).toEqual([third, second, first])
-  expect(stored(disk)).toBe(fixture)
+  expect(stored(disk)).toBe(fixtureOf(3))
   await disk.remove(`old/0/${parentFile.path}`)
   expect(ancestorsOf(await readCompletedParent(disk))).toEqual([third, second, first])
+})
+
+test.each([2, 3])('the fixture of version %i opens', async (version) => {
+  const disk = await recoveredThrice()
+  await replaceFile(disk, parentFile.path, Buffer.from(fixtureOf(version)))
+  expect(ancestorsOf(await readParent(disk))).toEqual([third, second, first])
 })
 
 test('a start on a full disk knows the ancestors, though it cannot store them', async () => {

@@ -48,7 +48,8 @@ function sideAfter(commands) {
   const log = new Log()
   const frames = commands.map((command) => {
     log.apply(command)
-    return { kind: 'step', index: log.index, term: 1, command, removed: '' }
+    const removed = command.kind === 'note.change' ? log.note.recent.at(-1).removed : ''
+    return { kind: 'step', index: log.index, term: 1, command, removed }
   })
   return sideOf(log.note, frames)
 }
@@ -193,6 +194,43 @@ test.each([
   ],
 ])('in an unrelated group, a note that %s', (_what, story, plan) => {
   expect(summaryOf(planJoined(factsOf({ ...story, split: unrelated })))).toEqual(plan)
+})
+
+const withoutJam = change({ seq: 3, base: 2, at: latest, changes: diff(withJam, list) })
+const hasConflict = (facts) =>
+  planJoined(facts).some(({ pending }) => pending?.commands.some(({ receipt }) => receipt))
+
+test.each([
+  ['is from a backup, and the group has edited the note later', latest, tea, true],
+  ['is from a backup, and later than the group’s edit', latest, { ...tea, at }, false],
+  ['was made after the restore', at, tea, false],
+  ['is from a recovery', undefined, tea, false],
+])('[E52] whether an edit that %s lists a conflict', (_what, restoredAt, theirs, isListed) => {
+  const facts = factsOf({ ours: edited, theirs: [created, theirs], restoredAt })
+  expect(summaryOf(planJoined(facts))).toEqual([['merge', withBoth]])
+  expect(hasConflict(facts)).toBe(isListed)
+})
+
+test.each([
+  ['a restored backup', { restoredAt: latest }],
+  ['a folder that was put back', { split: guessed }],
+])('[E52] %s brings back no undone edit silently, with or without their history', (_what, rest) => {
+  const facts = factsOf({ ours: edited, theirs: [created, jam, withoutJam], ...rest })
+  expect(planJoined(facts)).toEqual([])
+  const note = { ...facts.theirs.note, recent: [] }
+  const unknown = { ...facts, theirs: { ...facts.theirs, note }, theirSide: sideOf(note, []) }
+  expect(summaryOf(planJoined(unknown))).toEqual([['merge', withJam]])
+  expect(hasConflict(unknown)).toBe(true)
+})
+
+test.each([
+  ['a half-typed line that was finished and deleted', 'bread\nja\n\nmilk\n', true],
+  ['the other words of a copy', 'bread\nhoney\n\nmilk\n', false],
+])('[E52] whether %s, unsent in a folder, lists a conflict', (_what, text, isListed) => {
+  const unsent = [change({ at: '2026-11-21T09:59:58.000Z', changes: diff(list, text) })]
+  const facts = factsOf({ ours: [created], unsent, theirs: [created, jam, withoutJam] })
+  expect(summaryOf(planJoined(facts))).toEqual([['resend', text]])
+  expect(hasConflict(facts)).toBe(isListed)
 })
 
 const revived = [['create', withJam, 'new id'], 'add-metadata']

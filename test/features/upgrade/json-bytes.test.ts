@@ -101,7 +101,11 @@ test.each(
       '{"version":1,"reports":{"2":{"boot":3,"serial":1,"applied":40,"waiting":2},"3":{"boot":0,"serial":1,"applied":null,"waiting":0,"isOlder":true}}}',
     ],
     [samplesFile, '{"version":1,"samples":[[7,2,null],[8,3,0]],"crc32":3768037418}'],
-    [parentFile, `{"version":2,"clusterId":"c","index":7,"at":"${at}","earlier":[]}\n`],
+    [parentFile, `{"version":3,"clusterId":"c","index":7,"at":"${at}","earlier":[]}\n`],
+    [
+      parentFile,
+      `{"version":3,"clusterId":"c","index":7,"restoredAt":"${at}","at":"${at}","earlier":[]}\n`,
+    ],
     [
       upgradeNoticeFile,
       '{"version":1,"others":["Desktop"],"isDamaged":false,"lacksVersions":true}',

@@ -112,7 +112,8 @@ async function compareGroups(before: OldGroup, to: NewGroup, ancestors: Ancestor
     (await histories.contradict(markLog(from.state, recorded)))
   const split = findSplit({ ...ours, isForked }, { ...theirs, state: to.machine.state })
   const parentIndex = ancestors.from[0]?.index ?? Number.POSITIVE_INFINITY
-  return { from, to, histories, isSameGroup, split, parentIndex }
+  const restoredAt = ancestors.from.find((each) => each.restoredAt !== undefined)?.restoredAt
+  return { from, to, histories, isSameGroup, split, parentIndex, restoredAt }
 }
 
 /** Our tombstones, and one for each unsent purge that is not simply resent. In an unrelated group, their ids may be of other notes. */

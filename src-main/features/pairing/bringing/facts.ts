@@ -37,6 +37,8 @@ export interface Relation {
   readonly split: Split
   /** What the old log has after this index was done since its recovery or conversion; infinite without one. */
   readonly parentIndex: number
+  /** When the old group was last restored from a backup. Absent: never. */
+  readonly restoredAt?: string | undefined
 }
 
 export interface JoinFacts extends NoteFacts, Relation {

@@ -22,7 +22,7 @@ type Depth = 'with-history' | 'without-history'
 
 /** All facts that take time to read. The group goes on meanwhile, so call `theirsOf` afterwards, with no `await` before the first write. */
 export async function readFacts(join: Join, shown: OldNote): Promise<Omit<JoinFacts, 'theirs'>> {
-  const { from, to, histories, isSameGroup, split, parentIndex } = join
+  const { from, to, histories, isSameGroup, split, parentIndex, restoredAt } = join
   const { id } = shown
   const isContained = groupContains(join, id)
   const onlyResends = isContained && to.machine.state.notes.has(id)
@@ -31,7 +31,8 @@ export async function readFacts(join: Join, shown: OldNote): Promise<Omit<JoinFa
   const wasRevived = to.machine.state.purged.has(id) && (await hasRevival(join, shown))
   await to.texts.load(id)
   const renames = from.state.renames.filter(({ index }) => index > split.index)
-  return { isSameGroup, split, parentIndex, ours, isContained, theirSide, wasRevived, renames }
+  const relation = { isSameGroup, split, parentIndex, restoredAt }
+  return { ...relation, ours, isContained, theirSide, wasRevived, renames }
 }
 
 /** A plan that only resends unsent edits needs no history. */

@@ -28,6 +28,7 @@ import {
 } from './common-version.ts'
 import { restoringEdited } from './deletions.ts'
 import type { JoinFacts } from './facts.ts'
+import { mayBeOutdated } from './outdated-versions.ts'
 import { replaySince } from './replay.ts'
 
 /** The commands of the merge. `isOlder`: the group has had our text. Null: there is no common version, or a version is too large. */
@@ -67,7 +68,8 @@ export function mergeCommands(facts: JoinFacts, note: Note, isOlder: boolean): P
   const restoring = restoringEdited(ours, note, isIndependent ? null : common.text, header)
   // The merge needs the records of both groups' restorations.
   const withRecords = { ...note, fields: { ...note.fields, ...restorationFields(shown.fields) } }
-  const group = { note: withRecords, history, common }
+  const needsReview = mayBeOutdated(versions.slice(common.count), history, common, facts)
+  const group = { note: withRecords, history, common, needsReview }
   return replaySince(target, versions, group, [...commands, ...restoring])
 }
 

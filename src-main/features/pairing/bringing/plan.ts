@@ -13,6 +13,7 @@ import { hadText, historyWith } from '../../../storage/history-files/note-histor
 import { judgeCommitted, judgeUnsent, judgeWrites, keptOutOfTrash } from './deletions.ts'
 import type { JoinFacts, NoteFacts, OldNote, Ours, Theirs } from './facts.ts'
 import { mergeCommands } from './merge-commands.ts'
+import { withReviewIfOutdated } from './outdated-versions.ts'
 import { replayWhole } from './replay.ts'
 import type { Split } from './split.ts'
 
@@ -72,7 +73,8 @@ export function planNew(facts: NoteFacts): Plan {
 
 /** The group lacks at most our unsent edits. */
 function planUnsent(facts: JoinFacts): Plan {
-  const amend = (adopted: PendingNote) => keptOutOfTrash(facts, adopted)
+  const amend = (adopted: PendingNote) =>
+    keptOutOfTrash(facts, withReviewIfOutdated(facts, adopted))
   const resending = planResend(facts, commandsOf(facts.theirSide), amend)
   if (resending !== null) return resending
   const verdict = judgeUnsent(facts)

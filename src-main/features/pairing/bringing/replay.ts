@@ -41,6 +41,13 @@ interface GroupNote {
   readonly note: Note
   readonly history: NoteHistory
   readonly common: CommonVersion
+  /** A change of its text is listed as a conflict, even if the merge finds none. */
+  readonly needsReview: boolean
+}
+
+interface MergedVersions {
+  readonly versions: readonly LocalVersion[]
+  readonly conflict?: MergedFrom | undefined
 }
 
 /** Adds our versions after `common`, and then `metadata`, to the group's note. Null if a command is invalid, as for a version that is too large. */
@@ -62,9 +69,11 @@ export function replaySince(
   const shared = common.isMerged ? [] : local.slice(0, common.count)
   for (const { rev } of shared) revs.set(rev, rev + offset)
   const haveBothChanged = later.length > 0 && common.text !== note.body
-  const { versions, conflict } = haveBothChanged
+  const merged: MergedVersions = haveBothChanged
     ? mergeVersions(target, later, group, isTakenBack)
     : { versions: later }
+  const { versions } = merged
+  const conflict = merged.conflict ?? (text === common.text ? undefined : reviewOf(group))
   const start = { rev: note.rev, revs, author: null, at: note.updatedAt }
   const changes = changeCommands(target, versions, start)
   const last = changes.findLastIndex(({ kind }) => kind === 'note.change')
@@ -78,6 +87,12 @@ export function replaySince(
   return queueOf(target, note, steps)
 }
 
+/** A review finds its two sides by merging again, which shows none here. So the record has none. */
+function reviewOf({ note, common, needsReview }: GroupNote): MergedFrom | undefined {
+  if (!needsReview) return undefined
+  return { base: common.rev, changes: null, over: [common.rev + 1, note.rev] }
+}
+
 function setsUpdatedAt({ kind }: NoteCommand): boolean {
   return kind === 'note.change' || kind === 'note.title' || kind === 'note.tags'
 }
@@ -88,7 +103,7 @@ function mergeVersions(
   later: readonly LocalVersion[],
   { note, common }: GroupNote,
   isTakenBack: boolean,
-): { readonly versions: readonly LocalVersion[]; readonly conflict?: MergedFrom | undefined } {
+): MergedVersions {
   const commands = later.map(({ at, changes }, offset): NoteCommand => {
     return {
       kind: 'note.change',
