@@ -45,12 +45,12 @@ describe('the pages', () => {
     expect([...pages.map(({ file }) => file), ...forDevelopers].sort()).toEqual(all.sort())
   })
 
-  test('link to sections and pictures that the app has, or to files for developers', () => {
+  test('link to sections and pictures that the app has, or to pages for developers', () => {
     const pictures = picturesOf(chapters)
     const links = pages.flatMap((page) => linksOf(page.text).map((link) => ({ page, ...link })))
     const broken = links.filter(({ page, path, heading, isExternal, isEmbed }) => {
       if (isEmbed) return !pictures.has(path)
-      if (isExternal || path.startsWith('../') || forDevelopers.includes(path)) return false
+      if (isExternal || forDevelopers.includes(path)) return false
       return placeOf(pages, `${path || page.file}${heading === null ? '' : `#${heading}`}`) === null
     })
     expect(links.length).toBeGreaterThan(100)
