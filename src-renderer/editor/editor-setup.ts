@@ -13,6 +13,7 @@ import {
   ViewPlugin,
   type ViewUpdate,
 } from '@codemirror/view'
+import { withLineFeeds } from '../../src-shared/basics/line-break.ts'
 import { t } from '../../src-shared/i18n/translate.ts'
 import { element } from '../markdown/element.ts'
 import {
@@ -100,8 +101,8 @@ export function textExtensions(nonce: string): Extension {
       autocorrect: 'on',
       autocapitalize: 'sentences',
     }),
-    // Normalizes pasted CR LF, so that a text with LF line ends keeps them.
-    EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
+    // Normalizes pasted CR LF and CR, so that a text with LF line ends keeps them.
+    EditorView.clipboardInputFilter.of(withLineFeeds),
     keymap.of([...markdownKeys, ...markerKeys, ...editorKeys]),
   ]
 }

@@ -1,14 +1,21 @@
 import { EditorState, type Extension, Text, Transaction } from '@codemirror/state'
-import { Decoration, EditorView } from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
 import { mapSelection } from './changes.ts'
 import { byLine, visibleDecorations } from './visible-decorations.ts'
 
 /**
  * The CR of a CR LF stays in the text, so that a file is exported byte for byte, but editing treats the pair as one line end: the
  * cursor never stops between them, one key deletes both, and Enter inserts both. Remote edits are not altered.
+ *
+ * A text whose lines all end in CR alone reaches the editor with LFs (`session/difference.ts`). Beside other line ends such a CR stays in
+ * its line, and is drawn as a break.
  */
 export function lineEnds(): Extension {
-  return [atomicLineEnds, EditorState.transactionFilter.of(keepTogether)]
+  return [
+    atomicLineEnds,
+    visibleDecorations(loneReturns),
+    EditorState.transactionFilter.of(keepTogether),
+  ]
 }
 
 const pair = Decoration.mark({})
@@ -17,6 +24,27 @@ const pairs = byLine(({ to, text }, _visible, doc) =>
   text.endsWith('\r') && to < doc.length ? pair.range(to - 1, to + 1) : null,
 )
 const atomicLineEnds = visibleDecorations(pairs, { facet: EditorView.atomicRanges })
+
+class BreakWidget extends WidgetType {
+  override get lineBreaks(): number {
+    return 1
+  }
+
+  override toDOM(): HTMLElement {
+    return document.createElement('br')
+  }
+}
+
+const rowBreak = Decoration.replace({ widget: new BreakWidget() })
+
+function loneReturns({ state, visibleRanges }: EditorView): DecorationSet {
+  const ranges = visibleRanges.flatMap(({ from, to }) =>
+    Array.from(state.sliceDoc(from, to + 1).matchAll(/\r(?=[^\n])/g), ({ index }) =>
+      rowBreak.range(from + index, from + index + 1),
+    ),
+  )
+  return Decoration.set(ranges)
+}
 
 function keepTogether(transaction: Transaction) {
   if (transaction.docChanged && isByHand(transaction)) {

@@ -1,5 +1,6 @@
 /** Diffs between editor texts, and the conversion of a note's string to the editor's `Text`, whatever its line ends. */
 import { ChangeSet, Text } from '@codemirror/state'
+import { hasCrLineEnds } from '../../src-shared/basics/line-break.ts'
 import { diff } from '../../src-shared/merging/diff.ts'
 import type { Changes } from '../../src-shared/notes/replicated/splice.ts'
 
@@ -41,11 +42,6 @@ export function textOf(text: string): Text {
 
 export function lineEndOf(text: string): string {
   return hasCrLineEnds(text) ? '\r' : '\n'
-}
-
-/** Old files end their lines with a carriage return alone. */
-export function hasCrLineEnds(text: string): boolean {
-  return !text.includes('\n') && text.includes('\r')
 }
 
 /** Converts changes to a text with CR line ends into the editor's form. */

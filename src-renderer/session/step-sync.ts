@@ -4,11 +4,12 @@
  */
 import type { EditorState, Text } from '@codemirror/state'
 import type { NoteId } from '../../src-shared/basics/ids.ts'
+import { hasCrLineEnds } from '../../src-shared/basics/line-break.ts'
 import { type CallError, errorText } from '../../src-shared/i18n/fields.ts'
 import type { OpenedNote, StepBatch } from '../../src-shared/ipc/contract.ts'
 import { unlessLost } from '../bridge/bridge.ts'
 import type { Store } from '../ui/store.ts'
-import { hasCrLineEnds, textOf } from './difference.ts'
+import { textOf } from './difference.ts'
 import { firstState } from './first-state.ts'
 import { pushEnds } from './resynchronize.ts'
 import { isDeleted, type SessionPorts, type SessionStatus } from './session-ports.ts'

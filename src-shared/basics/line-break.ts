@@ -1,11 +1,16 @@
 /** A text's kind of line break, which inserted lines must match. */
 
-/** The text's first LF or CRLF; LF if it has neither. */
+/** The text's first LF or CRLF. If it has neither: CR if it has one, and else LF. */
 export function lineBreakOf(text: string): string {
-  return /\r?\n/.exec(text)?.[0] ?? '\n'
+  return /\r?\n/.exec(text)?.[0] ?? lineBreakOrCrOf(text)
 }
 
-/** Like `lineBreakOf`, for formats in which a lone CR also ends a line. */
+/** Old files end their lines with a carriage return alone. */
+export function hasCrLineEnds(text: string): boolean {
+  return !text.includes('\n') && text.includes('\r')
+}
+
+/** Like `lineBreakOf`, but a lone CR counts even if an LF follows later. */
 export function lineBreakOrCrOf(text: string): string {
   return /\r\n?|\n/.exec(text)?.[0] ?? '\n'
 }

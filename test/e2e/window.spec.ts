@@ -136,6 +136,23 @@ test('a text of CR LF lines comes through editing with its line ends whole', asy
   await expect.poll(device.text).toBe('one!moretwo\r\n')
 })
 
+test('a CR alone begins a new row also beside other line ends, and a paste brings none', async ({
+  page,
+  device,
+}) => {
+  await device.add({ body: 'Plan\n\none\rtwo\r\rthree\n' })
+  await page.goto(device.open)
+  await expect.poll(() => page.locator('.cm-line').nth(2).innerText()).toBe('one\ntwo\n\nthree')
+  await text(page).click()
+  await page.keyboard.press('ControlOrMeta+End')
+  await text(page).evaluate((content) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', 'four\rfive')
+    content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  })
+  await expect.poll(device.text).toBe('Plan\n\none\rtwo\r\rthree\nfour\nfive')
+})
+
 test('an empty line of a CR LF text is as high as the others', async ({ page, device }) => {
   await device.add({ body: 'one\r\n\r\ntwo\r\n' })
   await page.goto(device.open)

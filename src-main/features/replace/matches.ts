@@ -54,7 +54,7 @@ export function* matchesIn(source: string, query: ReplaceQuery): Iterable<Edit |
   const matcher = program.value.matcher(text)
   const whole = query.wholeWord ? 1 : 0
   const inSource = offsetsWithCr(source)
-  const isCrlf = withLineBreaksOf(source, '\n') !== '\n'
+  const lineBreak = withLineBreaksOf(source, '\n')
   const groupAt = (group: number): string =>
     matcher.start(group) < 0
       ? ''
@@ -63,7 +63,7 @@ export function* matchesIn(source: string, query: ReplaceQuery): Iterable<Edit |
   for (const { from, to } of spansOf(matcher, text, whole)) {
     if (references * (to - from) > filledLengthMax) return yield null
     const filled = query.regex ? fill(query.replace, program.value, groupAt, whole) : query.replace
-    const insert = isCrlf ? filled.replace(/\r?\n/g, '\r\n') : filled
+    const insert = lineBreak === '\n' ? filled : filled.replace(/\r?\n/g, lineBreak)
     if (insert !== groupAt(whole)) yield { from: inSource(from), to: inSource(to), insert }
   }
 }

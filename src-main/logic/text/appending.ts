@@ -1,9 +1,5 @@
 /** Adds text to the end of a note without making it a part of the note's last block. ../README.md has the invariant. */
-import {
-  lineBreakOf,
-  lineBreakOrCrOf,
-  withLineFeeds,
-} from '../../../src-shared/basics/line-break.ts'
+import { lineBreakOf, withLineFeeds } from '../../../src-shared/basics/line-break.ts'
 import { parseBlocks } from '../../../src-shared/markdown/parse.ts'
 import { blockIdsOf } from '../../../src-shared/markdown/structure.ts'
 
@@ -12,7 +8,7 @@ export const parsedLengthMax = 64 * 1024
 
 /** What follows `note` when `text` is appended. A note that ended with a line break still does. */
 export function appendixTo(note: string, text: string): string {
-  const lineBreak = note.includes('\n') ? lineBreakOf(note) : lineBreakOrCrOf(note)
+  const lineBreak = lineBreakOf(note)
   const lines = text.replace(/\r\n?|\n/g, lineBreak)
   if (note === '') return lines
   const isEnded = note.endsWith('\n') || note.endsWith(lineBreak)

@@ -1,5 +1,6 @@
 /** Find and replace for scripts and assistants. The passage must occur exactly once in the note. */
 
+import { hasCrLineEnds, withLineFeeds } from '../../../../src-shared/basics/line-break.ts'
 import { type Outcome, ok } from '../../../../src-shared/basics/outcome.ts'
 import { type ApiError, failWith } from '../../requests/errors.ts'
 import { describeNearPassage } from './near-passage.ts'
@@ -42,14 +43,15 @@ export function withPassageReplaced(text: string, request: Replacement): Outcome
   return ok(text.slice(0, from) + withLineBreaksOf(text, request.replace) + text.slice(to))
 }
 
-/** The line breaks of `added` become CRLF if `text` has no others. */
+/** The line breaks of `added` become CRLF or CR if `text` has no others. */
 export function withLineBreaksOf(text: string, added: string): string {
+  if (hasCrLineEnds(text)) return added.replace(/\r?\n/g, '\r')
   const isCrlf = text.includes('\r\n') && !/(?<!\r)\n/.test(text)
   return isCrlf ? added.replace(/\r?\n/g, '\r\n') : added
 }
 
 function normalize(text: string): string {
-  return text.replaceAll('\r\n', '\n').normalize('NFC')
+  return withLineFeeds(text).normalize('NFC')
 }
 
 /** Where an offset of the normalized text is in `text`. */
