@@ -14,6 +14,7 @@ import type { AttachmentsPorts } from './attachments-ports.ts'
 import type { Exchange } from './carried/exchange.ts'
 import { isDataFile } from './data-notes/data-files.ts'
 import type { Fetcher } from './fetcher.ts'
+import { isRenameMarker } from './former-paths.ts'
 import type { Holders } from './holders.ts'
 import type { NoteLinks } from './note-links.ts'
 import type { PendingChanges } from './pending/pending-changes.ts'
@@ -40,7 +41,7 @@ export class Whereabouts {
 
   /**
    * The number of files with changes that only this device has: new contents and names, deletions, and new canvases and view specs. Other
-   * new files are left out, because the edit of the note that links to them is counted already.
+   * new files are left out; `unsentAdditions` has them.
    */
   get unsentCount(): number {
     const { hasAny, naming, carried, replacements, overlay } = this.#parts.pending
@@ -55,6 +56,19 @@ export class Whereabouts {
     ]
     const keys = [...added, ...replacements.latest].map(fileKey)
     return new Set([...keys, ...overlay.changed.shown.keys()]).size
+  }
+
+  /** The new files that were added here and that no other device is known to have. */
+  get unsentAdditions(): readonly FileRecord[] {
+    const { hasAny, naming, carried } = this.#parts.pending
+    if (!hasAny) return []
+    const { selfId, memberIds } = this.#ports
+    const members = memberIds()
+    const isOnlyHere = (file: FileRecord): boolean =>
+      file.client === selfId && !members.some((id) => this.#parts.exchange.has(id, file))
+    return [...naming.unsharedRecords, ...carried.records.filter(isOnlyHere)].filter(
+      (file) => !isRenameMarker(file),
+    )
   }
 
   /** Returns a test for whether a member holds every file that the note links to; null if no member can lack one. */

@@ -1,5 +1,6 @@
 /** The part of the status about edits that devices exchange directly, without a leader. */
 import type { DeviceId } from '../../../../src-shared/basics/ids.ts'
+import { isEditedInQuire } from '../../../../src-shared/files/media.ts'
 import { majority } from '../../../core/cluster/status-sentence.ts'
 import { carriedCount, firstUncarriedAt } from '../../../core/notes/carrying/carrier-rules.ts'
 import { currentMembers } from '../../../logic/replicated/members/table.ts'
@@ -29,7 +30,15 @@ export function countCarried({
   return count
 }
 
-/** When the oldest edit, or change of a file, was made that no other member holds; null if there is none. */
+/** The number of new and changed files that only this device has. An unsent edit stands for the new attachments, to which it usually links. */
+export function countUnsentFiles(member: StatusParts): number {
+  const { whereabouts } = member.attachments
+  const hasUnsentEdit = member.proposer.sizes.commands > countCarried(member)
+  const added = hasUnsentEdit ? [] : whereabouts.unsentAdditions
+  return whereabouts.unsentCount + added.filter((file) => !isEditedInQuire(file)).length
+}
+
+/** When the oldest edit, new file or change of a file was made that no other member holds; null if there is none. */
 export function onlyHereSince(member: StatusParts): string | null {
   const { roster, proposer, attachments, selfId } = member
   const others = roster.memberIds().filter((id) => id !== selfId)
@@ -37,19 +46,25 @@ export function onlyHereSince(member: StatusParts): string | null {
     ...Array.from(proposer.pending, ({ document }) => firstUncarriedAt(document.pending, others)),
     ...attachments.pending.replacements.pending.map(({ at }) => at),
     ...Array.from(attachments.pending.changes.waiting(), ([, { at }]) => at),
-    ...committedAloneAt(member, others),
+    ...madeApartAt(member, others),
   ]
   return times.filter((at) => at !== null).sort()[0] ?? null
 }
 
-/** A sole voter commits without the others. An imported note has an older date, but is no older here than the last contact. */
-function committedAloneAt(member: StatusParts, others: readonly DeviceId[]): readonly string[] {
-  const { replica, progress, machine, confirmed } = member
-  if (replica.confState.voters.length > 1) return []
-  const contacts = others.flatMap((id) => confirmed.lastSeen(id) ?? [])
+/** An imported note or file has an older date, but is no older here than the last contact. */
+function madeApartAt(member: StatusParts, others: readonly DeviceId[]): readonly string[] {
+  const contacts = others.flatMap((id) => member.confirmed.lastSeen(id) ?? [])
   const lastContact = contacts.sort().at(-1) ?? ''
-  return progress
-    .listHeldOnlyHere()
-    .flatMap((id) => machine.state.notes.get(id)?.updatedAt ?? [])
-    .map((at) => (at > lastContact ? at : lastContact))
+  const dates = [
+    ...member.attachments.whereabouts.unsentAdditions.map(({ at }) => at),
+    ...committedAloneAt(member),
+  ]
+  // The files of one import share their date.
+  return Array.from(new Set(dates), (at) => (at > lastContact ? at : lastContact))
+}
+
+/** A sole voter commits without the others. */
+function committedAloneAt({ replica, progress, machine }: StatusParts): readonly string[] {
+  if (replica.confState.voters.length > 1) return []
+  return progress.listHeldOnlyHere().flatMap((id) => machine.state.notes.get(id)?.updatedAt ?? [])
 }

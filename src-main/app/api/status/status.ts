@@ -27,7 +27,7 @@ import {
 } from '../../../logic/replicated/members/table.ts'
 import { cleanName } from '../../../network/identity/name.ts'
 import { diagnosticLines, diagnosticsOf } from './diagnostics.ts'
-import { countCarried, onlyHereSince, sharingIds } from './sharing.ts'
+import { countCarried, countUnsentFiles, onlyHereSince, sharingIds } from './sharing.ts'
 import type { StatusParts } from './status-parts.ts'
 import { waitingChangesOf } from './waiting.ts'
 
@@ -95,13 +95,13 @@ function missingOf(member: StatusParts): Missing {
 }
 
 /** What the user is told of: a changed attachment counts as one edit. */
-function pendingOf({ proposer, attachments }: StatusParts): number {
-  return proposer.sizes.commands + attachments.whereabouts.unsentCount
+function pendingOf(member: StatusParts): number {
+  return member.proposer.sizes.commands + countUnsentFiles(member)
 }
 
 /** With a leader, the sentence reports attachments by itself, and a count would flicker at each save. */
-function waitingFilesOf({ self, attachments }: StatusParts): number {
-  return self.leaderId === null || self.isRemoved ? attachments.whereabouts.unsentCount : 0
+function waitingFilesOf(member: StatusParts): number {
+  return member.self.leaderId === null || member.self.isRemoved ? countUnsentFiles(member) : 0
 }
 
 /** The group's status for a window. Unknown numbers are null, never estimated. */
@@ -111,7 +111,7 @@ function statusOf(input: StatusInput): Status {
   const basic = member.replica.basicStatus()
   const { commands, oldest } = member.proposer.sizes
   const carried = countCarried(member)
-  const files = member.attachments.whereabouts.unsentCount
+  const files = countUnsentFiles(member)
   const dataNotes = member.byIndex.dataNotesHeldAt() + member.view.uncreatedDataNotes
   const failure = failureText(member.self.failure)
   const diagnostics = diagnosticsOf(member)

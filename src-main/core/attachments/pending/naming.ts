@@ -93,6 +93,13 @@ export class Naming implements Store {
     return [...this.#pending.values()].flatMap(({ command }) => command.files)
   }
 
+  /** The same as records, without those of commands that the file table has decided. */
+  get unsharedRecords(): readonly FileRecord[] {
+    return [...this.#pending.values()]
+      .filter(({ command }) => !this.#isDecided(command))
+      .flatMap(({ records }) => records)
+  }
+
   needsContent(hash: string): boolean {
     const open = [...this.#pending.values(), ...this.#resolving]
     return open.some(({ records }) => records.some((record) => record.hash === hash))
@@ -100,9 +107,7 @@ export class Naming implements Store {
 
   /** The pending names as records, except for those that the file table already has. */
   get records(): readonly FileRecord[] {
-    const local = [...this.#pending.values()]
-      .filter(({ command }) => !this.#isDecided(command))
-      .flatMap(({ records }) => records)
+    const local = this.unsharedRecords
     const keys = new Set(this.#carried.size === 0 ? [] : local.map(fileKey))
     const carried = [...this.#carried.visible.values()].filter((file) => !keys.has(fileKey(file)))
     return [...local, ...carried].filter((file) => this.#committedRecordOf(file) === undefined)

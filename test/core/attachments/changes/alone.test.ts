@@ -419,6 +419,43 @@ test.each([
   expect(await times()).toEqual([undefined])
 })
 
+test.each([
+  ['put under its name', (world: Pair) => world.put('c.png', 'Lake')],
+  ['added', (world: Pair) => world.paste('c.png', 'Lake')],
+])('a new file that is %s without an edit of a note counts as only here', async (_, add) => {
+  const world = await alone()
+  const status = () => world.done(world.host.device.status())
+  await world.run(30_000)
+  await add(world)
+  const { onlyHereSince } = (await status()).steady
+  expect(onlyHereSince).toEqual(expect.any(String))
+  await world.restart()
+  await world.waitFor(async () => (await world.computer()).contact.isCutOff)
+  expect(await status()).toMatchObject({
+    outbox: { pending: 0, files: 1 },
+    sentence: expect.stringContaining('1 edit is saved here.'),
+    steady: { isWaiting: true, onlyHereSince },
+  })
+  // The edit that links to the file stands for both.
+  await world.write('![[c.png]]')
+  expect((await status()).outbox.files).toBeUndefined()
+  expect((await status()).steady.onlyHereSince).toBe(onlyHereSince)
+  await world.reunite()
+  expect((await status()).outbox.files).toBeUndefined()
+  expect((await status()).steady.onlyHereSince).toBeUndefined()
+})
+
+test('an imported file with an old date has been only here since the last contact at most', async () => {
+  const world = await alone()
+  const { attachments, confirmed, roster, selfId } = await world.computer()
+  const { source, hash, size, type } = attachments.pending.overlay.names.files[0]
+  const file = { source, hash, size, type, path: 'c.png' }
+  await world.done(attachments.pending.naming.assignDated(file, '1999-01-01T00:00:00.000Z'))
+  const { steady } = await world.done(world.host.device.status())
+  const other = roster.memberIds().find((id) => id !== selfId)
+  expect(steady.onlyHereSince).toBe(confirmed.lastSeen(other))
+})
+
 /** Kills the device when the group has its rename of a file with a namesake, and no link is rewritten yet. */
 async function killedInRename(): Promise<Pair> {
   const world = await Pair.on(group)
