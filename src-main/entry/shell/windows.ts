@@ -6,7 +6,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { CommandId } from '../../../src-shared/ipc/commands.ts'
 import { channels } from './channels.ts'
 import { createWindow, withFacts } from './create-window.ts'
-import { passEarlyKeys } from './early-keys.ts'
+import { holdKeysInReloads, passEarlyKeys } from './early-keys.ts'
 import { addressOf, noteAt, quickNoteAddress } from './navigation.ts'
 import { bringToFront, showNew } from './window-focus.ts'
 import { boundsOn, noteSize, type Placement, quickSize, windowOptions } from './window-options.ts'
@@ -322,6 +322,7 @@ export class Windows {
     this.#unshown.set(id, () => showNew(window, isMinimized))
     window.webContents.once('did-finish-load', () => {
       setTimeout(() => this.pageReady(id), readyMsMax).unref()
+      holdKeysInReloads(window)
     })
     window.on('close', (event) => {
       this.#remember()

@@ -55,6 +55,49 @@ test('after a renderer was killed, typing goes on at the cursor', async ({ machi
   await expect.poll(() => app.texts()).toEqual(['Buy some oat milk'])
 })
 
+for (const cause of ['a crash', 'a change of language']) {
+  test(`what is typed in the first moment of a reload after ${cause} arrives`, async ({
+    machine,
+  }) => {
+    const { display } = machine
+    const shell = Shell.start(machine)
+    const { app } = shell
+    await display.focus(await display.window('Quire'))
+    await display.type('Buy milk')
+    await expect.poll(() => app.texts()).toEqual(['Buy milk'])
+    await untilInPage(shell, 'the cursor', `localStorage['quire.tabs'].includes('"head":8')`)
+    await untilInPage(shell, 'an idle page', `!Object.keys(localStorage).join().includes('.busy.')`)
+
+    // The new page's scripts wait until the keys are typed, unless its renderer has them in memory.
+    await shell.until('the scripts to wait', ({ windows }) => {
+      const { webContents } = windows()[0]
+      const { webRequest } = webContents.session
+      webContents.once('did-navigate', () => {
+        globalThis.hasNewPage = true
+      })
+      globalThis.waitingScripts = []
+      webRequest.onBeforeRequest(({ url }, proceed) => {
+        if (url.endsWith('.js') && globalThis.waitingScripts)
+          globalThis.waitingScripts.push(proceed)
+        else proceed({})
+      })
+      return true
+    })
+    if (cause === 'a crash') for (const pid of renderers(machine)) process.kill(pid, 'SIGKILL')
+    else await untilInPage(shell, 'the reload', 'setTimeout(() => location.reload())')
+    await shell.until('the new page', () => globalThis.hasNewPage)
+    await display.type(' and tee')
+    await display.keys('BackSpace', 'a', 'Return')
+    await shell.until('the scripts to load', () => {
+      for (const proceed of globalThis.waitingScripts) proceed({})
+      globalThis.waitingScripts = null
+      return true
+    })
+    await display.type('Today')
+    await expect.poll(() => app.texts()).toEqual(['Buy milk and tea\nToday'])
+  })
+}
+
 test('a window whose renderer is killed comes back with its note, until that happens too often', async ({
   machine,
 }) => {
