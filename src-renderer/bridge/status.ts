@@ -110,3 +110,13 @@ export function nameAmong(authors: readonly Author[], nameOf: NameOf): NameOf {
   const all = [...names.keys()].map(named)
   return (id) => distinctName(named(id), all)
 }
+
+/**
+ * For a list of versions. A computer gets a new id with each recovery or rejoin, so its former ids go by its name alone. Present members of
+ * one name already have distinct names in the status.
+ */
+export function nameInHistory(authors: readonly Author[], nameOf: NameOf): NameOf {
+  const distinctNameOf = nameAmong(authors, nameOf)
+  const names = new Map(authors.map(({ deviceId, deviceName }) => [deviceId, deviceName]))
+  return (id) => (isPhoneId(id) ? null : (nameOf(id) ?? names.get(id))) ?? distinctNameOf(id)
+}

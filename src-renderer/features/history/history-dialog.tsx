@@ -5,7 +5,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { NoteVersion } from '../../../src-shared/ipc/history.ts'
 import { errorMessageOf, useBridge } from '../../bridge/bridge.ts'
-import { nameAmong, useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
+import { nameInHistory, useNameOf, useReadOnlyReason } from '../../bridge/status.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import { textOf } from '../../session/difference.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -55,7 +55,7 @@ function HistoryDialog({ note, session, rev, onClose }: HistoryDialogProps) {
     useVersions(note)
   const currentRev = hasPending ? (versions?.[0]?.rev ?? null) : note.rev
   const versionGroups = useMemo(() => groupVersions(versions ?? []), [versions])
-  const nameOf = nameAmong(versions ?? [], memberName)
+  const nameOf = nameInHistory(versions ?? [], memberName)
   const [choice, choose] = useState<Choice>({ rev: rev ?? Number.POSITIVE_INFINITY })
   const chosenRev = revOfChoice(versions ?? [], choice)
   const { chosen, versionGroup, version } = findVersion(versionGroups, chosenRev)

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import { errorText } from '../../../src-shared/i18n/fields.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type { TextOrigin } from '../../../src-shared/ipc/history.ts'
-import { type NameOf, nameAmong, useNameOf } from '../../bridge/status.ts'
+import { type NameOf, nameInHistory, useNameOf } from '../../bridge/status.ts'
 import { useCall } from '../../bridge/use-call.ts'
 import { useNoteStore } from '../../notes/notes-store.ts'
 import type { NoteSession } from '../../session/session.ts'
@@ -43,7 +43,7 @@ export function OriginsDialog({ id, session, from, text, around, onShow, onClose
   )
   const origins = data?.ok ? data.value : []
   const authors = origins.flatMap(({ version, placed }) => [version ?? [], placed ?? []].flat())
-  const nameOf = nameAmong(authors, useNameOf())
+  const nameOf = nameInHistory(authors, useNameOf())
   if (pendingAt !== rev && origins.some(isPending)) setPendingAt(rev)
   const [count, setCount] = useState(originsPerPage)
   const waiting = isSent
