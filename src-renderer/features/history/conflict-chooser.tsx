@@ -9,8 +9,11 @@ import {
   choiceInUse,
   currentTextOf,
   devicesIn,
+  isOneSided,
   isSameChoice,
+  isSameWording,
   type OfferedVersion,
+  offersNoVersion,
   versionsOf,
 } from './conflict-versions.ts'
 import type { TextPart } from './differing-words.ts'
@@ -31,11 +34,9 @@ function focusAtEnd(field: HTMLTextAreaElement | null): void {
   field?.setSelectionRange(field.value.length, field.value.length)
 }
 
-const withoutNumbers = (text: string): string => text.replace(/^\s*\d+[.)]/gm, '')
-
 /**
  * Offers each version, the merged text if it differs from all, or a text that the user types. Under a name stands only what that device
- * wrote [H32]. If the note will have more than the selected version, that is shown below.
+ * wrote [H32]. If the note will have more than the selected version, that is shown below. Versions that no choice can bring back are only shown.
  */
 export function ConflictChooser(props: ConflictChooserProps) {
   const { conflict, number, isRequested, labels, choice, onChoose } = props
@@ -78,9 +79,17 @@ export function ConflictChooser(props: ConflictChooserProps) {
   }
   const options = versions.flatMap((version, at) => {
     const name = nameAt(version, at)
-    return name === undefined ? [] : option(version.choice, name, highlighted.versions[at] ?? [])
+    if (name === undefined) return []
+    const parts = highlighted.versions[at] ?? []
+    if (!offersNoVersion(conflict)) return option(version.choice, name, parts)
+    return (
+      <div className="review-option" key={JSON.stringify(version.choice)}>
+        {side(name, parts)}
+      </div>
+    )
   })
-  const currentName = versions.length > 2 ? t('All (current text)') : labels.current.name
+  const mergedName = versions.length > 2 ? t('All (current text)') : labels.current.name
+  const currentName = labels.mine !== null && isOneSided(conflict) ? t('Current text') : mergedName
   if (inUse === null) options.push(option('both', currentName, highlighted.current))
   const originalName =
     versions.length > 2 ? t('Original, before all edits') : t('Original, before both edits')
@@ -88,7 +97,7 @@ export function ConflictChooser(props: ConflictChooserProps) {
     isSameChoice(choice === 'both' ? inUse : choice, each.choice),
   )
   const result =
-    selected && withoutNumbers(selected.result) !== withoutNumbers(selected.text)
+    selected && !isSameWording(selected.result, selected.text)
       ? highlightVersions(selected.text, [selected.result], '').versions[0]
       : undefined
   return (

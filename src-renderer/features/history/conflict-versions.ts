@@ -33,10 +33,33 @@ export function currentTextOf({ now, elsewhere = [] }: ReviewConflict): string {
   return [now, ...elsewhere.map((each) => each.now)].join('\n')
 }
 
-/** The choice of the version that equals the current text, as happens with a property. Null if none does. */
-export function choiceInUse(conflict: ReviewConflict): ConflictChoice | null {
+/** Texts that differ only in the numbers of a list, which a choice counts anew, read the same. */
+export function isSameWording(one: string, other: string): boolean {
+  const wordingOf = (text: string): string => text.replace(/^\s*\d+[.)]/gm, '').trim()
+  return wordingOf(one) === wordingOf(other)
+}
+
+/** The versions whose choice would leave the current text as it is. */
+function versionsKeepingText(conflict: ReviewConflict): readonly OfferedVersion[] {
   const now = currentTextOf(conflict)
-  return versionsOf(conflict).findLast(({ result }) => result === now)?.choice ?? null
+  return versionsOf(conflict).filter(({ result }) => result === now)
+}
+
+/** Whether the current text has room for one version only, as with a property. That version may have been edited since. */
+export function isOneSided(conflict: ReviewConflict): boolean {
+  return versionsKeepingText(conflict).length > 0
+}
+
+/** The choice of the version that the note has as it was written. Null if it has none so. */
+export function choiceInUse(conflict: ReviewConflict): ConflictChoice | null {
+  const kept = versionsKeepingText(conflict)
+  return kept.findLast(({ text, result }) => isSameWording(text, result))?.choice ?? null
+}
+
+/** Whether no version is in use and none can be had, as with a repeating task that has been checked since. */
+export function offersNoVersion(conflict: ReviewConflict): boolean {
+  const changesNothing = versionsKeepingText(conflict).length === versionsOf(conflict).length
+  return changesNothing && choiceInUse(conflict) === null
 }
 
 export function isSameChoice(one: ConflictChoice | null, other: ConflictChoice): boolean {

@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogActions, type DialogProps, first } from '../../ui/dialog.tsx'
 import { exactTime, useNow } from '../../ui/time.ts'
 import { ConflictChooser } from './conflict-chooser.tsx'
-import { currentTextOf } from './conflict-versions.ts'
+import { currentTextOf, offersNoVersion } from './conflict-versions.ts'
 import { labelsOf, type ReviewLabels } from './review-labels.ts'
 import { highlightVersions, Side } from './review-side.tsx'
 import './review.css'
@@ -39,6 +39,7 @@ export function ReviewDialog(props: ReviewDialogProps) {
   const labels = labelsOf(review, useNameOf(), now, props.mayBeLive)
   const conflicts = review.kind === 'title' ? null : review.places
   const canCompare = review.kind === 'title' || conflicts !== null
+  const offersVersions = !conflicts?.length || !conflicts.every(offersNoVersion)
   const [choices, setChoices] = useState<readonly ConflictChoice[]>(() =>
     (conflicts ?? []).map(() => 'both'),
   )
@@ -91,12 +92,12 @@ export function ReviewDialog(props: ReviewDialogProps) {
         {review.kind === 'text' && review.isDisplaced ? (
           <Button onClick={onHistory}>{t('Version history…')}</Button>
         ) : null}
-        {labels.authors?.map(({ action, choices: own }) => (
+        {(offersVersions ? labels.authors : [])?.map(({ action, choices: own }) => (
           <Button key={action} blocked={blocked} onClick={() => onChoose('done', own)}>
             {action}
           </Button>
         ))}
-        {canCompare && labels.authors === undefined ? (
+        {canCompare && offersVersions && labels.authors === undefined ? (
           <>
             {labels.mine === null || mainSide === 'mine' ? null : (
               <Button blocked={blocked} onClick={() => onChoose('mine')}>

@@ -8,7 +8,7 @@ import type { ConflictChoice, Review, ReviewConflict } from '../../../src-shared
 import { type NameOf, nameAmong } from '../../bridge/status.ts'
 import { formatList } from '../../ui/number-format.ts'
 import { relativeTimePhrase } from '../../ui/time.ts'
-import { choiceInUse, choicesOfDevice, devicesIn } from './conflict-versions.ts'
+import { choiceInUse, choicesOfDevice, devicesIn, isOneSided } from './conflict-versions.ts'
 import { isEarlier, shortTime, timePhrase } from './merge-times.ts'
 
 interface SideLabels {
@@ -82,7 +82,7 @@ export function labelsOf(
   const used = conflicts.map(choiceInUse)
   const hasMany = conflicts.some(({ versions = [] }) => versions.length > 2)
   const keepAll = hasMany ? t('Keep all') : t('Keep both')
-  const action = used.some((side) => side !== null) ? t('Keep current text') : keepAll
+  const action = conflicts.some(isOneSided) ? t('Keep current text') : keepAll
   const labels = { mine, theirs, current: { name: t('Both (current text)'), action } }
   if (review.kind === 'text' && review.isDisplaced) {
     const current = { ...labels.current, action: t('Mark as reviewed') }

@@ -8,7 +8,7 @@ import { t } from '../../../src-shared/i18n/translate.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import type { ConflictExcerpt, Review } from '../../../src-shared/ipc/history.ts'
 import { useCall } from '../../bridge/use-call.ts'
-import { choiceInUse, devicesIn } from './conflict-versions.ts'
+import { devicesIn, isOneSided, offersNoVersion } from './conflict-versions.ts'
 
 /** The note's pending reviews, fetched again whenever the note changes or a review opens; null until the first reply. */
 export function useReviews(
@@ -63,9 +63,10 @@ function listedSentence(reviews: readonly Review[]): string {
   const titles = reviews.length - texts.length
   const count = texts.reduce((sum, { places }) => sum + Math.max(1, places?.length ?? 1), titles)
   const conflicts = texts.flatMap(({ places }) => places ?? [])
-  const oneSided = titles + conflicts.filter(choiceInUse).length
+  const oneSided = titles + conflicts.filter(isOneSided).length
   const sides = texts.flatMap(({ deviceId, others }) => [deviceId, ...others])
   const devices = new Set([...sides, ...devicesIn(conflicts)]).size
+  if (conflicts.some(offersNoVersion)) return countSentence(count, devices)
   const hasMany = devices > 2 || conflicts.some(({ versions = [] }) => versions.length > 2)
   return `${countSentence(count, devices)} ${keptSentence(count, oneSided, hasMany)}`
 }

@@ -54,7 +54,10 @@ export function isInUse({ slot, result }: Version): boolean {
   return keyOf(result) === keyOf(slot.text)
 }
 
-/** The row with the cells that it left alone, and on which all that changed them agree. */
+/**
+ * The row with the cells that it left alone, and on which all that changed them agree. If the versions dispute no cell, and none of them is
+ * the row that they make together, that combination is the conflict. Then each version stays as it was written.
+ */
 export function completeRow(
   {
     original = '',
@@ -68,13 +71,19 @@ export function completeRow(
   const rows = versions
     .map((each) => rowOf(each.result).cells)
     .filter(({ length }) => length === own.length)
-  const cells = own.map((cell, at) => {
-    const isOld = (each = ''): boolean => each.trim() === old[at]?.trim()
-    const [first, ...rest] = rows.flatMap((row) => (isOld(row[at]) ? [] : (row[at] as string)))
-    return isOld(cell) && rest.every((each) => each.trim() === first?.trim())
-      ? (first ?? cell)
-      : cell
-  })
+  const changesByCell = old.map((original, at) =>
+    rows.map((row) => row[at] as string).filter((cell) => !isSameCell(cell, original)),
+  )
+  const isAgreed = changesByCell.map((all) => all.every((each) => isSameCell(each, all[0])))
+  const cells = own.map((cell, at) =>
+    isAgreed[at] && isSameCell(cell, old[at]) ? (changesByCell[at]?.[0] ?? cell) : cell,
+  )
+  const isWritten = rows.some((row) => row.every((cell, at) => isSameCell(cell, cells[at])))
+  if (!isAgreed.includes(false) && !isWritten) return result
   if (cells.every((cell, at) => cell === own[at])) return result
   return `${/^\s*/.exec(result)?.[0]}|${cells.join('|')}|`
+}
+
+function isSameCell(one: string, other: string | undefined): boolean {
+  return one.trim() === other?.trim()
 }

@@ -85,6 +85,32 @@ test.each<[string, Texts, string]>([
   expect(await outcomes(texts)).toMatchObject({ mine: texts[1], theirs })
 })
 
+const costs = (row: string) => `| What | Sum | Who |\n|---|---|---|\n${row}\n| Gas | 40 | Bob |\n`
+
+test.each<[string, (sum: number, who: string) => string]>([
+  ['a row', (sum, who) => costs(`| Rent | ${sum} | ${who} |`)],
+  ['a header', (sum, who) => `| Rent | ${sum} | ${who} |\n|---|---|---|\n| a | b | c |\n`],
+  ['a sentence', (sum, who) => `The rent of ${sum} is paid by ${who} today.\n`],
+  ['an item', (sum, who) => `- Gas\n- The rent of ${sum} is paid by ${who} today\n`],
+  ['a property', (sum, who) => `---\nrent: ${sum} is paid by ${who}\n---\nText\n`],
+])('if the sides changed different parts of %s, a choice gives what it shows', async (_, note) => {
+  const texts = [note(900, 'Ann'), note(950, 'Ann'), note(900, 'Dora')] as const
+  const { places, mine, theirs } = await outcomes(texts)
+  expect(places).toHaveLength(1)
+  expect(places[0]).not.toHaveProperty('keepingMine')
+  expect(places[0]).not.toHaveProperty('keepingTheirs')
+  expect([mine, theirs]).toEqual([texts[1], texts[2]])
+})
+
+test('a cell that was edited after the merge stays in the chosen row', async () => {
+  const rows = ['| Rent | 900 | Ann |', '| Rent | 950 | Ann |', '| Rent | 900 | Dora |'] as const
+  const texts = [costs(rows[0]), costs(rows[1]), costs(rows[2])] as const
+  expect(await outcomes(texts, (text) => text.replace('Rent', 'Flat'))).toMatchObject({
+    mine: costs('| Flat | 950 | Ann |'),
+    theirs: costs('| Flat | 900 | Dora |'),
+  })
+})
+
 test('the review shows the result of a choice if that differs from what the side wrote', async () => {
   const texts = [cake, cake.replace('200', '250'), more] as const
   const { places } = await outcomes(texts, (text) => text.replace('250 g', '250 g, sifted'))

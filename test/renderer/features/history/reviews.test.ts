@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { nameInHistory } from '../../../../src-renderer/bridge/status.ts'
+import { offersNoVersion } from '../../../../src-renderer/features/history/conflict-versions.ts'
 import {
   labelsOf,
   timingSentence,
@@ -70,6 +72,49 @@ test('if the note has only one side, the sentence does not say that both were ke
   expect(labelsOf(review([property]), String, now).inUse).toBe('theirs')
   expect(labelsOf(title, String, now).theirs.name).toBe('Other device')
   expect(labelsOf({ ...title, lostDeviceId: '2' }, String, now).theirs.name).toBe('2')
+})
+
+test('a version is in use only if the note has it as it was written', () => {
+  const inUse = (place: ReviewConflict) => labelsOf(review([place]), String, now).inUse
+  const editedSince = { ...conflict, now: 'c', keepingTheirs: 'c' }
+  expect(inUse(editedSince)).toBeNull()
+  expect(offersNoVersion(editedSince)).toBe(false)
+  expect(inUse({ ...conflict, now: 'a', keepingTheirs: 'a' })).toBe('mine')
+  expect(inUse({ ...conflict, theirs: '1. b', now: '2. b', keepingTheirs: '2. b' })).toBe('theirs')
+})
+
+test('if no choice changes the text, none is in use or promised', () => {
+  const settled = { ...conflict, keepingMine: 'ab', keepingTheirs: 'ab' }
+  expect(offersNoVersion(settled)).toBe(true)
+  expect(labelsOf(review([settled]), String, now)).toMatchObject({
+    inUse: null,
+    current: { action: 'Keep current text' },
+  })
+  expect(reviewSentence([review([settled])])).toBe('1 conflict between two devices.')
+})
+
+test('a history gives the former ids of a computer one name, and tells phones and unknown devices apart', () => {
+  const members = new Map([
+    ['3096', 'Desk'],
+    ['5952', 'Desk'],
+    ['1111', 'Laptop (1111)'],
+    ['2222', 'Laptop (2222)'],
+  ])
+  const phones = ['9000010000001234', '9000010000005678']
+  const authors = [
+    ...[...members.keys(), '7777', '8888'].map((deviceId) => ({ deviceId })),
+    { deviceId: '8226', deviceName: 'Desk' },
+    ...phones.map((deviceId) => ({ deviceId, deviceName: 'Phone' })),
+  ]
+  const nameOf = nameInHistory(authors, (id) => members.get(id) ?? null)
+  expect(authors.map(({ deviceId }) => nameOf(deviceId))).toEqual([
+    ...members.values(),
+    'Removed device (7777)',
+    'Removed device (8888)',
+    'Desk',
+    'Phone (1234)',
+    'Phone (5678)',
+  ])
 })
 
 test('more than two devices are counted', () => {
