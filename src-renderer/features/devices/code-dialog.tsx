@@ -198,7 +198,7 @@ export function CodeDialog({ purpose, address, name, onClose }: CodeDialogProps)
     >
       <Form onSubmit={submit}>
         <div className="dialog-body">
-          {purpose === 'add' ? <ReadableThere /> : null}
+          {purpose === 'add' ? <ReadableThere /> : <MirroredHere />}
           <p>{t('Enter the code shown on that device.')}</p>
           <CodeField value={code} isBusy={isConnecting} onChange={setCode} />
           <p

@@ -55,11 +55,10 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
   const pairing = current?.isHost ? null : current
   const [problem, setProblem] = useState<string | null>(null)
   const open = async (): Promise<void> => setProblem(await store.showCode('open'))
-  // The other reasons lead back to notes that this device has had.
-  const meetsOtherNotes = reason === 'new' || reason === 'alone'
+  const isReturning = reason !== 'new' && reason !== 'alone'
   const mirror = useStatus()?.mirror
   const [isAsking, setAsking] = useState(false)
-  const start = (): void => (meetsOtherNotes && mirror ? setAsking(true) : void open())
+  const start = (): void => (mirror ? setAsking(true) : void open())
   // An earlier success is not shown if the device has since been removed or left alone.
   const isJoined = pairing?.state === 'joined' && reason === null
   const confirmation = useScrollIntoView<HTMLElement>(isJoined)
@@ -100,7 +99,7 @@ export function JoinerCode({ reason }: { readonly reason: JoinReason | null }) {
           <Button variant={reason === 'new' ? 'main' : 'plain'} onClick={start}>
             {t('Show a code')}
           </Button>
-          {meetsOtherNotes ? null : <JoinByCode />}
+          {isReturning ? <JoinByCode /> : null}
         </>
       )}
       <Problem text={problem} />
