@@ -87,6 +87,8 @@ export const importReport = object(() => ({
     /** Notes from the other app's trash. They are not counted in `imported`. */
     trashed: strings.optional(),
   }),
+  /** Those of `files.attached` that were here already. Absent: none. */
+  unchangedAttached: strings.optional(),
   /** These five are absent from the reports on single batches of files. `id` is for undo. */
   formats: z.array(format).optional(),
   encoding: encodingOffer.nullish(),

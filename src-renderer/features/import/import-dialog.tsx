@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { msg, t } from '../../../src-shared/i18n/translate.ts'
 import type { ImportFormat, ImportReport, ImportUndone } from '../../../src-shared/ipc/imports.ts'
 import { useStatus } from '../../bridge/status.ts'
@@ -14,6 +13,7 @@ import { ManualLink } from '../../workspace/manual-link.tsx'
 import { Counted, FileList, Warnings } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
 import { type ImportState, type Imports, isUndoable, useImports } from './imports.ts'
+import { reportLists } from './report-lists.ts'
 import './import.css'
 
 export function ImportDialog() {
@@ -160,18 +160,21 @@ const summaries = {
     '{count, plural, one {# deleted note added to Trash} other {# deleted notes added to Trash}}',
   ),
   dataFiles: msg('{count, plural, one {# canvas or base} other {# canvases and bases}}'),
+  unchangedDataFiles: msg(
+    '{count, plural, one {# canvas or base} other {# canvases and bases}} already in Quire',
+  ),
   attached: msg('{count, plural, one {# attachment} other {# attachments}}'),
+  unchangedAttached: msg(
+    '{count, plural, one {# attachment} other {# attachments}} already in Quire',
+  ),
   refused: msg(
     '{count, plural, one {# item couldn’t be imported} other {# items couldn’t be imported}}',
   ),
 }
 
 function Report({ report, imports }: { readonly report: ImportReport; readonly imports: Imports }) {
-  const { files, refused, warnings = [] } = report
-  // The preview counts canvases and bases apart from the attachments, by the same rule.
-  const dataFiles = files.attached.filter((path) => dataKindOfPath(path) !== null)
-  const attached = files.attached.filter((path) => dataKindOfPath(path) === null)
-  const lists = { ...files, dataFiles, attached, refused }
+  const { refused, warnings = [] } = report
+  const lists = { ...reportLists(report), refused }
   const formats: readonly ImportFormat[] = report.isCancelled ? [] : (report.formats ?? [])
   const settings = formats.find((format) => format.settings)?.settings ?? []
   const attachmentFolder = formats[0]?.attachmentFolder
@@ -189,7 +192,7 @@ function Report({ report, imports }: { readonly report: ImportReport; readonly i
       {(Object.keys(summaries) as (keyof typeof summaries)[]).map((kind) => (
         <FileList
           key={kind}
-          lines={lists[kind] ?? []}
+          lines={lists[kind]}
           summary={summaries[kind]}
           isOpen={kind === 'refused'}
         />

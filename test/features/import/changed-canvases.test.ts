@@ -5,6 +5,7 @@ import * as fc from 'fast-check'
 import { pack } from 'tar-stream'
 import { expect, test } from 'vitest'
 import { readText, replaceText } from '../../../src-main/core/attachments/text-files.ts'
+import { reportLists } from '../../../src-renderer/features/import/report-lists.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { until, value } from '../../app/support/devices.ts'
 import { linksOn } from '../../app/support/operations.ts'
@@ -58,6 +59,30 @@ async function opened(context: Parameters<typeof household>[0], form = 'attachme
     },
   }
 }
+
+test('a report tells new files from those that Quire had, and counts no canvas as a note', async (context) => {
+  const device = await household(context).start('Laptop')
+  const vault = { 'Soup.md': 'Tomatoes', 'Board.canvas': board('a'), 'a.pdf': 'a', 'b.pdf': 'b' }
+  expect(await importVault(device, vault)).not.toHaveProperty('unchangedAttached')
+  await noteAt(device, 'Vault/Board.canvas')
+  const report = await importVault(device, { ...vault, 'b.pdf': 'newer', 'c.pdf': 'c' })
+  expect(reportLists(report)).toMatchObject({
+    unchanged: ['Soup.md'],
+    dataFiles: [],
+    unchangedDataFiles: ['Board.canvas'],
+    unchangedAttached: ['a.pdf'],
+  })
+  expect(reportLists(report).attached.toSorted()).toEqual(['b.pdf', 'c.pdf'])
+  const ofPhone = { created: ['New.base'], changed: [], unchanged: ['Soup.md', 'Old.base'] }
+  expect(
+    reportLists({ ...report, files: { ...ofPhone, attached: [] }, unchangedAttached: [] }),
+  ).toMatchObject({
+    created: [],
+    unchanged: ['Soup.md'],
+    dataFiles: ['New.base'],
+    unchangedDataFiles: ['Old.base'],
+  })
+})
 
 test.for(forms)(
   '%s: a canvas that has changed on both sides is merged, and a card stays where Quire has it',

@@ -110,6 +110,16 @@ export class AttachmentImporter {
     return this.#statusOf(content, address) === 'taken'
   }
 
+  /** Whether Quire had the file before this import: under its name, or as a content that has been replaced since. */
+  isUnchanged(content: Content, addresses: readonly [Address, ...Address[]]): boolean {
+    const file = this.#fileAt(content, this.#addressAmong(content, addresses))
+    const { naming } = this.#attachments
+    const status = naming.statusOf(file)
+    if (status === 'has') return !this.#keys.has(fileKey(file))
+    if (status !== 'taken' || isEditedInQuire(file)) return false
+    return naming.recordsWithHash(file.hash).some((record) => isFormer(record, file))
+  }
+
   /**
    * Uses the first of the addresses that has a file, or else the first. The name is durable after `settle`. The value is a line
    * for the report, or null.
@@ -120,8 +130,7 @@ export class AttachmentImporter {
     mayReplace: boolean,
     modifiedAt?: string,
   ): Promise<Outcome<Reason | null, Reason>> {
-    const address =
-      addresses.find((each) => this.#statusOf(content, each) !== 'free') ?? addresses[0]
+    const address = this.#addressAmong(content, addresses)
     const file = this.#fileAt(content, address)
     const { path } = file
     const isRepeated = this.#keys.has(fileKey(file))
@@ -230,6 +239,10 @@ export class AttachmentImporter {
     if (kind === null || !isReadableFile(file.path, text)) return
     const { title, tags, fields = {} } = creationOf(kind, file, text)
     this.newDataFiles.push({ ...file, metadata: { title, tags, fields } })
+  }
+
+  #addressAmong(content: Content, addresses: readonly [Address, ...Address[]]): Address {
+    return addresses.find((each) => this.#statusOf(content, each) !== 'free') ?? addresses[0]
   }
 
   #statusOf(content: Content, address: Address) {

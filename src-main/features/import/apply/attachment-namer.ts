@@ -10,7 +10,7 @@ import type { Report } from './import-report.ts'
 import type { ImportControl } from './staged-imports.ts'
 
 interface NamerPorts {
-  readonly files: Pick<AttachmentImporter, 'name' | 'rewrite' | 'settle'>
+  readonly files: Pick<AttachmentImporter, 'isUnchanged' | 'name' | 'rewrite' | 'settle'>
   readonly dataNotes?: Pick<DataNotePlaces, 'place'>
 }
 
@@ -58,10 +58,12 @@ export class AttachmentNamer {
     mayReplace: boolean,
     report: Report,
   ): Promise<void> {
+    const isUnchanged = this.#ports.files.isUnchanged(content, addresses)
     const named = await this.#ports.files.name(content, addresses, mayReplace, modifiedAt)
     this.#control.done++
     if (!named.ok) return report.reject(path, named.error)
     report.attached.push(displayPath(path))
+    if (isUnchanged) report.unchangedAttached.push(displayPath(path))
     if (named.value !== null) report.warn(path, [named.value])
   }
 }

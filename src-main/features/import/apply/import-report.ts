@@ -9,6 +9,7 @@ export class Report {
   readonly unchanged: string[] = []
   readonly trashed: string[] = []
   readonly attached: string[] = []
+  readonly unchangedAttached: string[] = []
   readonly refused: ReportLine[] = []
   readonly #warnings: ReportLine[] = []
 
@@ -26,21 +27,23 @@ export class Report {
     if (at >= 0) this.unchanged.splice(at, 1)
   }
 
-  add({ files, refused, warnings = [] }: ImportReport): void {
+  add({ files, refused, warnings = [], unchangedAttached = [] }: ImportReport): void {
     for (const kind of ['created', 'changed', 'unchanged', 'trashed', 'attached'] as const)
       for (const path of files[kind] ?? []) this[kind].push(path)
+    for (const path of unchangedAttached) this.unchangedAttached.push(path)
     for (const line of refused) this.refused.push(line)
     for (const line of warnings) this.#warnings.push(line)
   }
 
   get summary(): ImportReport {
-    const { created, changed, unchanged, attached, trashed } = this
+    const { created, changed, unchanged, attached, trashed, unchangedAttached } = this
     return {
       imported: created.length + changed.length,
       unchanged: unchanged.length,
       refused: this.refused,
       warnings: this.#warnings,
       files: { created, changed, unchanged, attached, trashed },
+      ...(unchangedAttached.length > 0 && { unchangedAttached }),
     }
   }
 }

@@ -14,6 +14,7 @@ export const previewedFiles: ImporterPorts['files'] = {
   rewrite: async (content) => content,
   asDataNote: async () => null,
   isTaken: () => false,
+  isUnchanged: () => false,
   findMoved: () => [],
   records: () => [],
   drop: () => undefined,
