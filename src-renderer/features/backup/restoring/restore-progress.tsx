@@ -79,6 +79,7 @@ export function RestoreReport({
           {t(
             'The restored notes are in a new group. Add your other devices and phones again, and turn on daily backups in Settings.',
           )}{' '}
+          {t('This device’s settings and its mirror are not part of a backup.')}{' '}
           <ManualLink section="restoring" />
         </p>
       </div>
