@@ -1,15 +1,13 @@
 /** A shared page as one Markdown file, which Pandoc reads in its own dialect and as CommonMark. Its pictures stand at its end. */
 import { type HtmlElement, type HtmlNode, replaceByMarkdown } from '../../../src-shared/html/dom.ts'
-import { escapeMarkdown, linkLabel } from '../../../src-shared/html/escape.ts'
+import { linkLabel } from '../../../src-shared/html/escape.ts'
 import { noteAttribute, referenceAttribute } from '../../../src-shared/html/footnotes.ts'
 import { elementToMarkdown } from '../../../src-shared/html/to-markdown.ts'
 import { element } from '../../markdown/element.ts'
 import { flattenPage } from './flat-page.ts'
+import { escapedWords, escapeSigns } from './markdown-signs.ts'
 import { addressOf, inlinePictures, leaveOut } from './pictures.ts'
 import type { Writing } from './shared-notes.ts'
-
-/** They are text in Quire. Pandoc would read TeX, a raised or lowered word, a citation, attributes, a table or a definition. */
-const pandocSigns = /[\\^~@${|]|^:(?= )/
 
 export async function markdownFile(
   page: HTMLElement,
@@ -19,7 +17,7 @@ export async function markdownFile(
   await flattenPage(page, shared.pictures, remark, job.signal)
   for (const image of await inlinePictures(page, shared.pictures, job.signal))
     leaveOut(image, shared.pictures, remark)
-  escapePandocSigns(page)
+  escapeSigns(page as unknown as HtmlElement)
   // The dialects disagree on how a bar is escaped in a cell's formula or code, and on highlights.
   for (const tex of all('table annotation'))
     tex.textContent = (tex.textContent ?? '')
@@ -41,7 +39,7 @@ export async function markdownFile(
   for (const image of all('img')) {
     const label = labels.get(addressOf(image)) ?? `image-${labels.size + 1}`
     labels.set(addressOf(image), label)
-    write(image, `![${linkLabel(escapeMarkdown(image.getAttribute('alt') ?? ''))}][${label}]`)
+    write(image, `![${linkLabel(escapedWords(image.getAttribute('alt') ?? ''))}][${label}]`)
   }
   for (const reference of all('[role="doc-noteref"]')) {
     const mark = reference.closest('sup') ?? reference
@@ -87,18 +85,4 @@ function marked(
   const made = element(tag, '', content)
   made.setAttribute(attribute, id?.replace(/\D+/, '') ?? '')
   return made
-}
-
-function escapePandocSigns(page: HTMLElement): void {
-  const texts = page.ownerDocument.createTreeWalker(page, NodeFilter.SHOW_TEXT)
-  while (texts.nextNode() !== null) {
-    const text = texts.currentNode as Text
-    const at = text.data.search(pandocSigns)
-    if (at < 0 || text.parentElement?.closest('code, pre, math')) continue
-    // A table escapes its own bars.
-    const sign = text.splitText(at)
-    sign.splitText(1)
-    const isBarInCell = sign.data === '|' && text.parentElement?.closest('table')
-    write(sign, isBarInCell ? '|' : `\\${sign.data}`)
-  }
 }
