@@ -1,6 +1,7 @@
 /** Removes what a page holds but does not show, and lists what it shows in place of something else. */
 import { dataIn, dataUrlOf } from '../../../src-shared/basics/data-address.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
+import { withoutComments } from '../../../src-shared/markdown/comments.ts'
 import { decodeEntities } from '../../../src-shared/markdown/entities.ts'
 import { rasterPicture } from './picture-files.ts'
 import type { AddRemark } from './remarks.ts'
@@ -40,6 +41,13 @@ export async function removeHiddenParts(page: HTMLElement, remark: AddRemark): P
   for (const image of all<HTMLImageElement>('.drawing > img')) {
     image.src = dataUrlOf(await rasterPicture(dataIn(image.src), image))
     await image.decode()
+  }
+  // A label is plain text, so its comments have not gone with those of the cards.
+  for (const label of all('.canvas-edge-label, .canvas-group-label')) {
+    const { text, omitted } = withoutComments(label.textContent ?? '')
+    for (const each of omitted) if (each.isLong) remark('comment', each.text)
+    label.textContent = text.trim()
+    if (label.textContent === '') label.remove()
   }
   for (const sheet of all('.canvas-sheet')) await trimCards(sheet, remark)
 }

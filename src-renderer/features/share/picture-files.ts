@@ -10,12 +10,12 @@ export interface PictureFile {
 }
 
 /** Pixels for each CSS pixel of a drawn SVG: about 290 dpi. */
-const vectorScale = 3
+export const vectorScale = 3
 /** The longer side of a picture that is drawn anew, in pixels. */
 const drawnSideMax = 4_096
 const photoQuality = 0.92
 
-async function load(file: PictureFile): Promise<HTMLImageElement> {
+export async function load(file: PictureFile): Promise<HTMLImageElement> {
   const image = Object.assign(new Image(), { src: dataUrlOf(file) })
   await image.decode()
   return image

@@ -7,6 +7,7 @@ import type { FileInfo } from '../../../src-shared/ipc/files.ts'
 import { type PictureFile, redrawn } from './picture-files.ts'
 import type { SharePorts } from './ports.ts'
 import type { AddRemark } from './remarks.ts'
+import { onlyPixels } from './svg-pixels.ts'
 
 /** By the `src` of an `img`. */
 export interface PictureReader {
@@ -22,19 +23,28 @@ export const inlinedBytesMax = 100 * 1024 * 1024
 /** The longer side of a photo on paper beyond that limit, in pixels: about 200 dpi on A4. */
 const paperSideMax = 2_000
 
-/** `files` has the attached ones; any other address holds its picture. */
+/** `files` has the attached ones; any other address holds its picture. `diagrams` are the SVGs that Quire drew, which stay sharp at any size. */
 export function pictureReader(
   files: ReadonlyMap<string, FileInfo>,
+  diagrams: ReadonlySet<string>,
   ports: Pick<SharePorts, 'bytesOf'>,
 ): PictureReader {
   const nameOf = (address: string): string =>
     fileNameOf(files.get(address)?.path ?? '') || t('Image')
+  const drawnSvgs = new Map<string, PictureFile>()
   const read = async (address: string): Promise<PictureFile> => {
+    const known = drawnSvgs.get(address)
+    if (known !== undefined) return known
     const file = files.get(address)
     const { bytes, type } =
       file === undefined ? dataIn(address) : { ...file, bytes: await ports.bytesOf(file) }
     if (bytes === null)
       throw new Error(t('{name} isn’t on this device.', { name: nameOf(address) }))
+    if (type === 'image/svg+xml' && !diagrams.has(address)) {
+      const drawn = await onlyPixels({ bytes, type })
+      drawnSvgs.set(address, drawn)
+      return drawn
+    }
     const bare = withoutMetadata(bytes, type)
     if (bare !== null) return { bytes: bare, type }
     // WebP keeps what is transparent, and a photo stays small.

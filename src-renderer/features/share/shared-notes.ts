@@ -17,7 +17,7 @@ import {
   resolveLinks,
   unlinkOthers,
 } from './page-links.ts'
-import { type PictureReader, pictureReader } from './pictures.ts'
+import { addressOf, type PictureReader, pictureReader } from './pictures.ts'
 import type { SharePorts } from './ports.ts'
 import { type AddRemark, type Remark, remarkOf } from './remarks.ts'
 
@@ -131,7 +131,11 @@ export async function sharedNotes(
     if (hasContents) addContents(page)
     return { title, notebook: note.notebook, element: page }
   })
-  return { title, pages, pictures: pictureReader(gathering.pictures, ports), attachments, remarks }
+  const diagrams = pages.flatMap((page) =>
+    Array.from(page.element.querySelectorAll('.rendered-diagram > img'), addressOf),
+  )
+  const pictures = pictureReader(gathering.pictures, new Set(diagrams), ports)
+  return { title, pages, pictures, attachments, remarks }
 }
 
 async function chapterOf(
