@@ -421,6 +421,86 @@ test('a GIF, an AVIF and a linked photo go out without metadata, and a HEIC phot
   expect(await widths).toEqual([64, 64])
 })
 
+test('an SVG goes out as it is seen, a label without its comment, and escaped text as text', async ({
+  editor,
+  page,
+  device,
+}) => {
+  await editor.open('Words')
+  const svg = (size: string) =>
+    `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 200 60">
+      <g style="display:none"><text y="50">SECRETlayer</text></g><text x="900" y="30">SECREToffPage</text>
+      <text x="110" y="30" font-size="9">SECRETcovered</text><rect x="100" width="100" height="60" fill="red"/>
+    </svg>`
+  await device.attach('plan.svg', svg('width="200" height="60"'))
+  await device.attach('wide.svg', svg(''))
+  const nodes = [
+    card('a'),
+    card('b', { x: 700 }),
+    {
+      id: 'g',
+      type: 'group',
+      label: 'Team <!-- SECRETgroup -->',
+      x: 0,
+      y: 300,
+      width: 600,
+      height: 99,
+    },
+  ]
+  const edges = [{ id: 'e', fromNode: 'a', toNode: 'b', label: 'pays %%SECRETarrow%%' }]
+  await device.attach('Board.canvas', JSON.stringify({ nodes, edges }))
+  const body = [
+    'Trip',
+    '![[plan.svg]]',
+    '![[wide.svg]]',
+    `![](data:image/svg+xml;base64,${btoa(svg('width="100" height="30"'))})`,
+    '![[Board.canvas]]',
+    '5\\. April',
+    '12\\. Mai \\<b>',
+  ].join('\n\n')
+  await showNote(page, device, (await device.addAll([{ body, notebook: 'Album' }]))[0])
+  await page.getByRole('button', { name: 'Album 1' }).click()
+  const files: Record<string, Buffer> = {}
+  for (const format of ['Word', 'Web page', 'Markdown', 'Website']) {
+    await shareNotebook(page, format)
+    await expect(shareButton(page, 'A4')).toHaveCount(format === 'Word' ? 1 : 0)
+    await expect(shareDialog(page).getByText('Click a link')).toHaveCount(
+      format === 'Website' ? 1 : 0,
+    )
+    files[format] = await saveShared(page)
+  }
+  await shareNotebook(page, 'PDF')
+  files.PDF = await printedPdf(page)
+  for (const [format, file] of Object.entries(files))
+    expect(unpacked(file).match(/secret\w*/gi), format).toBeNull()
+  const printed = read('pdftotext', ['-', '-'], files.PDF)
+  expect(printed).toContain('pays')
+  expect(printed).not.toContain('SECRET')
+  expect(pictureWidths(files.PDF)).toEqual([1_024, 2_048, 1_024])
+  expect(plain('commonmark', files.Markdown)).toContain('5. April\n\n12. Mai <b>')
+
+  const reader = await page.context().newPage()
+  await reader.setContent(String(files['Web page']))
+  const shown = await reader.locator('img').evaluateAll((all: HTMLImageElement[]) =>
+    all.map((image) => {
+      const context = new OffscreenCanvas(10, 1).getContext('2d')
+      context.drawImage(image, 0, 0, 10, 1)
+      const [left, right] = [2, 7].map((x) => context.getImageData(x, 0, 1, 1).data.join())
+      return { width: image.width, left, right }
+    }),
+  )
+  const fullWidth = await reader.locator('main').evaluate((main) => main.clientWidth)
+  expect(shown).toEqual(
+    [200, fullWidth, 100].map((width) => ({ width, left: '0,0,0,0', right: '255,0,0,255' })),
+  )
+  const site = unzipSync(files.Website)
+  await reader.emulateMedia({ colorScheme: 'dark' })
+  await reader.goto('about:blank')
+  await reader.setContent(String(Buffer.from(site['trip.html'])))
+  await reader.addStyleTag({ content: String(Buffer.from(site['style.css'])) })
+  await expect(reader.locator('img').first()).toHaveCSS('background-color', /^rgb\(2\d\d, 2/)
+})
+
 test('a PDF has the photos beyond 100 MiB too, smaller and without metadata', async ({
   editor,
   page,

@@ -25,6 +25,8 @@ export interface Format {
   readonly layout: ShareRequest['layout']
   /** The window itself is printed. */
   readonly isOnPaper?: true
+  /** The user chooses a paper size. */
+  readonly hasPaper?: true
   preview(shared: SharedNotes, checked: ReadonlySet<Attachment>): readonly SitePage[]
   /** Does all that may have a remark. */
   prepare(writing: Writing): Promise<Save>
@@ -32,7 +34,7 @@ export interface Format {
 
 export const formats: Readonly<Record<FormatName, Format>> = {
   pdf: onPaper(t('PDF'), 'pdf'),
-  word: oneFile(t('Word'), 'docx', wordFile),
+  word: { ...oneFile(t('Word'), 'docx', wordFile), hasPaper: true },
   html: oneFile(t('Web page'), 'html', htmlFile),
   website: {
     label: t('Website'),
@@ -80,5 +82,5 @@ function onPaper(label: string, target: 'print' | 'pdf'): Format {
     async (writing: Writing): Promise<Save> =>
     (ports, job) =>
       putOnPaper(copyOf(writing.shared), target, { ...writing, job }, ports)
-  return { label, layout: 'document', isOnPaper: true, preview: onlyPage, prepare }
+  return { label, layout: 'document', isOnPaper: true, hasPaper: true, preview: onlyPage, prepare }
 }

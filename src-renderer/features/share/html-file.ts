@@ -1,5 +1,4 @@
 /** A shared page as HTML: one file that needs nothing else, and what a website's pages have in common with it. */
-import type { PaperSize } from '../../../src-shared/files/paper-size.ts'
 import canvas from '../../markdown/canvas.css?inline'
 import { element } from '../../markdown/element.ts'
 import markdown from '../../markdown/markdown.css?inline'
@@ -14,18 +13,13 @@ import type { Writing } from './shared-notes.ts'
 /** All that a page needs to look as it does in the window. */
 export const pageStyles = tokens + markdown + page + views + canvas
 
-export function fileStyles(paper: PaperSize): string {
-  return `${pageStyles}${file}@page{size:${paper}}`
-}
+export const fileStyles = pageStyles + file
 
 /** It runs nothing and loads nothing. */
-export async function htmlFile(
-  page: HTMLElement,
-  { shared, paper, remark, job }: Writing,
-): Promise<Blob> {
+export async function htmlFile(page: HTMLElement, { shared, remark, job }: Writing): Promise<Blob> {
   for (const image of await inlinePictures(page, shared.pictures, job.signal))
     leaveOut(image, shared.pictures, remark)
-  const head = `<style>${fileStyles(paper)}</style>`
+  const head = `<style>${fileStyles}</style>`
   const html = htmlText(shared.title, { sources: 'data:', head }, [element('main', '', page)])
   return new Blob([html], { type: 'text/html' })
 }

@@ -33,7 +33,7 @@ export function Choices({ format, onFormat }: Props) {
       <div className="share-formats">
         <Segments label={t('Format')} options={labels} value={format} onChange={choose} />
       </div>
-      {format !== 'markdown' && (
+      {formats[format].hasPaper && (
         <div className="share-paper">
           <span aria-hidden>{t('Paper size')}</span>
           <Segments

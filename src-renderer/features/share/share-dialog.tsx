@@ -145,6 +145,9 @@ function ShareDialog({ input, services, ports, onClose }: Props) {
         </fieldset>
         <div className="share-result">
           <Remarks remarks={[...(shared?.remarks ?? []), ...(prepared?.remarks ?? [])]} />
+          {layout === 'pages' && (
+            <p className="share-hint">{t('Click a link in the preview to see that page.')}</p>
+          )}
           <Preview pages={pages} />
         </div>
       </div>

@@ -183,7 +183,7 @@ export function checkSize({ pages, attachments }: Site, shared: SharedNotes): vo
   )
 }
 
-export async function siteZip(site: Site, { shared, paper }: Writing, job: Job): Promise<Blob> {
+export async function siteZip(site: Site, { shared }: Writing, job: Job): Promise<Blob> {
   const chunks: Uint8Array<ArrayBuffer>[] = []
   const zip = new Zip((error, chunk) => {
     if (error !== null) throw error
@@ -220,7 +220,7 @@ export async function siteZip(site: Site, { shared, paper }: Writing, job: Job):
     job.signal.throwIfAborted()
   }
   for (const [path, { read }] of site.attachments) if (read !== null) add(path, await read())
-  add('style.css', withDarkTheme(fileStyles(paper) + styles))
+  add('style.css', withDarkTheme(fileStyles + styles))
   zip.end()
   job.signal.throwIfAborted()
   return new Blob(chunks, { type: 'application/zip' })
