@@ -286,6 +286,7 @@ const gate = [
   'features/pairing/listening.test.ts',
   'features/pairing/long-history.test.ts',
   'features/pairing/brought-deletions.test.ts',
+  'features/pairing/brought-replacements.test.ts',
   'features/pairing/bringing.test.ts',
   'features/pairing/progress.test.ts',
   'features/pairing/recover-crash.test.ts',

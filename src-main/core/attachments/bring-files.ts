@@ -22,6 +22,7 @@ import type { FileChange } from './changes/change.ts'
 import { isFormerData } from './data-notes/file-versions.ts'
 import { FormerPaths, shownFiles } from './former-paths.ts'
 import type { PendingItems } from './pending/pending-changes.ts'
+import { findReplacedFiles, type ReplacedFile } from './replaced-apart.ts'
 
 /** The result of bringing the canvases and view specs, which happens before the other files. */
 export interface BroughtData {
@@ -64,7 +65,13 @@ export async function bringFiles(
 ): Promise<ReadonlyMap<string, NamedFile>> {
   const { naming, pending } = to.attachments
   const from = await bringCarried(last, to, since)
-  const all = selectFiles(from, to, since)
+  const replacedApart = selectReplaced(from, to, since)
+  const settled = new Set(
+    replacedApart.flatMap(({ ours, replacedBy, repeatedCopies }) =>
+      [ours, ...(replacedBy === 'us' ? repeatedCopies : [])].map(fileKey),
+    ),
+  )
+  const all = selectFiles(from, to, since, settled)
   // Canvases and view specs go first. Once their former contents are added, those would look like versions that the new group has had.
   const data = await bringData(all)
   const isFound = (address: string, file: NamedFile): boolean => {
@@ -103,14 +110,61 @@ export async function bringFiles(
       (wasTrashed(file) && !(isSameGroup && from.pendingFiles.includes(file))),
   )
   await pending.trash.add(toTrash.map((file) => renamed.get(addressOf(file)) ?? file))
+  for (const file of replacedApart) await repeatReplacement(file, to)
+  const inGroup = new Map(replacedApart.map(({ ours, theirs }) => [addressOf(ours), theirs]))
   await pending.replacements.adopt(
     (from.replacements ?? []).map((each) => {
-      const { source, path } = renamed.get(addressOf(each.file)) ?? each.file
+      const address = addressOf(each.file)
+      const { source, path } = renamed.get(address) ?? inGroup.get(address) ?? each.file
       return { ...each, file: { ...each.file, source, path } }
     }),
   )
+  for (const file of replacedApart) await repeatChanges(file, from, to)
   await pending.changes.adopt((from.fileChanges ?? []).map((each) => followNames(each, renamed)))
   return renamed
+}
+
+/** The files that stay one file, although their contents differ. The others are brought under a name of their own. */
+function selectReplaced(
+  from: FilesFrom,
+  to: FilesTo,
+  { index }: Divergence,
+): readonly ReplacedFile[] {
+  if (index === 0) return []
+  return findReplacedFiles(from.state.files, to.machine.state.files, index).filter(
+    // A content that we have deleted must not displace the group's replacement.
+    ({ ours, replacedBy }) => replacedBy !== 'both' || ours.state === 'active',
+  )
+}
+
+/** Gives the group's file our content, as a replacement that was made offline would. */
+async function repeatReplacement(
+  { ours, theirs, replacedBy }: ReplacedFile,
+  to: FilesTo,
+): Promise<void> {
+  const { replacements } = to.attachments.pending
+  // An attempt before a crash may have queued it.
+  if (replacedBy === 'them' || replacements.latestAt(fileKey(theirs)) !== null) return
+  // Any base but the group's content keeps that content as a conflict copy.
+  const baseHash = replacedBy === 'us' ? theirs.hash : ours.hash
+  await replacements.add({ ...toNamedFile(ours), path: theirs.path }, baseHash)
+}
+
+/** Repeats our rename of a replaced file, and our trashing unless the group has replaced the file. */
+async function repeatChanges(
+  { ours, theirs, replacedBy, isRenamed }: ReplacedFile,
+  from: FilesFrom,
+  to: FilesTo,
+): Promise<void> {
+  const { changes } = to.attachments.pending
+  const shown = to.attachments.at(addressOf(theirs))
+  if (shown?.state !== 'active') return
+  const subject = { source: shown.source, paths: [shown.path], hashes: [shown.hash] }
+  if (isRenamed && shown.path !== ours.path)
+    await changes.add({ ...subject, action: { kind: 'rename', to: ours.path } })
+  const isRestored = from.replacements?.some(({ file }) => fileKey(file) === fileKey(ours))
+  if (replacedBy === 'us' && ours.state === 'trashed' && !isRestored)
+    await changes.add({ ...subject, action: { kind: 'trash' } })
 }
 
 /** A former content follows its canvas or view spec to a new name. Under the old one it would pass for a version of another file. */
@@ -197,11 +251,12 @@ function markersFor(
 /** Spread this over a `NamedFile` that is in no table to get a `FileRecord`. */
 export const placeholderMetadata = { state: 'active', client: '', at: '', changedAt: 0 } as const
 
-/** The files that the group may lack. Those that it has deleted, renamed or replaced since the split are not among them. */
+/** The files that the group may lack. Those that it has deleted or renamed since the split are not among them, nor those with `settled` keys. */
 function selectFiles(
   { clusterId, state, pendingFiles, replacements = [] }: FilesFrom,
   to: FilesTo,
   { index, indexMax = index, notes }: Divergence,
+  settled: ReadonlySet<string>,
 ): readonly NamedFile[] {
   const isSameGroup = clusterId === to.identity.clusterId
   if (isSameGroup && index === 0) return pendingFiles
@@ -223,6 +278,6 @@ function selectFiles(
     const isDeleted = isSameAddition && theirs.state === 'purged'
     return file.changedAt <= index || file.state === theirs.state || isFollowed || isDeleted
   }
-  const committed = shown.filter((file) => !isKnown(file))
+  const committed = shown.filter((file) => !settled.has(fileKey(file)) && !isKnown(file))
   return [...committed.map(toNamedFile), ...pendingFiles]
 }
