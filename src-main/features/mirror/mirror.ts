@@ -91,8 +91,6 @@ export class Mirror {
   #areFilesUnchecked = true
   #error: Text | null = null
   #warning: Text | null = null
-  /** Replaced attachments that the group does not have yet. */
-  #pending: readonly (readonly [string, { readonly reason: Text }])[] = []
   /** As last reported. */
   #reported = ''
   #isBehind = true
@@ -110,7 +108,7 @@ export class Mirror {
 
   get status(): MirrorStatus {
     const leftOut = [...(this.#open?.incoming.scanner.leftOut ?? [])]
-    const failed = [...(this.#open?.session.skipped.all ?? []), ...this.#pending]
+    const failed = [...(this.#open?.session.skipped.all ?? [])]
     const hasErrors = failed.length > 0 || leftOut.some(([, { isError }]) => isError)
     // Other files may only wait for one that has failed.
     const overdue = hasErrors ? [] : (this.#open?.overdue.listed ?? [])
@@ -306,13 +304,8 @@ export class Mirror {
     const hasMore = !isWaiting && (await writeChanges(session, isInDoubt, changing))
     await this.#removeDeleted(session)
     if (!isWaiting && !hasMore) await open.overdue.update(scanner)
-    const { layout, notes } = session
+    const { layout } = session
     await session.deleted.drop((path) => !layout.has(path))
-    const attachments = [...layout.files]
-    this.#pending = attachments.flatMap(([path, file]) => {
-      const reason = notes.pendingReason(file)
-      return reason === null ? [] : [[path, { reason }] as const]
-    })
     this.#isBehind =
       hasMore ||
       hasForeign ||

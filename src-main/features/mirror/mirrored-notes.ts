@@ -5,9 +5,7 @@ import type { Clock } from '../../../src-shared/basics/clock.ts'
 import { type DataKind, dataKindOf, dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { addressOf, type FileRecord } from '../../../src-shared/files/file.ts'
-import { isEditedInQuire } from '../../../src-shared/files/media.ts'
 import { originalPathOf } from '../../../src-shared/files/replacing.ts'
-import type { Text } from '../../../src-shared/i18n/fields.ts'
 import { toStoredFields } from '../../../src-shared/notes/fields.ts'
 import {
   notebookOfPath,
@@ -322,14 +320,6 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
     ): Promise<void> {
       unwrap(await attachments.replace(addressOf(file), bytes, { baseHash }))
     },
-    /**
-     * Why the group does not have the attachment's new content yet, or null. Editing a canvas or a view spec offline is as usual as for a
-     * note.
-     */
-    pendingReason: (file: FileRecord): Text | null =>
-      isEditedInQuire(file)
-        ? null
-        : (attachments.pending.overlay.pendingReplacement(addressOf(file))?.reason ?? null),
     /** The attachment that a mirror has added under this path. */
     fileFoundAt: (path: string): FileRecord | null =>
       attachments.at(addressOf({ source: mirrorSource, path })),

@@ -3,7 +3,7 @@
  * stores, by key. The renames, trashings and restorings lie above those, each applied once when it is saved [P22].
  */
 import { foldCase } from '../../../../src-shared/basics/fold.ts'
-import { addressOf, type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
+import { type FileRecord, fileKey } from '../../../../src-shared/files/file.ts'
 import { FileNames } from '../../../../src-shared/files/links.ts'
 import { isEditedInQuire } from '../../../../src-shared/files/media.ts'
 import { ChangedFiles } from '../changes/change.ts'
@@ -84,12 +84,6 @@ export class Overlay {
     const changed = this.changedAt(key)
     if (changed === null) return this.unchanged.formerlyAt(key)
     return fileKey(changed) === key ? null : changed
-  }
-
-  /** The newest pending content of this file, and the reason that it is not committed yet. */
-  pendingReplacement(address: string): ReturnType<FileLookup['pendingReplacement']> {
-    const before = this.changedAt(foldCase(address))?.beforeChanges
-    return this.unchanged.pendingReplacement(before === undefined ? address : addressOf(before))
   }
 
   /** Whether the group has the file as this device shows it. */
