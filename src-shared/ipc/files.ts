@@ -20,7 +20,7 @@ export interface FileInfo {
   readonly holders: number
   readonly members: number
   readonly on: readonly string[]
-  /** When it was first renamed, deleted or restored on this device, while the group has not committed that. ISO 8601 UTC. */
+  /** When it was first replaced, renamed, deleted or restored on this device, while the group has not committed that. ISO 8601 UTC. */
   readonly changePendingSince?: string
   /** Its bytes are not fetched, because this device has no room for them. */
   readonly lacksRoom?: true

@@ -119,9 +119,8 @@ export class Whereabouts {
   info(record: FileRecord): FileInfo {
     const members = this.#ports.memberIds()
     const holders = members.filter((id) => this.#holds(id, record))
-    const { hash, size, type, state, beforeChanges } = record
-    const changePendingSince =
-      beforeChanges && this.#parts.pending.overlay.changed.since.get(fileKey(beforeChanges))
+    const { hash, size, type, state } = record
+    const changePendingSince = this.#changePendingSince(record)
     const isHere = isDataFile(record) || (this.#parts.here?.has(hash) ?? false)
     const deviceName = (id: DeviceId) => this.#ports.state().members.get(id)?.name ?? ''
     return {
@@ -144,6 +143,14 @@ export class Whereabouts {
         ? { addedOn: deviceName(this.#authorOf(record)) }
         : {}),
     }
+  }
+
+  /** The time of the file's oldest pending replacement or change. */
+  #changePendingSince(record: FileRecord): string | undefined {
+    const { overlay, replacements } = this.#parts.pending
+    const key = fileKey(record.beforeChanges ?? record)
+    const changedSince = record.beforeChanges && overlay.changed.since.get(key)
+    return [changedSince, replacements.sinceAt(key)].filter((at) => at !== undefined).sort()[0]
   }
 
   /** Undoes the alias under which the pending files of a removed device are committed. */

@@ -96,6 +96,11 @@ export class Replacements implements Store {
     return this.#byName.get(key)?.at(-1)?.record ?? null
   }
 
+  /** When the oldest pending content of this name was saved. */
+  sinceAt(key: string): string | undefined {
+    return this.#byName.get(key)?.[0]?.replacement.at
+  }
+
   /** The pending contents as files with free names of their own, for a backup. */
   get copies(): readonly PendingFile[] {
     const { files } = this.#ports.state()

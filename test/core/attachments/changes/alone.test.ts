@@ -393,6 +393,7 @@ test.each([
   ['rename', (world: Pair) => world.rename('a.png', 'c.png')],
   ['trashing', (world: Pair) => world.mark('a.png', 'trashed')],
   ['restoring', (world: Pair) => world.mark('b.png', 'kept')],
+  ['replacement', (world: Pair) => world.put('a.png', 'New map')],
 ])('the status and the file tell since when a %s has been only here', async (_, change) => {
   const world = await Pair.on(group)
   const times = async () => {
