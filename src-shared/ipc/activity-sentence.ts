@@ -123,6 +123,13 @@ function sentenceOf(event: ActivityEvent, device: Text, notes: Text): Message {
         reason,
       )
     case 'file-name-taken':
+      if (event.reason === 'file-changed') {
+        return message(
+          'activity.file-replaced-twice',
+          'A file was replaced in two places. The other version is kept as {file}',
+          { file: fileOf(event) },
+        )
+      }
       return message(
         'activity.file-name-taken',
         'Two devices gave one name to different files, so one is now {file}. Quire corrects the links that were written for it',

@@ -1,6 +1,7 @@
 /** Collects what other devices did, as the log is applied. This is on the write path: it only fills maps. */
 
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
+import { fileKey } from '../../../src-shared/files/file.ts'
 import type { NoteKind } from '../../../src-shared/ipc/activity.ts'
 import { isTrashRecord } from '../../../src-shared/notes/edited-in-trash.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
@@ -13,6 +14,7 @@ import type { PendingNote } from '../../logic/edits/pending.ts'
 import { unsealedOf } from '../../logic/edits/queue.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
+import { occurrenceOf } from './dropped-changes.ts'
 import type { Occurrence } from './event-list.ts'
 
 export interface ArrivalParts {
@@ -38,6 +40,8 @@ const kindsOfCommands: Partial<Record<NoteCommand['kind'], NoteKind>> = {
 export class Arrivals {
   readonly #parts: ArrivalParts
   readonly #batches = new Map<string, Batch>()
+  /** The log index of each conflict copy that a replacement has left, by the copy's key. */
+  readonly #conflictCopies = new Map<string, number>()
   #index: number
 
   constructor(parts: ArrivalParts) {
@@ -46,7 +50,7 @@ export class Arrivals {
   }
 
   get isEmpty(): boolean {
-    return this.#batches.size === 0
+    return this.#batches.size === 0 && this.#conflictCopies.size === 0
   }
 
   /** Call before the pending edits are merged with the entry. A bundle's command has an earlier index than the entry that applies it. */
@@ -57,6 +61,9 @@ export class Arrivals {
     if (applied.kind === 'files' && applied.result.kind === 'applied') {
       const { command, result } = applied
       if (command.kind === 'files.mark') return
+      const [, former] = result.changed
+      if (command.kind === 'files.replace' && former?.state === 'active')
+        this.#conflictCopies.set(fileKey(former), index)
       const author = this.#authorOf(command)
       if (author === selfId) return
       const added = result.changed.filter((file) => !isRenameMarker(file))
@@ -109,7 +116,14 @@ export class Arrivals {
     const position = { member: this.#parts.selfId, index: this.#index }
     const batches = [...this.#batches.values()]
     this.#batches.clear()
-    return batches.flatMap(({ kind, device, indexes }): Occurrence[] => {
+    const copies = [...this.#conflictCopies]
+      .filter(([, index]) => index > reportedIndex)
+      .map(([key]) => ({
+        ...occurrenceOf({ action: 'name', reason: 'file-changed', key }),
+        position,
+      }))
+    this.#conflictCopies.clear()
+    const arrived = batches.flatMap(({ kind, device, indexes }): Occurrence[] => {
       const ids = [...indexes].filter(([, index]) => index > reportedIndex).map(([id]) => id)
       if (ids.length === 0) return []
       return [
@@ -121,6 +135,7 @@ export class Arrivals {
         },
       ]
     })
+    return [...arrived, ...copies]
   }
 
   #authorOf(stamp: Pick<Stamp, 'client' | 'at'>): DeviceId {

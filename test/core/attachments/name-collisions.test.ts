@@ -47,3 +47,22 @@ test.each([false, true])('the same file on both is no problem (carried: %s)', as
   expect(await world.files()).toEqual({ 'scan.png': 'Gas' })
   expect(await problemsOfBoth(world)).toEqual([])
 })
+
+test('when both devices have replaced a file, Activity names the conflict copy', async () => {
+  const world = await Pair.on(group)
+  await world.put('scan.png', 'First')
+  await world.put('scan.png', 'Second')
+  await world.settle()
+  await world.switchOff()
+  await world.put('scan.png', 'Gas')
+  await world.switchOff(world.host)
+  await world.switchOn(world.other)
+  await world.put('scan.png', 'Rent', world.other)
+  await world.reunite()
+  await world.run(10_000)
+  await world.restart()
+  await world.settle()
+  const copy = Object.keys(await world.files()).find((path) => path !== 'scan.png')
+  const sentence = `A file was replaced in two places. The other version is kept as “${copy}”`
+  expect(new Set(await problemsOfBoth(world))).toEqual(new Set([sentence]))
+})

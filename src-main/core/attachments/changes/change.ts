@@ -20,7 +20,7 @@ export interface FileChange {
 
 /** A change that the group could not take any more. */
 export interface DroppedChange {
-  /** `name`: the name of a new file, which was added under another. */
+  /** `name`: the name of a new file, which was added under another. With `file-changed`: that of a content which another has displaced. */
   readonly action: FileAction['kind'] | 'name'
   readonly reason: 'name-taken' | 'file-changed' | 'file-deleted'
   /** The `fileKey` of the file as it is now. */
