@@ -109,7 +109,11 @@ export function FolderOffer({ folder, isWanted }: FolderOfferProps) {
       }
     >
       <p>
-        {t('Changes in Quire and in {folder} travel both ways.', { folder: escapeBidi(folder) })}
+        {isKept
+          ? t('Changes in Quire and in {folder} travel both ways.', { folder: escapeBidi(folder) })
+          : t('If you start mirroring, changes in Quire and in {folder} will travel both ways.', {
+              folder: escapeBidi(folder),
+            })}
       </p>
       {question}
     </DialogOffer>

@@ -64,7 +64,7 @@ export function TasksPage({ before }: { readonly before: ReactNode }) {
         <div className="page-title">
           <h2>{t('Tasks')}</h2>
           <span role="status">
-            {rows === null
+            {rows === null || shown === 'done'
               ? ''
               : t('{count, plural, one {# open task} other {# open tasks}}', { count: total })}
           </span>
