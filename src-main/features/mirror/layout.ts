@@ -31,6 +31,7 @@ import { sha256 } from '../../storage/contents/content-file.ts'
 import { readGroups } from '../../storage/disk/in-parallel.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { copiesAmong, mirrorPaths, type OwnedPath } from './note-paths.ts'
+import { Reimported } from './reimported.ts'
 import type { Base } from './record-codec.ts'
 import { markdownInQuire } from './translated-links.ts'
 
@@ -58,6 +59,7 @@ export class Layout {
   /** The hash of the file of each note without links, from the note's first reading. It spares a start a second one. */
   readonly #firstHashes = new Map<NoteId, string>()
   readonly #owners: Owners
+  readonly #reimported: Reimported
   readonly #stale: Set<NoteId>
   #isPlanned = false
   #links = new ExportLinks([], [])
@@ -82,11 +84,13 @@ export class Layout {
   constructor(notes: MirroredNotes, owners: Owners) {
     this.#owners = owners
     this.#notes = notes
+    this.#reimported = new Reimported(notes)
     this.#stale = new Set(notes.ids())
   }
 
   noteChanged(id: NoteId): void {
     this.#stale.add(id)
+    this.#reimported.noteChanged(id)
   }
 
   /** The attachments have changed, or the paths that notes own. */
@@ -112,6 +116,7 @@ export class Layout {
       if (note !== undefined && state === 'active' && !this.#outlines.has(note))
         this.#update(note, await this.#notes.read(note))
     }
+    await this.#reimported.update(this.#owners.notes(), this.#outlines.values())
     await this.#owners.convert(files, () => this.#placeAsAttachments(files))
     this.#plan(files)
   }
@@ -229,7 +234,7 @@ export class Layout {
     return this.#owners.notes().map((each) => ({
       ...each,
       // A note that was purged and restored has another id, and takes up its paths again.
-      noteId: presentId(each.noteId, (id) => this.#outlines.has(id)),
+      noteId: presentId(this.#reimported.ownerOf(each), (id) => this.#outlines.has(id)),
       address: addresses.get(each.noteId) === each.address ? each.address : undefined,
     }))
   }

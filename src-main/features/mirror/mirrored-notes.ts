@@ -28,7 +28,7 @@ import type { ExportedFiles } from '../../core/attachments/exported-files.ts'
 import { readText } from '../../core/attachments/text-files.ts'
 import type { NameRequest } from '../../core/link-index/name-changes.ts'
 import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
-import { type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
+import { chosenNote, type ExportedNote, preferredPath } from '../../core/note-files/export-paths.ts'
 import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import { capture, type NoteAccess } from '../../core/note-files/note-outlines.ts'
 import {
@@ -170,6 +170,15 @@ export function mirroredNotes(member: MirrorParts, clock: Clock, install: string
   }
   return {
     ids: member.noteAccess.ids,
+    originInTrash(id: NoteId): ExportedNote['origin'] {
+      const note = view.metadata(id)
+      return note?.trashed ? note.origin : null
+    },
+    /** Also for a note in Trash. */
+    async hasImportedText(id: NoteId): Promise<boolean> {
+      const note = await capture(member.noteAccess, id, chosenNote)()
+      return note !== null && textHash(note.body) === note.origin?.imported.text
+    },
     /** With pending edits; null if the note is in the trash or purged. */
     read(id: NoteId): Promise<ExportedNote | null> {
       if (exists(id)) known.add(id)
