@@ -22,6 +22,7 @@ import {
 import { fenceCode } from './escape.ts'
 import { convertFootnotes, noteAttribute, referenceAttribute } from './footnotes.ts'
 import { convertFormulas } from './formulas.ts'
+import { encloseHiddenText } from './hidden-text.ts'
 import { checkedAttribute, normalizeLists } from './lists.ts'
 import { inlineClassRules, keepApart, showsLineBreaks } from './spacing.ts'
 import { convertWordLists } from './word-lists.ts'
@@ -210,6 +211,7 @@ export function normalize(root: HtmlElement, takenLabels: Iterable<string>): voi
   cleanListings(root)
   convertWordLists(root)
   convertFootnotes(root, takenLabels)
+  encloseHiddenText(root)
   unwrapLayoutTables(root)
   convertCode(root)
   keepApart(root)

@@ -18,6 +18,7 @@ import {
   markdownTable,
 } from './escape.ts'
 import { noteAttribute, referenceAttribute } from './footnotes.ts'
+import { asComment, commentElement, markHiddenText, writeCommentSigns } from './hidden-text.ts'
 import { checkedAttribute, list, listItem, separateLists } from './lists.ts'
 import { cellsAttribute, normalize, taskLineMark } from './normalize.ts'
 import { takeNumbersFromText } from './writer-lists.ts'
@@ -128,6 +129,7 @@ const rules: Readonly<Record<string, Replacement>> = {
   'iframe video audio embed': convertMedia,
   'td th caption': cell,
   table,
+  [commentElement]: (content) => asComment(oneLine(content)),
 }
 
 let service: TurndownService | undefined
@@ -218,7 +220,7 @@ export function elementToMarkdown(root: HtmlElement, note = ''): string {
   normalize(root, note.toLowerCase().match(/(?<=\[\^)[\w-]+(?=\])/g) ?? [])
   joinPlainLines(root)
   service ??= createService()
-  return separateLists(withoutBreaks(service.turndown(root as never)))
+  return separateLists(writeCommentSigns(withoutBreaks(service.turndown(root as never))))
     .replace(/^\u00a0+$/gm, '')
     .replace(/\n{3,}/g, '\n\n')
     .replace(taskBeforeText, (task, quotes: string) => `${task}${quotes.trimEnd()}\n`)
@@ -248,6 +250,7 @@ export function htmlToCells(html: string): readonly (readonly string[])[] | null
     const [only, ...others] = selectAll(root, 'table')
     if (only === undefined || others.length > 0 || selectAll(only, 'td,th').length < 2) return null
     only.setAttribute(cellsAttribute, '')
+    markHiddenText(root, 'any')
     const lines = elementToMarkdown(root).split('\n')
     if (!lines.every((line) => line.startsWith('| '))) return null
     return lines.filter((_, at) => at !== 1).map((line) => line.slice(2, -2).split(' | '))
@@ -262,6 +265,7 @@ export function htmlToMarkdown(html: string, note = '', plainText = ''): string 
   try {
     const root = parseHtml(html)
     takeNumbersFromText(root, plainText)
+    markHiddenText(root, 'any')
     return elementToMarkdown(root, note)
   } catch (error) {
     if (error instanceof RangeError) return escapeMarkdown(htmlToText(html))

@@ -220,7 +220,10 @@ export class DeviceParts {
           ['notes', 'files', 'device'],
         ),
     })
-    this.transfer = new TransferApi(member, disk, () => this.mirror.foundFiles(), ports.importing)
+    this.transfer = new TransferApi(member, disk, () => this.mirror.foundFiles(), {
+      ...ports.importing,
+      attachmentFolder: () => this.files.folder.get(),
+    })
     this.clips = new ClipApi({
       files: this.files,
       notes: this.notes,

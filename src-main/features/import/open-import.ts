@@ -122,7 +122,10 @@ async function open(
       if (await isOfficeDocument(entries)) {
         const document = { ...file, path: name || 'Document.docx' }
         detected = [
-          { importer: await wordImporter(document, entries), input: inputOf([document], true) },
+          {
+            importer: await wordImporter(document, entries, options.attachmentFolder),
+            input: inputOf([document], true),
+          },
         ]
       } else {
         detected = await find(entries, false)

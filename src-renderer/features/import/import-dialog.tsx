@@ -12,7 +12,13 @@ import { Slot } from '../../workspace/feature.tsx'
 import { ManualLink } from '../../workspace/manual-link.tsx'
 import { Counted, FileList, Warnings } from './import-lists.tsx'
 import { PreviewDialog } from './import-preview.tsx'
-import { type ImportState, type Imports, isUndoable, useImports } from './imports.ts'
+import {
+  type ImportState,
+  type Imports,
+  isKeptByMirror,
+  isUndoable,
+  useImports,
+} from './imports.ts'
 import { reportLists } from './report-lists.ts'
 import './import.css'
 
@@ -40,8 +46,7 @@ export function ImportDialog() {
       return <PreviewDialog preview={state.preview} />
     case 'done':
       return <Report report={state.report} imports={imports} />
-    case 'asking-undo': {
-      const { created, changed } = state.report.files
+    case 'asking-undo':
       return (
         <Confirm
           title={t('Undo the last import?')}
@@ -50,23 +55,9 @@ export function ImportDialog() {
           onConfirm={() => void imports.undo()}
           onClose={imports.cancel}
         >
-          <Counted
-            count={created.length + (state.report.newDataNotes ?? 0)}
-            text={msg(
-              '{count, plural, one {# new note} other {# new notes}} will be moved to Trash.',
-            )}
-          />
-          <Counted
-            count={changed.length + (state.report.changedDataNotes ?? 0)}
-            text={msg(
-              '{count, plural, one {# updated note} other {# updated notes}} will be reverted.',
-            )}
-          />
-          <p>{t('Notes that you’ve edited since then are kept.')}</p>
-          <KeptByMirror />
+          <UndoEffects report={state.report} isRest={state.isRest} />
         </Confirm>
       )
-    }
     case 'undone': {
       const { trashed, reverted, kept } = state.undone
       return (
@@ -81,6 +72,13 @@ export function ImportDialog() {
           />
           {trashed + reverted + kept.length === 0 ? (
             <p>{t('The imported notes were already deleted.')}</p>
+          ) : null}
+          {isKeptByMirror(state.undone) ? (
+            <p>
+              {t(
+                'An undo would remove or change your own files in the mirror folder. Choose Stop mirroring in Settings → Mirror, and then undo the import again.',
+              )}
+            </p>
           ) : null}
           <FileList
             lines={kept}
@@ -106,9 +104,49 @@ function undoneTitle({ trashed, reverted, kept }: ImportUndone): string {
   return trashed + reverted > 0 ? t('Import partly undone') : t('Import not undone')
 }
 
-function KeptByMirror() {
-  if (!useStatus()?.mirror) return null
-  return <p>{t('Notes whose original files are in the mirror folder are kept too.')}</p>
+function UndoEffects({
+  report,
+  isRest,
+}: {
+  readonly report: ImportReport
+  readonly isRest: boolean
+}) {
+  const isMirroring = Boolean(useStatus()?.mirror)
+  const { created, changed } = report.files
+  return (
+    <>
+      {isMirroring ? (
+        <p>
+          {t(
+            'Notes whose original files are in the mirror folder are kept. To undo their import, first choose Stop mirroring in Settings → Mirror.',
+          )}
+        </p>
+      ) : null}
+      {isMirroring || isRest ? (
+        <p>
+          {t(
+            'Of the remaining notes, new ones will be moved to Trash, and updated ones will be reverted.',
+          )}
+        </p>
+      ) : (
+        <>
+          <Counted
+            count={created.length + (report.newDataNotes ?? 0)}
+            text={msg(
+              '{count, plural, one {# new note} other {# new notes}} will be moved to Trash.',
+            )}
+          />
+          <Counted
+            count={changed.length + (report.changedDataNotes ?? 0)}
+            text={msg(
+              '{count, plural, one {# updated note} other {# updated notes}} will be reverted.',
+            )}
+          />
+        </>
+      )}
+      <p>{t('Notes that you’ve edited since then are kept.')}</p>
+    </>
+  )
 }
 
 const titles = {

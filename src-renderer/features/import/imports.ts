@@ -1,6 +1,6 @@
 import { fail, type Outcome } from '../../../src-shared/basics/outcome.ts'
 import { fileBytesMax } from '../../../src-shared/files/file.ts'
-import { type CallError, causeOf, errorText } from '../../../src-shared/i18n/fields.ts'
+import { type CallError, causeOf, errorText, readField } from '../../../src-shared/i18n/fields.ts'
 import { type ManualSection, remedyOf } from '../../../src-shared/i18n/manual-sections.ts'
 import { t } from '../../../src-shared/i18n/translate.ts'
 import type {
@@ -31,7 +31,8 @@ export type ImportState =
   | { readonly kind: 'asking'; readonly question: string }
   | { readonly kind: 'preview'; readonly preview: ImportPreview }
   | { readonly kind: 'done'; readonly report: ImportReport }
-  | { readonly kind: 'asking-undo'; readonly report: ImportReport }
+  /** `isRest`: an earlier undo has left only what the mirror kept. */
+  | { readonly kind: 'asking-undo'; readonly report: ImportReport; readonly isRest: boolean }
   | { readonly kind: 'undone'; readonly undone: ImportUndone }
   | {
       readonly kind: 'failed'
@@ -92,7 +93,7 @@ export function createImports(
   const destination = createStore('')
   const keepsFolder = createStore(false)
   let current: Run | null = null
-  let undoable: ImportReport | null = null
+  let undoable: { readonly report: ImportReport; readonly isRest: boolean } | null = null
   /** The last import, until it has run to its end. It may have stopped before a note could show its notebook. */
   let unfinished: { readonly names: Run['names']; readonly notebook: string } | null = null
 
@@ -183,7 +184,7 @@ export function createImports(
     if (response === null) return
     const report = { ...response.value, refused: [...run.refused, ...response.value.refused] }
     if (!report.isCancelled) unfinished = null
-    if (isUndoable(report)) undoable = report
+    if (isUndoable(report)) undoable = { report, isRest: false }
     store.set({ kind: 'done', report })
   }
 
@@ -244,11 +245,12 @@ export function createImports(
     },
     canUndo: () => undoable !== null,
     confirmUndo() {
-      if (undoable !== null && !isBusy()) store.set({ kind: 'asking-undo', report: undoable })
+      if (undoable !== null && !isBusy()) store.set({ kind: 'asking-undo', ...undoable })
     },
     async undo() {
-      const id = undoable?.id
-      if (id === undefined) return
+      if (undoable === null) return
+      const { report } = undoable
+      const { id } = report
       const run: Run = { run: id, refused: [], options: {} }
       current = run
       store.set({ kind: 'running', step: 'undoing', done: 0, total: 0 })
@@ -258,7 +260,7 @@ export function createImports(
         t('Couldn’t undo the import'),
       )
       if (response === null) return
-      undoable = null
+      undoable = isKeptByMirror(response.value) ? { report, isRest: true } : null
       store.set({ kind: 'undone', undone: response.value })
     },
   }
@@ -280,6 +282,14 @@ function validateFile({ path, file }: ChosenFile): string | null {
 }
 
 export const [useImports, provideImports] = createService<Imports>()
+
+/** The device can undo the rest once the mirror has stopped. */
+export function isKeptByMirror({ kept }: ImportUndone): boolean {
+  return kept.some((line) => {
+    const reason = readField(line, 'reason')
+    return typeof reason !== 'string' && reason.code === 'import.mirrored'
+  })
+}
 
 export function isUndoable({
   imported,

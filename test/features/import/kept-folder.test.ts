@@ -8,9 +8,10 @@ import { applied, until, value, wait } from '../../app/support/devices.ts'
 import { FastClock } from '../../app/support/fast-clock.ts'
 import { run } from '../../app/support/operations.ts'
 import { encryptFolder, keyOf } from '../../support/encrypted-folder.ts'
-import { type Files, filesIn, hashesOn, sha256 } from './exports.ts'
+import { type Files, filesIn, hashesOn, sha256, upload, zipOf } from './exports.ts'
 import { vault } from './sample-vault.ts'
 import { filesOn, household, importVault, liveNotes, noteOn } from './vault.ts'
+import { paragraph, wordFiles } from './word/documents.ts'
 
 const files = { ...vault, '.NET.md': 'Generics, see [[Inbox]]\n', 'Map.canvas': '{"nodes":[]}' }
 
@@ -194,6 +195,70 @@ test.concurrent('undoing the import just after a mirror has started in an empty 
   const undone = value(await run(device, 'imports/undo', { id: report.id }))
   expect(undone).toEqual({ trashed: 5, reverted: 0, kept: [] })
 })
+
+test.concurrent('an undo that the mirror has refused works once the mirror has stopped', async (context) => {
+  const { device, folder, report, mirror } = await importedVault(context)
+  const undo = () => run(device, 'imports/undo', { id: report.id })
+  await mirror()
+  expect(value(await undo()).trashed).toBe(0)
+  value(await device.mirror.choose(null))
+  expect(value(await undo())).toEqual({ trashed: 5, reverted: 0, kept: [] })
+  expect((await undo()).ok).toBe(false)
+  expect(textsIn(folder)).toEqual(files)
+})
+
+test.concurrent('files that are imported again after an undo get their names back, unless their notes were edited', async (context) => {
+  const { device, folder, mirror } = await importedVault(context)
+  await mirror()
+  const two = { 'P/Alpha.md': 'See [[Beta]]\n', 'P/Beta.md': 'See [[Alpha]]\n' }
+  const shows = (more: Files) =>
+    context.expect.poll(() => textsIn(folder)).toEqual({ ...files, ...more })
+  const importTwo = () => importVault(device, two, { source: 'Two' })
+  for (let round = 0; round < 2; round++) {
+    const { id } = await importTwo()
+    await shows(two)
+    value(await run(device, 'imports/undo', { id }))
+    await shows({})
+  }
+  await importTwo()
+  await shows(two)
+  const { id } = await noteOn(device, 'Beta')
+  applied(await device.notes.putText(id, { body: 'Mine\n', baseRev: null }, wait))
+  await shows({ ...two, 'P/Beta.md': 'Mine\n' })
+  applied(await device.notes.mark('trash', id, wait))
+  await shows({ 'P/Alpha.md': two['P/Alpha.md'] })
+  await importTwo()
+  await until('the numbered file', () => 'P/Beta (2).md' in textsIn(folder))
+})
+
+test.concurrent.for([
+  ['', /^attachments\/\w+\/A\.docx$/],
+  ['Attachments', /^Attachments\/\w+\/A\.docx$/],
+  ['./Files', /^Work\/Files\/\w+\/A\.docx$/],
+] as const)(
+  'a Word file goes into the folder "%s" for new attachments, and stays there under any other setting',
+  async ([setting, path], context) => {
+    const { device, folder, mirror } = await importedVault(context)
+    const document = zipOf(wordFiles(paragraph('Terms')))
+    const importWith = async (each: string) => {
+      device.files.folder.set(each)
+      await until('the setting', () => device.files.folder.get() === each)
+      return value(await upload(device, 'A.docx', document, { notebook: 'Work' }))
+    }
+    await mirror()
+    await importWith(setting)
+    const found = () => Object.keys(textsIn(folder)).filter((each) => each.endsWith('.docx'))
+    await until('the file', () => found().length > 0)
+    expect(found().map((each) => (setting === '' ? each.replace('Work/', '') : each))).toEqual([
+      expect.stringMatching(path),
+    ])
+    const stored = await filesOn(device)
+    for (const other of ['', '/', 'Attachments', './Attachments'])
+      expect(await importWith(other)).toMatchObject({ imported: 0, unchanged: 1, refused: [] })
+    expect(await filesOn(device)).toEqual(stored)
+    expect(await hashesOn(device, (await noteOn(device, 'A')).id)).toHaveLength(1)
+  },
+)
 
 test.concurrent('a file is found in the mirror of another collection', async (context) => {
   const house = household(context)

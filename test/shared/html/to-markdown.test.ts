@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../src-shared/html/to-markdown.ts'
+import { withoutComments } from '../../../src-shared/markdown/comments.ts'
 
 test.each([
   [
@@ -104,4 +105,34 @@ test.each([
 
 test('keeps the words of HTML that is nested too deeply to convert', () => {
   expect(htmlToMarkdown(`${'<span>'.repeat(5000)}deep &amp; safe`)).toBe('deep & safe')
+})
+
+test('hidden words are kept, and leaving out the comments leaves exactly the shown ones', () => {
+  const places = [
+    '<p>@</p>',
+    '<h2>@</h2>',
+    '<ul><li>@</li></ul>',
+    '<blockquote>@</blockquote>',
+    '<pre>@</pre>',
+    '<p><b>@</b></p>',
+    '<table><tr><th>1</th><th>2</th></tr><tr><td>@</td><td>3</td></tr></table>',
+  ]
+  const hidden = [
+    '<span hidden>secret</span>',
+    '<span data-style="display:none">5%% secret %%% secret%</span>',
+    '<span style="visibility:hidden">secret<br><br>secret\\</span><i hidden>secret</i>',
+    '<a href="https://secret.example"><span hidden>secret</span></a>',
+    '<div hidden><p>secret</p><ul><li>secret</li></ul><pre>secret\n\nsecret</pre></div>',
+    '<span hidden>https://secret.example/</span>',
+  ]
+  for (const place of places)
+    for (const before of ['shown ', 'shown 50%', 'shown 50', 'https://shown.example'])
+      for (const part of hidden) {
+        const markdown = htmlToMarkdown(place.replace('@', `${before}${part} after`))
+        const { text } = withoutComments(markdown)
+        expect(markdown).toContain('secret')
+        expect(text, markdown).not.toMatch(/secret|%%/)
+        expect(text.replaceAll('\\', ''), markdown).toContain(before.trim())
+        expect(text, markdown).toContain('after')
+      }
 })

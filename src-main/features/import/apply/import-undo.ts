@@ -76,6 +76,8 @@ export class ImportUndo {
   readonly #changes: readonly ImportedChange[]
   readonly #ports: UndoPorts
   readonly #metadata = new Map<NoteId, string | null>()
+  /** The notes that the mirror kept in the last run, which are all that the next one looks at. Null before the first. */
+  #left: ReadonlySet<NoteId> | null = null
 
   /** Call it when the import has ended: later changes count as the user's. */
   static async of(changes: readonly ImportedChange[], ports: UndoPorts): Promise<ImportUndo> {
@@ -93,21 +95,32 @@ export class ImportUndo {
     this.#ports = ports
   }
 
+  /** Whether `run` may undo more once the mirror has stopped. */
+  get isUnfinished(): boolean {
+    return this.#left?.size !== 0
+  }
+
   async run(): Promise<ImportUndone> {
     const changes = [...this.#changes]
     for (const { id, path, hash, metadata } of await this.#ports.findDataNotes()) {
       changes.push({ kind: 'created', id, path, hash })
       this.#metadata.set(id, serialize(metadata))
     }
-    const hasMirroredFile = await this.#ports.mirroredFiles()
-    await this.#ports.restoreFileNames()
+    const isMirrored = await this.#ports.mirroredFiles()
+    const left = new Set<NoteId>()
+    const keepsForMirror = (id: NoteId): boolean => {
+      if (isMirrored(id)) left.add(id)
+      return left.has(id)
+    }
+    if (this.#left === null) await this.#ports.restoreFileNames()
     const metadata = new Map(changes.map(({ id }) => [id, this.#readMetadata(id)]))
     const undone = { trashed: 0, reverted: 0, kept: [] as ReportLine[] }
     const undo = async (change: ImportedChange): Promise<void> => {
+      if (this.#left?.has(change.id) === false) return
       const isTrashedByImport = change.undo?.length && this.#metadata.get(change.id) === null
       if (metadata.get(change.id) === null && !isTrashedByImport) return
       const isSame = metadata.get(change.id) === this.#metadata.get(change.id)
-      const reason = hasMirroredFile(change.id)
+      const reason = keepsForMirror(change.id)
         ? mirrored
         : await (change.kind === 'created'
             ? this.#trash(change, isSame)
@@ -117,20 +130,21 @@ export class ImportUndo {
     }
     for (let at = 0; at < changes.length; at += undoneAtOnceMax)
       await Promise.all(changes.slice(at, at + undoneAtOnceMax).map(undo))
-    undone.reverted += await this.#revertDataNotes(hasMirroredFile, undone.kept)
+    undone.reverted += await this.#revertDataNotes(keepsForMirror, undone.kept)
+    this.#left = left
     return undone
   }
 
   /** Returns how many were reverted, and adds a line to `kept` for each of the others. */
   async #revertDataNotes(
-    hasMirroredFile: (id: NoteId) => boolean,
+    keepsForMirror: (id: NoteId) => boolean,
     kept: ReportLine[],
   ): Promise<number> {
-    const reverted = new Set(await this.#ports.restoreNoteNames())
+    const reverted = new Set(this.#left === null ? await this.#ports.restoreNoteNames() : [])
     for (const update of this.#ports.dataUpdates.toReversed()) {
       const { id, file } = update
-      if (this.#readMetadata(id) === null) continue
-      const reason = hasMirroredFile(id) ? mirrored : await this.#ports.revertDataNote(update)
+      if (this.#readMetadata(id) === null || this.#left?.has(id) === false) continue
+      const reason = keepsForMirror(id) ? mirrored : await this.#ports.revertDataNote(update)
       if (reason !== null) kept.push({ path: file.path, ...textField('reason', reason) })
       else reverted.add(id)
     }

@@ -3,7 +3,7 @@ import { dataKindOfPath } from '../../../../src-shared/basics/data-kind.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { runStepsInSlices } from '../../../../src-shared/basics/time-slices.ts'
-import type { FileRecord } from '../../../../src-shared/files/file.ts'
+import { type FileRecord, sourceOf } from '../../../../src-shared/files/file.ts'
 import { message } from '../../../../src-shared/i18n/message.ts'
 import type { WindowId } from '../../../../src-shared/ipc/contract.ts'
 import type {
@@ -16,11 +16,13 @@ import { systemLanguage } from '../../../core/note-files/reading/encoding-choice
 import { failWith, type Result } from '../../../core/requests/errors.ts'
 import { UndoTable } from '../../../core/undoing/undo-table.ts'
 import type { Disk } from '../../../storage/disk/disk.ts'
+import { officeName } from '../archive-names.ts'
 import { DiskScratch } from '../containers/scratch.ts'
+import type { UnpackOptions } from '../containers/unpacking.ts'
 import { ExportReader, type ReadExport } from '../reader/export-reader.ts'
 import type { ReaderOptions } from '../reader/reader-process.ts'
 import { turns } from '../turns.ts'
-import { spool } from '../uploads.ts'
+import { spool, type Upload } from '../uploads.ts'
 import { AttachmentImporter } from './attachment-importer.ts'
 import { Batches } from './batches.ts'
 import { DataNotePlaces } from './data-note-places.ts'
@@ -58,6 +60,8 @@ export interface UploadFrom {
 export interface ImportOptions extends ReaderOptions {
   /** Instead of `batchBytesMax`. */
   readonly batchBytes?: number
+  /** The setting for where new attachments go. */
+  readonly attachmentFolder?: () => string
 }
 
 type Ports = Omit<ImporterPorts, 'known'>
@@ -90,7 +94,7 @@ export class Importing {
     this.staged = new StagedImports({
       newScratch: () => this.#newScratch(),
       newReader: (scratch) => new ExportReader(scratch, options),
-      open: (...all) => openSource(disk, ...all),
+      open: (...all) => this.#open(...all),
       preview: (...all) => this.#preview(...all),
       run: (...all) => this.#run(...all),
     })
@@ -109,7 +113,7 @@ export class Importing {
       if (!span.ok) return span
       const upload = { kind: 'file', source, file: { path: name, ...span.value } } as const
       const options = { isConfirmed, language, encoding, codePage }
-      const opened = await openSource(this.#disk, reader, upload, options)
+      const opened = await this.#open(reader, upload, options)
       if (!opened.ok) return opened
       const imports = { opened: [opened.value], notebook: from.notebook ?? null }
       return await this.#run(imports, { done: 0, isCancelled: false })
@@ -132,7 +136,21 @@ export class Importing {
         ),
       )
     }
-    return ok(await undoable.undo.run())
+    const undone = await undoable.undo.run()
+    if (undoable.undo.isUnfinished) this.#undoable.add(id, undoable)
+    return ok(undone)
+  }
+
+  async #open(reader: ExportReader, upload: Upload, options: UnpackOptions): Result<OpenedSource> {
+    const mayBeDocument =
+      upload.kind === 'file' && (upload.file.path === '' || officeName.test(upload.file.path))
+    if (!mayBeDocument) return openSource(this.#disk, reader, upload, options)
+    const source = sourceOf(upload.source)
+    const earlier = [...(await this.#parts()).attachments.records()]
+      .filter((record) => record.source === source)
+      .flatMap(({ path, formerPaths = [] }) => [...formerPaths, path])
+    const attachmentFolder = { setting: this.#options.attachmentFolder?.() ?? '', earlier }
+    return openSource(this.#disk, reader, upload, { ...options, attachmentFolder })
   }
 
   async #run(

@@ -20,6 +20,7 @@ import {
   unconfirmedBytesMax,
   unconfirmedGrowthMax,
 } from '../limits.ts'
+import type { AttachmentFolder } from '../text/attachment-folder.ts'
 import { containerKind, ImportRejectedError, type ListedEntry, storedEntry } from './listing.ts'
 import type { ByteRange, Scratch } from './scratch.ts'
 import { gunzip, listTar } from './tar.ts'
@@ -34,6 +35,8 @@ export interface UnpackOptions {
   readonly encoding: string | null
   /** The same for the names in a zip. */
   readonly codePage: string | null
+  /** For a Word document. */
+  readonly attachmentFolder?: AttachmentFolder
 }
 
 const holdsNotes = /\.(md|markdown|mdown|mkd|txt|html?|json|enex|csv|org)$/i

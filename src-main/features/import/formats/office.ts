@@ -8,9 +8,10 @@ import { containerKind, ImportRejectedError } from '../containers/listing.ts'
 import { type Importer, type InputEntry, rejectedEntry, Unreadable } from '../importer.ts'
 import { documentBytesMax, wordParagraphsMax } from '../limits.ts'
 import { beginStep, StepRefused } from '../steps.ts'
+import { type AttachmentFolder, placeAttachment } from '../text/attachment-folder.ts'
 import { convertHtml } from '../text/html-note.ts'
 import { lossReport, lostWords, textOfMarkup } from '../text/lost-words.ts'
-import { attachmentLink, attachmentPath, NotePaths } from '../text/note-paths.ts'
+import { attachmentLink, NotePaths } from '../text/note-paths.ts'
 import { convertIsolated, headOf, tooLongToParse } from '../text/reading.ts'
 import { wordReport } from '../text/word-report.ts'
 import { textPart, wordToHtml } from './word/convert.ts'
@@ -62,6 +63,7 @@ export async function isOfficeDocument(members: readonly InputEntry[]): Promise<
 export async function wordImporter(
   file: InputEntry,
   members: readonly InputEntry[],
+  folder?: AttachmentFolder,
 ): Promise<Importer> {
   if (!members.some(({ path }) => /^word\/document\d*\.xml$/.test(path)))
     throw new ImportRejectedError('malformed', notConvertible)
@@ -79,11 +81,12 @@ export async function wordImporter(
       const { html, written, findings, hash } = document
       const title = stemOf(file.path)
       const path = new NotePaths().add('', title)
-      const original = attachmentPath(hash, file.path)
-      yield { kind: 'attachment', file: { path: original, bytes: file.stream() } }
+      const original = placeAttachment(hash, file.path, path, folder)
+      yield { kind: 'attachment', file: { path: original.path, bytes: file.stream() } }
       yield* convertIsolated(file.path, [file], function* () {
-        const body = yield* convertHtml(html, path)
-        const text = `${`${body}\n\n${attachmentLink(path, original)}`.trimStart()}\n`
+        const body = yield* convertHtml(html, path, { folder })
+        const link = attachmentLink(path, original.path, false, original.link)
+        const text = `${`${body}\n\n${link}`.trimStart()}\n`
         yield { kind: 'note', note: { path, title, text, updatedAt: file.modifiedAt } }
         yield* wordReport(file.path, findings)
         yield* lossReport(file.path, lostWords(written, textOfMarkup(html)))

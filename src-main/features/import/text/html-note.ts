@@ -3,6 +3,7 @@ import { dataIn } from '../../../../src-shared/basics/data-address.ts'
 import { cleanListings } from '../../../../src-shared/html/code-listings.ts'
 import { type HtmlElement, parseHtml, selectAll } from '../../../../src-shared/html/dom.ts'
 import { escapeMarkdown } from '../../../../src-shared/html/escape.ts'
+import { markHiddenText } from '../../../../src-shared/html/hidden-text.ts'
 import { elementToMarkdown, htmlToText } from '../../../../src-shared/html/to-markdown.ts'
 import {
   convertWordEquations,
@@ -12,9 +13,10 @@ import { message } from '../../../../src-shared/i18n/message.ts'
 import { encodingNamed } from '../../../core/note-files/reading/encoding.ts'
 import { warning } from '../../../core/note-files/reading/report-lines.ts'
 import type { ImportItem } from '../importer.ts'
+import { type AttachmentFolder, placeAttachment } from './attachment-folder.ts'
 import { parseWellFormed } from './light-dom.ts'
 import { expectedText, lossReport, lostWords, parsedText, textOfMarkup } from './lost-words.ts'
-import { attachmentPath, relativeLink, withExtension } from './note-paths.ts'
+import { withExtension } from './note-paths.ts'
 import { noFindings, wordReport } from './word-report.ts'
 
 export interface HtmlRules {
@@ -22,6 +24,8 @@ export interface HtmlRules {
   prepare?(root: HtmlElement): void
   /** The new destination of a link or picture; null keeps it. */
   resolve?(address: string, element: HtmlElement): string | null
+  /** For the files that are embedded in it. */
+  readonly folder?: AttachmentFolder | undefined
 }
 
 /** Converts the HTML of the note at `path`, and yields the files that are embedded in it. Use it with `yield*`. */
@@ -36,6 +40,7 @@ export function* convertHtml(
     const root = wellFormed ?? parseHtml(repaired)
     const unparsed = wellFormed === null ? lostWords(textOfMarkup(repaired), parsedText(root)) : []
     rules.prepare?.(root)
+    markHiddenText(root, 'word')
     const findings = {
       ...noFindings(),
       unconvertedEquations: convertWordEquations(root),
@@ -49,7 +54,7 @@ export function* convertHtml(
       const address = element.getAttribute(attribute)?.trim()
       if (!address) continue
       const changed = /^data:/i.test(address)
-        ? yield* extractData(address, path)
+        ? yield* extractData(address, path, rules.folder)
         : rules.resolve?.(address, element)
       if (typeof changed === 'string') element.setAttribute(attribute, changed)
     }
@@ -68,12 +73,17 @@ export function* convertHtml(
 }
 
 /** Turns a `data:` address into an attachment, and returns the link to it. */
-function* extractData(address: string, from: string): Generator<ImportItem, string> {
+function* extractData(
+  address: string,
+  from: string,
+  folder?: AttachmentFolder,
+): Generator<ImportItem, string> {
   const { type, bytes } = dataIn(address)
   const name = withExtension(type.startsWith('image/') ? 'image' : 'attachment', type)
-  const path = attachmentPath(createHash('md5').update(bytes).digest('hex'), name)
+  const hash = createHash('md5').update(bytes).digest('hex')
+  const { path, link } = placeAttachment(hash, name, from, folder)
   yield { kind: 'attachment', file: { path, bytes: [bytes] } }
-  return relativeLink(from, path)
+  return link
 }
 
 /** How far into a page its encoding may be declared. */

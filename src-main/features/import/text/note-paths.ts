@@ -30,11 +30,16 @@ export class NotePaths {
 
 /** `identity` tells files of one name apart, also across exports: the hash of the bytes, where it is known. */
 export function attachmentPath(identity: string, name: string): string {
+  return `attachments/${attachmentTail(identity, name)}`
+}
+
+/** The end of `attachmentPath`: a folder for the identity, and the file's name. */
+export function attachmentTail(identity: string, name: string): string {
   const folder = createHash('sha256').update(identity).digest('hex').slice(0, 10)
   const clean = oneLine(name.replaceAll('/', '_')).replace(/^[. ]+/, '') || 'attachment'
   const extension = /\.\w{1,12}$/.exec(clean)?.[0] ?? ''
   const stem = withinBytes(clean.slice(0, clean.length - extension.length), stemBytesMax)
-  return `attachments/${folder}/${stem}${extension}`
+  return `${folder}/${stem}${extension}`
 }
 
 /** `owner`: the id of the note or resource that the file belongs to. */
@@ -58,8 +63,9 @@ export function attachmentLink(
   from: string,
   path: string,
   isPicture = embeddedImagePattern.test(path),
+  destination = relativeLink(from, path),
 ): string {
-  return `${isPicture ? '!' : ''}[${linkLabel(escapeMarkdown(fileNameOf(path)))}](${relativeLink(from, path)})`
+  return `${isPicture ? '!' : ''}[${linkLabel(escapeMarkdown(fileNameOf(path)))}](${destination})`
 }
 
 const extensions: Readonly<Record<string, string>> = {

@@ -221,3 +221,14 @@ test('files that Quire is given wait for the open import, and are never imported
   await expect.poll(() => imports.get().kind).toBe('preview')
   expect(names().slice(2)).toEqual(['imports/cancel', 'imports/add', 'imports/preview'])
 })
+
+test('an undo stays available while the mirror has kept notes', async () => {
+  const answers = [[{ path: 'a.md', reason: '', reasonI18n: { code: 'import.mirrored' } }], []]
+  const { imports } = importsWith({ 'imports/undo': () => ok({ kept: answers.shift() }) })
+  await imports.import([file('a.md')])
+  await imports.undo()
+  imports.confirmUndo()
+  expect(imports.get()).toMatchObject({ kind: 'asking-undo', isRest: true })
+  await imports.undo()
+  expect(imports.canUndo()).toBe(false)
+})

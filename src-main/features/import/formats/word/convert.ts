@@ -2,7 +2,7 @@
 import { textOfMarkup } from '../../text/lost-words.ts'
 import { noFindings, type WordFindings } from '../../text/word-report.ts'
 import { Numbering } from './numbering.ts'
-import { runStyleMap } from './runs.ts'
+import { hidingStyles, runStyleMap } from './runs.ts'
 import { spellOut } from './spell-out.ts'
 import { parseXml, writeXml, type XmlElement } from './xml.ts'
 
@@ -32,7 +32,9 @@ export async function wordToHtml(members: ReadonlyMap<string, Buffer>): Promise<
     const found = [...members].find(([path]) => name.test(path))
     return found && parseXml(found[1].toString())
   }
-  const numbering = new Numbering(parsed(numberingPart), parsed(/^word\/styles\d*\.xml$/))
+  const styles = parsed(/^word\/styles\d*\.xml$/)
+  const numbering = new Numbering(parsed(numberingPart), styles)
+  const hiding = hidingStyles(styles)
   const findings = noFindings()
   const texts: string[] = []
   const files = new Map<string, Buffer>()
@@ -42,7 +44,7 @@ export async function wordToHtml(members: ReadonlyMap<string, Buffer>): Promise<
     let content = bytes
     if (convertedPart.test(path)) {
       const part = parseXml(bytes.toString())
-      spellOut(part, numbering, findings)
+      spellOut(part, numbering, hiding, findings)
       content = Buffer.from(writeXml(part))
     }
     if (textPart.test(path)) texts.push(textOfPart(content.toString()))

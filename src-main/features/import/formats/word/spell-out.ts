@@ -4,7 +4,7 @@ import type { WordFindings } from '../../text/word-report.ts'
 import { Labels } from './labels.ts'
 import type { Numbering } from './numbering.ts'
 import { type Change, equationRun, markRun } from './runs.ts'
-import { childAt, childrenOf, element, isElement, type XmlElement } from './xml.ts'
+import { childAt, childrenOf, element, isElement, isOnAt, valueAt, type XmlElement } from './xml.ts'
 
 interface Context {
   readonly findings: WordFindings
@@ -16,6 +16,9 @@ interface Context {
   readonly fields: string[]
   /** The tracked change that this is inside. */
   readonly change: Change
+  readonly hidingStyles: ReadonlySet<string | undefined>
+  /** The style of the paragraph that this is inside. */
+  readonly style?: string | undefined
 }
 
 type Rule = (node: XmlElement, context: Context, parent: XmlElement) => XmlElement[]
@@ -61,7 +64,8 @@ const paragraph: Rule = (node, context, parent) => {
   if (label?.isExact === false) context.findings.hasInexactNumbers = true
   if (label?.isReplaced) context.findings.hasTrackedChanges = true
   takeChanges(childAt(node, 'w:pPr', 'w:rPr'), context)
-  node.children = [...(label?.runs ?? []), ...contentOf(node, context)]
+  const style = valueAt(node, 'w:pPr', 'w:pStyle')
+  node.children = [...(label?.runs ?? []), ...contentOf(node, { ...context, style })]
   return [node]
 }
 
@@ -121,7 +125,10 @@ const simpleField: Rule = (node, context) => {
 
 const run: Rule = (node, context) => {
   keep(node, context)
-  markRun(node, context.change)
+  const isHidden = childAt(node, 'w:rPr', 'w:vanish')
+    ? isOnAt(node, 'w:rPr', 'w:vanish')
+    : [valueAt(node, 'w:rPr', 'w:rStyle'), context.style].some((id) => context.hidingStyles.has(id))
+  markRun(node, context.change, isHidden)
   return [node]
 }
 
@@ -160,8 +167,13 @@ const rules: ReadonlyMap<string, Rule> = new Map(
 )
 
 /** Changes the part, and adds to `findings`. */
-export function spellOut(part: XmlElement, numbering: Numbering, findings: WordFindings): void {
+export function spellOut(
+  part: XmlElement,
+  numbering: Numbering,
+  hidingStyles: Context['hidingStyles'],
+  findings: WordFindings,
+): void {
   const labels = new Labels(numbering)
   const labelsInBoxes = new Labels(numbering)
-  keep(part, { findings, labels, labelsInBoxes, fields: [], change: null })
+  keep(part, { findings, labels, labelsInBoxes, fields: [], change: null, hidingStyles })
 }
