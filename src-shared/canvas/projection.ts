@@ -7,7 +7,13 @@ import { parseBlocks } from '../markdown/parse.ts'
 import type { Span } from '../markdown/span.ts'
 import { emptyCanvas, type Item, readCanvas, textOf } from './canvas.ts'
 import { type CardKind, kindOf, markdownOf } from './cards.ts'
-import { type StoredNode, storedNodesOf, stringEdits, valueEdit } from './stored-values.ts'
+import {
+  removalEdit,
+  type StoredNode,
+  storedNodesOf,
+  stringEdits,
+  valueEdit,
+} from './stored-values.ts'
 
 /** Where the Markdown has a card's content, or a group's background. */
 export interface ProjectedCard extends Span {
@@ -134,8 +140,11 @@ function cardEdits(
   const changes: Edit[] = []
   if (is.path !== was.path)
     changes.push(valueEdit(stored, kind === 'file' ? 'file' : 'background', is.path))
-  if (is.subpath !== was.subpath && kind === 'file')
-    changes.push(valueEdit(stored, 'subpath', is.subpath))
+  if (is.subpath !== was.subpath && kind === 'file') {
+    const span = stored.get('subpath')
+    const isRemoved = is.subpath === '' && span !== undefined
+    changes.push(isRemoved ? removalEdit(text, span) : valueEdit(stored, 'subpath', is.subpath))
+  }
   return changes
 }
 

@@ -52,6 +52,15 @@ export function valueEdit(node: StoredNode, key: string, value: string): Edit {
   return { from: end, to: end, insert: `,${JSON.stringify(key)}:${JSON.stringify(value)}` }
 }
 
+/** Removes a key and its value, with the comma that sets them off. It takes back an addition by `valueEdit` exactly. */
+export function removalEdit(text: string, value: Span): Edit {
+  const keyEnd = text.lastIndexOf('"', text.lastIndexOf(':', value.from))
+  const keyStart = text.lastIndexOf('"', keyEnd - 1)
+  const lead = text.slice(0, keyStart).trimEnd()
+  if (lead.endsWith(',')) return { from: lead.length - 1, to: value.to, insert: '' }
+  return { from: keyStart, to: text.indexOf('"', value.to), insert: '' }
+}
+
 /** Turns ordered, disjoint edits of a string's value into edits of the file, which has that string at `stored`. */
 export function stringEdits(text: string, stored: Span, edits: readonly Edit[]): readonly Edit[] {
   let position = stored.from + 1

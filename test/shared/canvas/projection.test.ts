@@ -136,3 +136,12 @@ test('[F21] edits reach their cards, every other byte stays, and they can be tak
     cases(200),
   )
 })
+
+test('a card that no longer shows a part of its note loses the key for it', () => {
+  const added = replaced(board, 'Bergen.md', 'Bergen.md#Food')
+  expect(added).toContain('"subpath":"#Food"')
+  expect(replaced(added, '#Food', '')).toBe(board)
+  const first =
+    '{"nodes":[{"subpath" : "#A", "id":"a","type":"file","file":"B.md","x":0,"y":0,"width":9,"height":9}]}'
+  expect(replaced(first, '#A', '')).toBe(first.replace('"subpath" : "#A", ', ''))
+})
