@@ -12,6 +12,8 @@ export interface RenamedNames {
   readonly change?: NameChange
   /** `change` takes back a rename whose tags in texts are restored already. */
   readonly isUndo?: boolean
+  /** The old and the new words of a heading that is renamed. */
+  readonly headingTexts?: readonly [before: string, after: string]
 }
 
 /** Before and after the rename. Those in Trash count, since they may return. */

@@ -49,10 +49,12 @@ export class ViewSpecRenames {
     files: MovedFiles | null,
   ): Promise<RenamePlan & { readonly unchangedQueries?: readonly UnchangedQuery[] }> {
     const { links, attachments } = this.#ports
-    const { renaming, change } = things
+    const { renaming, change, headingTexts } = things
     if (this.#notes().length === 0 && ![...attachments.records()].some(isViewSpec)) return emptyPlan
     const { renameInViewSpec } = await import('../../logic/evaluator/renamed-names.ts')
-    const { createQueryRenamer } = await import('../../logic/evaluator/renamed-queries.ts')
+    const { createQueryRenamer, tellsHeadingsApart } = await import(
+      '../../logic/evaluator/renamed-queries.ts'
+    )
     const former = new Map<string, string>()
     if (change !== undefined) this.#former.add(keyOf(change), former)
     const renamerIn = (id?: NoteId) => {
@@ -75,7 +77,8 @@ export class ViewSpecRenames {
       renameQuery ??= createQueryRenamer(queriedNames(links, things))
       const { source, isReported } = renameQuery(query, renamerIn(id) ?? String)
       const noteTitle = links.notes.note(id)?.title ?? ''
-      if (isReported) unchangedQueries.push({ noteId: id, noteTitle, source })
+      if (isReported || (headingTexts && tellsHeadingsApart(query, ...headingTexts)))
+        unchangedQueries.push({ noteId: id, noteTitle, source })
       if (source !== query.source) former.set(`${id}\n${source}`, query.source)
       return source
     })

@@ -98,19 +98,31 @@ export function namesInQuery({ language, source }: Query): readonly QueryName[] 
 const taskFields = ['tag', 'filename', 'path', 'folder', 'root'] as const
 
 function namesInTasks(source: string): readonly QueryName[] {
-  const names: QueryName[] = []
+  return textFiltersIn(source).flatMap(({ subject, ...filter }) => {
+    const isTag = subject === 'tags' || (subject === 'description' && filter.text.startsWith('#'))
+    const field = isTag ? 'tag' : taskFields.find((each) => each === subject)
+    return field ? { field, ...filter } : []
+  })
+}
+
+interface TextFilter extends Pick<QueryName, 'test' | 'text' | 'from' | 'to'> {
+  /** The filter's first word, in lower case. */
+  readonly subject: string
+}
+
+/** The filters of a `tasks` query that look for a text or a pattern. */
+export function textFiltersIn(source: string): readonly TextFilter[] {
+  const filters: TextFilter[] = []
   for (const line of linesOf(source, null)) {
     let end = line.offset
     const collect = (filter: string) => {
       const [, word = '', verb = '', text = ''] = textLine.exec(filter) ?? []
-      const name = word.toLowerCase()
-      const isTag = name === 'tags' || (name === 'description' && text.startsWith('#'))
-      const field = isTag ? 'tag' : taskFields.find((each) => each === name)
+      const subject = word.toLowerCase()
       const at = source.indexOf(filter, end)
       const isWhole = at >= 0 && at < line.offset + line.text.length
       if (isWhole) end = at + filter.length
       const test = /^regex/i.test(verb) ? 'pattern' : 'part'
-      if (field) names.push({ field, test, text, from: isWhole ? end - text.length : end, to: end })
+      filters.push({ subject, test, text, from: isWhole ? end - text.length : end, to: end })
       return () => true
     }
     // Placeholders need the note, and stay as they are written.
@@ -118,7 +130,7 @@ function namesInTasks(source: string): readonly QueryName[] {
     for (const each of filled instanceof Fault ? [line.text] : filled)
       attempt(() => readCondition(each, collect, () => undefined))
   }
-  return names
+  return filters
 }
 
 const testsOfFunctions: ReadonlyMap<string, Use['test']> = new Map([

@@ -10,7 +10,7 @@ import { escapeInQuotes } from '../../../src-shared/views/editing/view-spec-text
 import { attempt, Fault } from '../../../src-shared/views/faults.ts'
 import { isWithin, tagName } from './equality.ts'
 import { compilePattern } from './patterns.ts'
-import { namesInQuery, type Query, type QueryName } from './query-names.ts'
+import { namesInQuery, type Query, type QueryName, textFiltersIn } from './query-names.ts'
 import { patternLiteral } from './tasks/lines.ts'
 import { pathParts } from './tasks/path-parts.ts'
 
@@ -60,6 +60,15 @@ export function createQueryRenamer(all: QueriedNames): Rename {
       ? { source, isReported: texts.includes(null) }
       : { source: query.source, isReported: true }
   }
+}
+
+/** Whether a filter finds only one of a heading's old and new words. It stays as it is, since other notes may have that heading too. */
+export function tellsHeadingsApart(query: Query, before: string, after: string): boolean {
+  if (query.language !== 'tasks') return false
+  return textFiltersIn(query.source)
+    .filter(({ subject }) => subject === 'heading')
+    .map(({ test, text }) => matcherOf({ field: 'name', test, text }))
+    .some((matches) => matches(before) !== matches(after))
 }
 
 /** Null: the name stays, and is reported. */

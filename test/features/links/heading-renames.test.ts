@@ -251,3 +251,17 @@ test.each(['computer', 'phone'])(
     expect(await home.textOn(writing, week)).toContain('[[Garden#Kit]]')
   },
 )
+
+test('the rename of a heading names the tasks queries whose filter tells its old words from the new', async () => {
+  const device = await house.start('Desk')
+  const plan = await create(device, 'Plan\n## Goals\n- [ ] Sow')
+  const withFilter = (filter: string) => create(device, `List\n\`\`\`tasks\n${filter}\n\`\`\``)
+  const affected = [
+    await withFilter('heading includes goals'),
+    await withFilter('(done) OR (heading does not include Aims)'),
+    await withFilter('heading regex matches /^G/'),
+  ]
+  await withFilter('heading includes s\ndescription includes Goals')
+  const { unchangedQueries } = value(await rename(device, plan, 'Goals', 'Aims'))
+  expect(unchangedQueries.map(({ noteId }) => noteId).sort()).toEqual(affected.sort())
+})

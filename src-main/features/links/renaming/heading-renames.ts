@@ -39,6 +39,7 @@ type Replaced = Map<NoteId, readonly { readonly before: string; readonly after: 
 interface Undo {
   readonly replaced: Replaced
   heading: HeadingName
+  unchangedQueries?: Renamed['unchangedQueries']
 }
 
 interface Rename extends HeadingRequest {
@@ -84,8 +85,10 @@ export class HeadingRenames {
     if (!updated.ok) return updated
     const back = () =>
       this.rename({ id, heading: undo.heading, words: heading.words }, undo.replaced)
+    const { unchangedQueries } = undo
     return ok({
       updated: updated.value,
+      ...(unchangedQueries && { unchangedQueries }),
       undo: earlier === null ? this.#renames.keepUndo(back) : null,
     })
   }
@@ -145,7 +148,13 @@ export class HeadingRenames {
     const requests = derivedTitle(after) === derivedTitle(before) ? [] : [{ id, text: after }]
     const named = await planRename(this.#ports, requests)
     const things = { renaming: named.renaming, heading: { id, plan }, markdown: textOf }
-    return ok(await withNamers({ ...named, repairs }, things))
+    const headingTexts = [
+      plan.before[plan.index]?.text ?? '',
+      plan.after[plan.index]?.text ?? '',
+    ] as const
+    const whole = await withNamers({ ...named, repairs }, { ...things, headingTexts })
+    if (undo) undo.unchangedQueries = whole.unchangedQueries
+    return ok(whole)
   }
 
   /** Also records what they replace. An undo restores each link as it was written. */

@@ -14,6 +14,8 @@ export interface RenamedThings extends Pick<CardRenames, 'heading'>, Precedents 
   readonly change?: NameChange
   /** `change` takes back a rename whose tags in texts are restored already. */
   readonly isUndo?: boolean
+  /** The old and the new words of `heading`. */
+  readonly headingTexts?: readonly [before: string, after: string]
   /** The new paths of attachments, by `fileKey`. */
   readonly paths?: ReadonlyMap<string, string>
   /** A note's Markdown as the job's earlier steps leave it. Absent: they change none. */
