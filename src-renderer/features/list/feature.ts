@@ -9,6 +9,7 @@ import type { Services } from '../../workspace/services.ts'
 import { type MenuRequest, provideMenu } from './context-menu.tsx'
 import { followMovedPins } from './moved-pins.ts'
 import { followRenames } from './rename-feed.ts'
+import { followRenamedNotes } from './renamed-notes.ts'
 import { notebookRenamer } from './renamed-search.ts'
 import { createSavedSearches, provideSearches, searchNameLengthMax } from './saved-searches.ts'
 import { provideSearchField } from './search-field.tsx'
@@ -38,6 +39,8 @@ export function listFeature({
   organize.onRename(followBranches)
   revealChosenRows(browse)
   followMovedPins(store)
+  // First, because a restoration renames a note while a search still has the notebook that it leaves.
+  followRenamedNotes(store, searches)
   followRenames({ bridge, status, store, browse, organize })
   const field = createRef<HTMLInputElement>()
   const show = (kind: 'all' | 'pinned' | 'archive' | 'trash') => (): void => {

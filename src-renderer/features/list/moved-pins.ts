@@ -4,9 +4,10 @@
  */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
-import { hasName, isInNotebook, tagsOf } from '../../../src-shared/notes/scope.ts'
-import { type NoteChange, NoteMap, type NotesById } from '../../notes/note-map.ts'
+import { hasName, isInNotebook } from '../../../src-shared/notes/scope.ts'
+import type { NoteChange, NotesById } from '../../notes/note-map.ts'
 import type { Readable } from '../../ui/store.ts'
+import { changesBetween, namesOf } from './note-changes.ts'
 import { addPinAfter, type Pin, pins } from './sidebar-pins.ts'
 
 /** A restoration moves its notes in several steps. Moves that are further apart than this are unrelated. */
@@ -40,19 +41,6 @@ export function followMovedPins(notes: Readable<{ readonly byId: NotesById }>): 
       if (successor !== undefined) addPinAfter(pin, successor)
     }
   })
-}
-
-function changesBetween(from: NotesById, to: NotesById): readonly NoteChange[] {
-  return (
-    NoteMap.changes(from, to) ??
-    [...from.values()].map((before) => ({ before, after: to.get(before.id) }))
-  )
-}
-
-function namesOf(note: NoteSummary | undefined, kind: Pin['kind']): readonly string[] {
-  if (note === undefined || note.trashed) return []
-  if (kind === 'tag') return tagsOf(note)
-  return note.notebook === null ? [] : [note.notebook]
 }
 
 function isIn(note: NoteSummary | undefined, { kind, path }: Pin): boolean {

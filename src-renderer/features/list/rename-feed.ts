@@ -6,6 +6,7 @@ import { renamer } from '../../notes/name-changes.ts'
 import { storedArray, tryToStore } from '../../ui/storage.ts'
 import type { Services } from '../../workspace/services.ts'
 import { renameInSearch } from './renamed-search.ts'
+import { watchRevertedRenames } from './reverted-renames.ts'
 
 /** Holds the device's id, and those of the renames that the stored names have followed. All windows share it. */
 const key = 'quire.renames'
@@ -19,6 +20,7 @@ type Ports = Pick<Services, 'bridge' | 'status' | 'store' | 'browse' | 'organize
 export function followRenames({ bridge, status, store, browse, organize }: Ports): void {
   /** The same for what this window shows. */
   let shownIds: readonly unknown[] = []
+  let known: readonly NameChange[] = []
   const lock = new Lock()
   /** One window at a time, so that the one which renames is the one which can undo what has followed. */
   const inTurn = <T>(work: () => Promise<T>): Promise<T> =>
@@ -32,6 +34,7 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
       shownIds = storedArray(localStorage, key)
       return
     }
+    known = renames
     const skipped = renames.findLast(
       ({ what, from, to }) => what === own?.what && from === own.from && to === own.to,
     )
@@ -57,6 +60,11 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
       if (error === null) await catchUp(change).catch(unlessLost)
       return error
     }),
+  )
+  watchRevertedRenames(
+    store,
+    () => known,
+    (change) => organize.follow(change.what, renamer(change), change),
   )
   const refresh = (): Promise<void> => inTurn(() => catchUp())
   let stamp: string | undefined

@@ -27,6 +27,8 @@ export interface SavedSearches extends Readable<readonly SavedSearch[]> {
   /** Removes the one that the list shows. */
   remove(): void
   readonly follow: NameFollower
+  /** Changes the queries that are in the usual syntax. */
+  rewrite(change: (query: string) => string): void
 }
 
 export const searchNameLengthMax = 100
@@ -59,6 +61,19 @@ export function createSavedSearches(browse: BrowseStore, notices: Notices): Save
       list.set(list.get().filter((each) => each !== search))
       const undo = undoAction(() => list.set([...list.get(), search]))
       notices.notify(t('Removed the saved search “{name}”.', { name: search.name }), undo)
+    },
+    rewrite: (change) => {
+      const before = list.get()
+      const shown = active()
+      const after = before.map((search) => {
+        const query = search.isRegex ? search.query : change(search.query)
+        if (query === search.query) return search
+        if (search === shown) browse.search(query)
+        const name =
+          search.name === search.query ? query.slice(0, searchNameLengthMax) : search.name
+        return { ...search, name, query }
+      })
+      if (after.some((search, at) => search !== before[at])) list.set(after)
     },
     follow: (what, renamed) => {
       const before = list.get()

@@ -1,7 +1,9 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { afterEach, expect, test, vi } from 'vitest'
 import { followRenames } from '../../../src-renderer/features/list/rename-feed.ts'
+import { followRenamedNotes } from '../../../src-renderer/features/list/renamed-notes.ts'
 import { createSavedSearches } from '../../../src-renderer/features/list/saved-searches.ts'
+import { NoteMap } from '../../../src-renderer/notes/note-map.ts'
 import { createOrganize } from '../../../src-renderer/notes/organize.ts'
 import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
@@ -14,10 +16,8 @@ const search = (notebook: string, tag = 'trip') => ({
 })
 
 /** A device with one saved search, which each window shows when it opens. */
-function start() {
-  const storage = new Map([
-    ['quire.searches', JSON.stringify([{ name: 'Mine', ...search('Work/Q1') }])],
-  ])
+function start(first = search('Work/Q1')) {
+  const storage = new Map([['quire.searches', JSON.stringify([{ name: 'Mine', ...first }])]])
   vi.stubGlobal('localStorage', {
     getItem: (key) => storage.get(key) ?? null,
     setItem: (key, text) => storage.set(key, text),
@@ -25,6 +25,11 @@ function start() {
   vi.stubGlobal('navigator', {})
   const feed = { device: '1', renames: [] }
   const statuses = []
+  const notes = createStore({ byId: new NoteMap() })
+  const put = (id, values) => {
+    const note = { id, notebook: null, tags: [], ...notes.get().byId.get(id), ...values }
+    notes.set({ byId: notes.get().byId.with([[id, note]]) })
+  }
   const rename = async (what, from, to, at = feed.renames.length) => {
     const id = `r${feed.renames.length}`
     feed.renames = feed.renames.toSpliced(at, 0, { id, what, from, to })
@@ -40,7 +45,7 @@ function start() {
       search: (query) => shown.merge({ query }),
     }
     const store = {
-      get: () => ({ byId: new Map() }),
+      ...notes,
       renameAll: ({ what, from, to }) => rename(what, from, to),
     }
     const bridge = { connection: createStore({ kind: 'open' }), call: async () => feed }
@@ -50,13 +55,14 @@ function start() {
     const searches = createSavedSearches(browse, createNotices())
     organize.onRename(searches.follow)
     shown.set({ query: '', filter: { kind: 'all' } })
+    followRenamedNotes(store, searches)
     followRenames({ bridge, status, store, browse, organize })
     await turn()
     searches.show(searches.get()[0])
     return { shown: shown.get, organize }
   }
   const saved = () => JSON.parse(storage.get('quire.searches'))[0]
-  return { feed, rename, open, saved, closeAll: () => statuses.splice(0) }
+  return { feed, put, rename, open, saved, closeAll: () => statuses.splice(0) }
 }
 
 test('two windows and their saved search follow each rename once', async () => {
@@ -116,3 +122,54 @@ test.each([
     expect([saved(), shown()]).toMatchObject([search(result), search(result)])
   },
 )
+
+const everywhere = (query: string) => ({ query, filter: { kind: 'all' } })
+
+test('a saved search follows renames that a restoration takes back, and its undo', async () => {
+  const { put, rename, open, saved } = start(everywhere('tag:client path:Work/Plan'))
+  const then = { title: 'Plan', notebook: 'Work', tags: ['client'] }
+  const today = { title: 'Strategy', notebook: 'Job & Co', tags: ['kunde'] }
+  put('plan', then)
+  await open()
+  await rename('notebook', 'Work', 'Job')
+  await rename('notebook', 'Job', 'Job & Co')
+  await rename('tag', 'client', 'kunde')
+  put('plan', today)
+  put('later', { title: 'Later', notebook: 'Job & Co' })
+  const renamed = 'tag:kunde path:"Job & Co/Strategy"'
+  expect(saved().query).toBe(renamed)
+  put('plan', then)
+  expect(saved().query, 'a note is left').toBe('tag:client path:"Job & Co/Plan"')
+  put('later', { trashed: true })
+  expect(saved().query).toBe('tag:client path:Work/Plan')
+  put('plan', today)
+  expect(saved().query).toBe(renamed)
+})
+
+test('a saved search stays when the last note is filed under a name that its notebook never had', async () => {
+  const { put, rename, open, saved } = start(everywhere('notebook:New'))
+  put('a', { title: 'A', notebook: 'Inbox' })
+  await open()
+  await rename('notebook', 'New', 'Inbox')
+  put('a', { notebook: 'Home' })
+  expect(saved().query).toBe('notebook:Inbox')
+})
+
+test.each([
+  ['path:Work/Plan', 'Strategy', 'path:Work/Strategy'],
+  [
+    '(-file:plan.md OR x) "path:Work/Plan"',
+    'Big plan',
+    '(-file:"Big plan.md" OR x) "path:Work/Plan"',
+  ],
+  ['path:Work/Plan', 'Budget', 'path:Work/Budget.md'],
+  ['file:Plan', 'Strategy', 'file:Plan'],
+  ['path:Work/Pla Plan', 'Strategy', 'path:Work/Pla Plan'],
+])('the saved search %s, after Plan is renamed to %s, is %s', async (query, title, expected) => {
+  const { put, open, saved } = start(everywhere(query))
+  put('plan', { title: 'Plan', notebook: 'Work' })
+  put('other', { title: 'Budget planning', notebook: 'Work' })
+  const { shown } = await open()
+  put('plan', { title })
+  expect([saved().query, shown().query]).toEqual([expected, expected])
+})
