@@ -14,6 +14,7 @@ import { t } from '../../src-shared/i18n/translate.ts'
 import { listedMembers, useStatusStore } from '../bridge/status.ts'
 import { type Commands, provideCommands, useCommands, withKeys } from '../commands/commands.ts'
 import { keysIn, listenForCommands } from '../commands/keys.ts'
+import { MoveProgress } from '../features/collections/move-progress.tsx'
 import { DevicesScreen } from '../features/devices/deferred-screen.ts'
 import { DraftOffer } from '../features/drafts/draft-offer.tsx'
 import { ContextMenu } from '../features/list/context-menu.tsx'
@@ -122,6 +123,7 @@ function Frame(services: Services) {
       <NoticeBar Subject={NoticeNote} Remedy={ManualLink}>
         <ReminderNotices />
         <RenameProgress />
+        <MoveProgress />
         <UndeliveredNotice />
         <DraftOffer ports={services} />
       </NoticeBar>

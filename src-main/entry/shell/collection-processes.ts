@@ -69,7 +69,11 @@ export async function reachCollection(dataDir: string): Promise<Outcome<ApiClien
     if (!started.ok) return started
     await wait(retryMs)
   }
-  return fail(t('The other collection isn’t responding. Open it, and try again.'))
+  return fail(
+    t(
+      'The other collection isn’t responding. Open it, answer any question in its window, and try again.',
+    ),
+  )
 }
 
 /** If the request fails, so does the next one, which is reported. */

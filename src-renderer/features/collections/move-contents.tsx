@@ -118,6 +118,13 @@ export function StayingBehind(props: { readonly preview: MovePreview; readonly i
         intro={t('{count, plural, one {This link} other {These # links}} will be cut:', { count })}
         lines={links}
       />
+      {count > 0 && !props.isCopy && (
+        <p>
+          {t(
+            'If another note here has the name of one that moves, links here open that note instead. Activity lists them.',
+          )}
+        </p>
+      )}
     </>
   )
 }

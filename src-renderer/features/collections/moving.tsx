@@ -6,6 +6,7 @@ import type { MoveRequest } from '../../../src-shared/ipc/moves.ts'
 import { type ErrorMessage, errorMessage } from '../../bridge/bridge.ts'
 import type { Services } from '../../workspace/services.ts'
 import { type MoveChoices, MoveDialog } from './move-dialog.tsx'
+import { whileSending } from './move-progress.tsx'
 
 /** False: the notes cannot go, and the user was told why. */
 export async function askToMove(services: Services, request: MoveRequest): Promise<boolean> {
@@ -47,8 +48,7 @@ async function move(
       { count, name },
     )
   }
-  const attempt = (): Promise<ErrorMessage> => send().catch(errorMessage)
-  notices.notify(t('Sending to “{name}”…', { name }), null, ids)
+  const attempt = (): Promise<ErrorMessage> => whileSending(name, send).catch(errorMessage)
   if (!(isCopy ? notices.report(await attempt()) : await trash.removeWith(ids, attempt))) return
   if (!isCopy) selection.picked.set(new Set())
   const values = { count: ids.length, name }
