@@ -13,6 +13,7 @@ import { homeOfNote } from '../../core/notes/note-home.ts'
 import { DebouncedStatus } from '../../core/notes/reading/debounced-status.ts'
 import { NotesView } from '../../core/notes/reading/notes-view.ts'
 import { AttachmentTexts } from '../../features/attachment-text/attachment-texts.ts'
+import { restoreSettings } from '../../features/daily/restored-settings.ts'
 import { DeletedSearches } from '../../features/history/deleted/searches.ts'
 import { DeletionTimes } from '../../features/history/deletion-times.ts'
 import { DisplacementMarker } from '../../features/history/displacement-marker.ts'
@@ -138,6 +139,7 @@ export function createFeatureParts(
     inlineTags: (id) => links.index.get(id)?.text?.tags ?? [],
     cut: (id) => links.index.get(id)?.text?.cut ?? [],
   })
+  const daily = { clock, view, documents, writes: () => parts.writes() }
   const links: Links = createLinks({
     ...parts,
     ...host,
@@ -149,8 +151,7 @@ export function createFeatureParts(
     derived,
     retagged: (id) => events.notes([id]),
     progressed: () => events.status(),
-    namers: (ports) =>
-      createNamers(ports, { clock, view, documents, writes: () => parts.writes() }),
+    namers: (ports) => createNamers(ports, daily),
   })
   const taskHistory = new TaskHistory({
     ...links,
@@ -196,6 +197,7 @@ export function createFeatureParts(
       mayLinkFiles: (text) => attachments.names.mayBeLinkedFrom(text),
       settle: () => untilCommitted(parts),
       onRestored: (id) => links.keeper.onRestored(id),
+      restoreSettings: (then, moves) => restoreSettings({ ...daily, links }, then, moves),
       returningLinks: async (id, rev, surroundings) => {
         const history = await historyView.whole(id)
         return history && links.keeper.returningFrom(history, rev, surroundings)

@@ -9,6 +9,7 @@ import { setSystemRegion } from '../../../src-shared/i18n/region.ts'
 import { isoWeeks, sundayWeeks } from '../../../src-shared/time/weeks.ts'
 import { errorOf, until, value, wait } from '../../app/support/devices.ts'
 import { backupsOn, notesOn, run } from '../../app/support/operations.ts'
+import { atRest, restoreOn } from '../history/past/support.ts'
 import { upload } from '../import/exports.ts'
 import { agreed, household, importVault, noteOn, pathsOn } from '../import/vault.ts'
 
@@ -194,3 +195,23 @@ test('a calendar may ask for six weeks of days, and no more', () => {
   const fits = (count: number) => call.input.safeParse({ days: Array(count).fill('2026-05-01') })
   expect([fits(42).success, fits(43).success]).toEqual([true, false])
 })
+
+test.for([{ kind: 'all' }, { kind: 'notebook', notebook: 'Daily' }] as const)(
+  'the setting goes back in time with the notes of its renamed notebook, and returns with the undo: $kind',
+  async (scope, context) => {
+    const device = await household(context).start('Laptop')
+    const { id } = await open(device, '2026-05-01')
+    const index = await atRest(device)
+    value(await notesOn(device).renameAll({ what: 'notebook', from: 'Daily', to: 'Journal' }, wait))
+    await atRest(device)
+    const notebooks = async () => [
+      (await settings(device)).day.notebook,
+      (await device.member()).view.summary(id).notebook,
+    ]
+    expect(await notebooks()).toEqual(['Journal', 'Journal'])
+    const { undo } = value(await restoreOn(device, index, scope))
+    expect(await notebooks()).toEqual(['Daily', 'Daily'])
+    value(await run(device, 'past/undo', { undo }))
+    expect(await notebooks()).toEqual(['Journal', 'Journal'])
+  },
+)

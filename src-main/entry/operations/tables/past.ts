@@ -51,8 +51,19 @@ export const pastOperations = [
     position.extend({ query: string.max(queryLengthMax), ...dataNotesField }),
     ({ index, query, ...option }, past) => past.search({ index }, query, option),
   ),
-  onPast.fallible('past/note', position.extend({ id: noteIdSchema }), ({ index, id }, past) =>
-    past.read({ index }, id),
+  // With `restoring`, the text is the one that this restoration would write.
+  onPast.fallible(
+    'past/note',
+    position.extend({
+      id: noteIdSchema,
+      restoring: restoration.pick({ scope: true, ids: true }).optional(),
+    }),
+    async ({ index, id, restoring }, past) => {
+      const note = await past.read({ index }, id)
+      if (!note.ok || restoring === undefined) return note
+      const text = await past.restorer.textToWrite({ index, ...restoring }, id, note.value.text)
+      return ok({ ...note.value, text })
+    },
   ),
   onPast.fallible(
     'past/file',

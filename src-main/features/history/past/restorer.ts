@@ -17,6 +17,7 @@ import {
   type RestoreScope,
 } from '../../../../src-shared/ipc/past.ts'
 import type { TextChange } from '../../../../src-shared/merging/undoing.ts'
+import type { FieldMap } from '../../../../src-shared/notes/replicated/field-map.ts'
 import type { ReturningLinks, Surroundings } from '../../../core/link-keeping/returning-links.ts'
 import { withMetadataEdits, withTrashRecord } from '../../../core/notes/writes/metadata-edit.ts'
 import { type Edit, offloadEdit } from '../../../core/notes/writes/planned-edit.ts'
@@ -66,6 +67,11 @@ export interface RestorerPorts extends ChangePorts, HostPorts<'random' | 'offloa
     rev: number,
     surroundings: Surroundings,
   ): Promise<ReturningLinks | null>
+  /** Lets the settings that name a notebook follow its notes. `then`: the fields of all notes at the moment. Resolves to the undo. */
+  restoreSettings(
+    then: readonly FieldMap[],
+    moves: readonly { readonly from: string | null; readonly to: string | null }[],
+  ): Result<() => Result<null>>
 }
 
 export interface RestoreRequest {
@@ -93,6 +99,7 @@ interface Restoration {
   readonly files: readonly FilePlan[]
   /** The notes that are as they were, among the names of that time. */
   readonly inPlace: readonly NoteId[]
+  readonly undoSettings: (() => Result<null>) | null
 }
 
 /** The value is null if the note needed no change. */
@@ -142,6 +149,20 @@ export class Restorer {
     return ok(attachments.info(file))
   }
 
+  /** The text that `restore` would write, whose links are spelled for today's names. `text` is the note's at the moment. */
+  async textToWrite(
+    { index, scope, ids }: Pick<RestoreRequest, 'index' | 'scope' | 'ids'>,
+    id: NoteId,
+    text: string,
+  ): Promise<string> {
+    const past = this.#ports.past()
+    const collection = await past.at({ index })
+    if (!collection.ok || scope.kind === 'all') return text
+    const plan = await planRestore(past, this.#ports, collection.value, scope, id)
+    const returning = plan && (await this.#returningLinks(plan, new Set(ids)))
+    return returning?.respelled(text) ?? text
+  }
+
   /** Goes on after a note or an attachment has failed, and fails only if none was restored. Resolves when the edits are saved on this device. */
   async restore(request: RestoreRequest): Result<Restored> {
     const { index, scope, ids, replacesWaiting } = request
@@ -164,6 +185,16 @@ export class Restorer {
       if (done.ok && scope.kind !== 'note' && !plan?.isAlone) inPlace.push(id)
       return done
     })
+    const moves = steps
+      .map(({ before, after }) => ({ from: before.notebook, to: after.notebook }))
+      .filter(({ from, to }) => from !== to)
+    const then = collection.value.notes.map(({ fields }) => fields)
+    const settings =
+      scope.kind === 'note' || moves.length === 0
+        ? ok(null)
+        : await this.#ports.restoreSettings(then, moves)
+    if (!settings.ok) errors.push(settings.error)
+    const undoSettings = settings.ok ? settings.value : null
     const accepted = new Set(request.files)
     const files: FilePlan[] = []
     for (const plan of accepted.size === 0 ? [] : await planFiles(past, collection.value, scope)) {
@@ -175,7 +206,7 @@ export class Restorer {
     const [error = null] = errors
     if (steps.length + files.length === 0 && error !== null) return fail(error)
     const undo = newNoteId(this.#ports.random)
-    this.#undoable.add(undo, { steps, files, inPlace })
+    this.#undoable.add(undo, { steps, files, inPlace, undoSettings })
     return ok({ undo, restored: steps.length, files: files.length, failed: errors.length, error })
   }
 
@@ -195,6 +226,8 @@ export class Restorer {
     const { errors } = await this.#writeInBatches(steps, inPlace, (step, writes) =>
       this.#undoNote(writes, step),
     )
+    const settings = await restoration.undoSettings?.()
+    if (settings?.ok === false) errors.push(settings.error)
     for (const plan of restoration.files) {
       const undone = await undoFile(this.#ports.past().ports.attachments, plan)
       if (!undone.ok) errors.push(undone.error)

@@ -11,6 +11,20 @@ export function burstTime({ from }: Pick<Burst, 'from'>): string {
   return `${calendarDate(from)}, ${clockTimeWithSeconds(from)}`
 }
 
+/**
+ * The list is in the order in which the changes synced, because only those moments can be shown. A burst that was made before one
+ * that stands `below` it says why it is out of order. A date after `now` comes from a wrong clock.
+ */
+export function listedBurstTime(
+  burst: Pick<Burst, 'from'>,
+  below: readonly Pick<Burst, 'from'>[],
+  now: string,
+): string {
+  const time = burstTime(burst)
+  const isLate = below.some(({ from }) => burst.from < from && from <= now)
+  return isLate ? t('{time}, synced later', { time }) : time
+}
+
 /** `notes` is a title in quotes, or a number of notes. */
 const sentences: Readonly<Record<ActionKind, (notes: string) => string>> = {
   imported: (notes) => t('Imported {notes}', { notes }),

@@ -11,7 +11,7 @@ import { Dialog, type DialogProps, first } from '../../../ui/dialog.tsx'
 import { Form } from '../../../ui/form.tsx'
 import { useStore } from '../../../ui/store.ts'
 import { displayTitle } from '../../../workspace/open-button.tsx'
-import { burstSummary, burstTime } from './burst-wording.ts'
+import { burstSummary, listedBurstTime } from './burst-wording.ts'
 import { PendingHint } from './pending-hint.tsx'
 import type { ChosenMoment } from './wording.ts'
 
@@ -64,8 +64,13 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
         {bursts === null ? <p role="status">{error ?? t('Reading the history…')}</p> : null}
         {bursts?.length === 0 ? <p>{t('Nothing has changed yet.')}</p> : null}
         <ul>
-          {bursts?.map((burst) => (
-            <BurstRow key={burst.before} burst={burst} onChoose={onChoose} />
+          {bursts?.map((burst, at) => (
+            <BurstRow
+              key={burst.before}
+              burst={burst}
+              below={bursts.slice(at + 1)}
+              onChoose={onChoose}
+            />
           ))}
         </ul>
       </div>
@@ -75,9 +80,10 @@ export function MomentPicker({ time, onChoose, onClose }: MomentPickerProps) {
 
 interface BurstRowProps extends Pick<MomentPickerProps, 'onChoose'> {
   readonly burst: Burst
+  readonly below: readonly Burst[]
 }
 
-function BurstRow({ burst, onChoose }: BurstRowProps) {
+function BurstRow({ burst, below, onChoose }: BurstRowProps) {
   const { before, from } = burst
   const { byId } = useStore(useNoteStore())
   const summary = burstSummary(burst, (id) => {
@@ -88,7 +94,7 @@ function BurstRow({ burst, onChoose }: BurstRowProps) {
     <li>
       <button type="button" onClick={() => onChoose({ index: before, time: from, isBefore: true })}>
         <span>{summary}</span>
-        <time dateTime={from}>{burstTime(burst)}</time>
+        <time dateTime={from}>{listedBurstTime(burst, below, new Date().toISOString())}</time>
       </button>
     </li>
   )

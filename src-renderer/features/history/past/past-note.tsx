@@ -17,7 +17,7 @@ import { displayTitle } from '../../../workspace/open-button.tsx'
 import { RenderedVersion, type VersionContext } from '../rendered-version.tsx'
 import { VersionText } from '../version-text.tsx'
 import type { PastRow } from './past-rows.tsx'
-import { useFileChanges, usePastNote, useTodaysText } from './use-past.ts'
+import { type Restoring, useFileChanges, usePastNote, useTodaysText } from './use-past.ts'
 
 interface PastNoteProps {
   readonly index: number
@@ -106,12 +106,13 @@ interface ComparisonProps {
   readonly id: NoteId
   /** The note was added later. */
   readonly isNew: boolean
-  /** Shows what restoring does, instead of what has happened. */
-  readonly isRestoring?: boolean
+  /** Shows what this restoration does, instead of what has happened. */
+  readonly restoring?: Restoring
 }
 
-export function Comparison({ index, id, isNew, isRestoring = false }: ComparisonProps) {
-  const { value, problem } = usePastNote(index, id, !isNew)
+export function Comparison({ index, id, isNew, restoring }: ComparisonProps) {
+  const isRestoring = restoring !== undefined
+  const { value, problem } = usePastNote(index, id, !isNew, restoring)
   const text = useTodaysText(id)
   const today = useSelected(useNoteStore(), ({ byId }) => byId.get(id))
   if (problem !== null) return <p className="past-empty">{problem}</p>

@@ -20,7 +20,7 @@ import { VersionText } from '../version-text.tsx'
 import { FileChanges } from './file-changes.tsx'
 import { Comparison } from './past-note.tsx'
 import { PastRows } from './past-rows.tsx'
-import { useChanges, useFileChanges, useTodaysText } from './use-past.ts'
+import { type Restoring, useChanges, useFileChanges, useTodaysText } from './use-past.ts'
 import { type ChosenMoment, effectLabel, momentSentence } from './wording.ts'
 
 interface RestoreDialogProps extends DialogProps {
@@ -53,11 +53,11 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
   const all = changes ?? []
   const isSkipped = (change: PastChange): boolean => change.isWaiting && !replacesWaiting
   const included = all.filter((change) => isKnown(change) && !isSkipped(change))
+  const ids = included.map(({ id }) => id)
   const waiting = all.filter((change) => isKnown(change) && change.isWaiting).length
   const chosen = all.find(({ id }) => id === picked) ?? all[0]
   const restore = async (): Promise<void> => {
     setRunning(true)
-    const ids = included.map(({ id }) => id)
     const result = await attempt(
       bridge.call('past/restore', { index, scope, ids, files, replacesWaiting }),
     )
@@ -115,7 +115,12 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
             onChoose={setPicked}
           />
           <div key={chosen.id} className="history-text">
-            <Effect index={index} change={chosen} isSkipped={isSkipped(chosen)} />
+            <Effect
+              index={index}
+              restoring={{ scope, ids }}
+              change={chosen}
+              isSkipped={isSkipped(chosen)}
+            />
           </div>
         </div>
       )}
@@ -140,18 +145,19 @@ export function RestoreDialog({ moment, scope, onClose, onRestored }: RestoreDia
 
 interface EffectProps {
   readonly index: number
+  readonly restoring: Restoring
   readonly change: PastChange
   readonly isSkipped: boolean
 }
 
-function Effect({ index, change, isSkipped }: EffectProps) {
+function Effect({ index, restoring, change, isSkipped }: EffectProps) {
   const { id } = change
   if (goesToTrash(change) || change.onlyMovesTo !== undefined)
     return <KeptText change={change} isSkipped={isSkipped} />
-  return <Comparison index={index} id={id} isNew={false} isRestoring />
+  return <Comparison index={index} id={id} isNew={false} restoring={restoring} />
 }
 
-function KeptText({ change, isSkipped }: Omit<EffectProps, 'index'>) {
+function KeptText({ change, isSkipped }: Omit<EffectProps, 'index' | 'restoring'>) {
   const text = useTodaysText(change.id)
   const notebook = escapeBidi(change.onlyMovesTo ?? '')
   const otherEffect =

@@ -89,8 +89,16 @@ export function usePastSearch(index: number, query: string) {
   )
 }
 
-export function usePastNote(index: number, id: NoteId, isEnabled = true) {
-  return toPastResponse(useCall('past/note', { index, id }, { follows, enabled: isEnabled }))
+/** A restoration that is previewed, with the notes that it sets back. */
+export interface Restoring {
+  readonly scope: RestoreScope
+  readonly ids: NoteId[]
+}
+
+/** With `restoring`, the text is the one that would be written. */
+export function usePastNote(index: number, id: NoteId, isEnabled = true, restoring?: Restoring) {
+  const request = { index, id, ...(restoring && { restoring }) }
+  return toPastResponse(useCall('past/note', request, { follows, enabled: isEnabled }))
 }
 
 /** Returns null while the text is loading, and if the note was purged. */

@@ -47,3 +47,22 @@ test.each(['first', 'last'])(
     expect(await shown()).toEqual([body, [plan]])
   },
 )
+
+test('the preview of a restoration has the links as they will be written', async () => {
+  household = new Household()
+  const device = await household.start('Laptop', undefined, { clock: steppedClock() })
+  const plan = await add(device, 'Sow the beans', { title: 'Plan' })
+  const budget = await add(device, 'Seeds cost little', { title: 'Budget' })
+  const id = await add(device, 'Garden\nSee [[Plan]]')
+  const index = await atRest(device)
+  value(await run(device, 'links/rename', { id: plan, name: 'Old' }))
+  value(await run(device, 'links/rename', { id: budget, name: 'Plan' }))
+  value(await device.notes.putText(id, { body: 'Garden\nNothing', baseRev: null }, wait))
+  await atRest(device)
+  const restoring = { scope: { kind: 'note', id }, ids: [id] }
+  expect(value(await run(device, 'past/note', { index, id })).text).toBe('Garden\nSee [[Plan]]')
+  const { text } = value(await run(device, 'past/note', { index, id, restoring }))
+  expect(text).toBe('Garden\nSee [[Old]]')
+  value(await run(device, 'past/restore', { index, ...restoring, replacesWaiting: false }))
+  expect(await run(device, 'links/text', { id })).toBe(text)
+})

@@ -9,6 +9,7 @@ import {
   sweepNotesMin,
   sweepPauseMs,
 } from '../../../../src-main/features/history/past/moments.ts'
+import { listedBurstTime } from '../../../../src-renderer/features/history/past/burst-wording.ts'
 
 /** One letter for the note of each entry, and its time. Positions count from 1. */
 function log(...entries: (readonly [string, number])[]): Stamps[] {
@@ -90,4 +91,16 @@ test('only the latest bursts are listed', () => {
   )
   const bursts = burstsOf(log(...entries))
   expect([bursts.length, bursts.at(-1)?.before]).toEqual([burstsMax, 1])
+})
+
+test('a burst that is listed above a newer one says that it synced later', () => {
+  const bursts = burstsOf(log(['a', 0], ['a', 500_000], ['b', 200_000], ['a', 900_000]))
+  const areLate = (time: number) =>
+    bursts.map((burst, at) =>
+      listedBurstTime(burst, bursts.slice(at + 1), new Date(time).toISOString()).endsWith(
+        'synced later',
+      ),
+    )
+  expect(areLate(900_000)).toEqual([false, true, false, false])
+  expect(areLate(300_000), 'a clock in the future').toEqual([false, false, false, false])
 })
