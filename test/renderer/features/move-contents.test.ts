@@ -1,22 +1,22 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test, vi } from 'vitest'
-import { GoingAlong } from '../../../src-renderer/features/collections/move-contents.tsx'
+import { Locations } from '../../../src-renderer/features/collections/move-contents.tsx'
 import {
   sendings,
   slowMoveMs,
   whileSending,
 } from '../../../src-renderer/features/collections/move-progress.tsx'
 
-function drawn(files: readonly string[]): string {
-  const contents = { titles: ['Trip'], formerNames: [], notebooks: [], tags: [], hidden: [], files }
-  const rest = { attachments: files.length, cutLinks: [], deletedFiles: [], digest: '' }
-  return renderToStaticMarkup(createElement(GoingAlong, { preview: { ...contents, ...rest } }))
+function drawn(cleanable: number, uncleanable: readonly string[]): string {
+  const props = { preview: { cleanable, uncleanable }, choices: {}, onChange: () => undefined }
+  return renderToStaticMarkup(createElement(Locations, props))
 }
 
-test('the preview of a move says that a photo keeps its location, if attachments go along', () => {
-  expect(drawn(['beach.jpg'])).toContain('where it was taken')
-  expect(drawn([])).not.toContain('where it was taken')
+test('the preview of a move says what becomes of the locations in photos, if any go along', () => {
+  expect(drawn(1, [])).toContain('Quire removes the location')
+  expect(drawn(0, ['beach.heic'])).toContain('where a photo or video was taken')
+  expect(drawn(0, [])).toBe('')
 })
 
 test('a move is shown until it ends, and a slow one points to the other window', async ({
