@@ -1,6 +1,7 @@
 /**
  * Thirty pictures of known texts: the share of their words that a search finds, beside the `tesseract` command with the same three
  * languages. Also the time that a key takes while they are read, and the time for a huge, a damaged and a blank picture. Needs Linux.
+ * With `--vault DIR`, only the share of words, in that folder's pictures.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
@@ -14,6 +15,8 @@ import { run } from '../app/support/operations.ts'
 import { startBuiltReader } from '../support/built-reader.ts'
 import { blankPng, samplePicture } from '../support/sample-pictures.ts'
 import { type KnownPicture, knownPictures, wordsOf } from './pictures/known-pictures.ts'
+import { transcribedPictures } from './pictures/transcribed-pictures.ts'
+import { commandLine } from './speed/turns.ts'
 
 type Print = (line: object) => void
 
@@ -114,15 +117,16 @@ async function measureOddOnes(device: Device, print: Print): Promise<void> {
 }
 
 export async function benchPictures(print: Print): Promise<void> {
-  const pictures = await knownPictures()
+  const folders = commandLine.values.vault
+  const pictures = folders?.flatMap(transcribedPictures) ?? (await knownPictures())
   const house = new Household()
   try {
     const device = await house.start('Laptop', undefined, { startProcess: startBuiltReader })
     for (const { name, bytes } of pictures) value(await device.files.put(name, [bytes], wait, true))
     await device.pictures.choose(pictureLanguages)
-    await measureTyping(device, print)
+    if (folders === undefined) await measureTyping(device, print)
     await readAll(device)
-    await measureOddOnes(device, print)
+    if (folders === undefined) await measureOddOnes(device, print)
     await measureWords(device, pictures, print)
   } finally {
     await house.close()
