@@ -119,7 +119,7 @@ function rowsFor(change: OwnChange, theirs: Changes): readonly Row[] {
  * Whether the change may put a link in the place of a passage [M8]. A diff may keep the brackets of a link that the passage had, and
  * delete the words beside it. False for a key, and for links that are only respelled.
  */
-export function mayExtract(changes: Changes): boolean {
+function mayExtract(changes: Changes): boolean {
   const edits = editsOf(changes)
   if (edits.every(({ from, to }) => from === to)) return false
   const deletesWords = ({ from, to, insert }: Edit) => insert === '' && to - from > 1

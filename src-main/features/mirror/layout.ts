@@ -31,8 +31,8 @@ import { sha256 } from '../../storage/contents/content-file.ts'
 import { readGroups } from '../../storage/disk/in-parallel.ts'
 import type { MirroredNotes } from './mirrored-notes.ts'
 import { copiesAmong, mirrorPaths, type OwnedPath } from './note-paths.ts'
-import { Reimported } from './reimported.ts'
 import type { Base } from './record-codec.ts'
+import { Reimported } from './reimported.ts'
 import { markdownInQuire } from './translated-links.ts'
 
 /** Which paths are in use. */

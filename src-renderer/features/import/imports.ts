@@ -248,8 +248,8 @@ export function createImports(
       if (undoable !== null && !isBusy()) store.set({ kind: 'asking-undo', ...undoable })
     },
     async undo() {
-      if (undoable === null) return
-      const { report } = undoable
+      const report = undoable?.report
+      if (report?.id === undefined) return
       const { id } = report
       const run: Run = { run: id, refused: [], options: {} }
       current = run

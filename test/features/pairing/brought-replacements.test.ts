@@ -1,6 +1,7 @@
 /** Two devices go on in groups of their own, and one or both replace an attachment. Then one joins the other. */
 import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Device } from '../../../src-main/app/device/open-device.ts'
 import { applied, Household, textOf, until, value, wait } from '../../app/support/devices.ts'
 import { run } from '../../app/support/operations.ts'
 
@@ -49,7 +50,7 @@ const names = Object.keys(stories)
 const house = new Household()
 const written = new Set<string>()
 const notes: string[] = []
-let joiner
+let joiner: Device
 
 const committed = (device) =>
   until('all is committed', async () => !(await device.member()).attachments.pending.hasAny)
