@@ -12,12 +12,8 @@ import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import { isTooDeep } from '../markdown/yaml/depth.ts'
 import { withoutLoneCr } from '../markdown/yaml/values.ts'
 import { rewrite } from '../views/editing/rewrite.ts'
-import {
-  escapeInQuotes,
-  stringLiteral,
-  viewSpecFenceEdits,
-  withTexts,
-} from '../views/editing/view-spec-texts.ts'
+import { stringLiteral, viewSpecFenceEdits, withTexts } from '../views/editing/view-spec-texts.ts'
+import { escapeInQuotes } from '../views/quoting.ts'
 
 export interface Value {
   readonly text: string

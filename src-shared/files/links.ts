@@ -22,6 +22,7 @@ import { plainSigns } from '../markdown/wiki-spelling.ts'
 import { type FileRecord, fileKey, sourceOf } from './file.ts'
 
 export type { LinkHome } from '../markdown/paths.ts'
+import { escapeInQuotes } from '../views/quoting.ts'
 
 /** `source` and `path` come from the note's origin. Both are "" for a note created in the app. */
 export function homeOf(source: string, path: string): LinkHome {
@@ -72,7 +73,12 @@ export function byTarget(a: MarkdownLink, b: MarkdownLink): number {
 
 export function targetEdit(link: MarkdownLink, target: string): Edit {
   const { from, to } = targetOf(link)
-  return { from, to, insert: escapeForQuote(target, link.quote) }
+  return { from, to, insert: escapeForLink(target, link) }
+}
+
+/** For the quotes around the link: those of an expression, and those of YAML. */
+export function escapeForLink(text: string, { quote, inView }: MarkdownLink): string {
+  return escapeForQuote(inView?.quote ? escapeInQuotes(inView.quote, text) : text, quote)
 }
 
 /** The Markdown link target for a path. Escapes only characters that would end the link or be misread. */

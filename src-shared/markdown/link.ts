@@ -21,6 +21,16 @@ export interface ValueForm {
   readonly rest: string
 }
 
+/** How the name of a note is written in a view spec or a query. */
+export interface ViewForm {
+  /** Each row of a view spec reads the name as a link in its own note. */
+  readonly isInSpec: boolean
+  /** The quote of the expression's string that holds the name. */
+  readonly quote: '"' | "'" | null
+  /** The signs that cannot be written there. */
+  readonly barred: RegExp
+}
+
 /** `from` and `to` enclose the whole source, with the `!`. */
 export interface MarkdownLink extends Span {
   readonly kind: LinkKind
@@ -51,6 +61,8 @@ export interface MarkdownLink extends Span {
   /** As written. */
   readonly label: string | null
   readonly labelSpan: Span | null
+  /** Only of a name in a view spec or a query. All its spans are the name. */
+  readonly inView?: ViewForm
 }
 
 /** A part of the text and where it begins. */

@@ -41,6 +41,17 @@ export function viewFencesIn(note: string): readonly ViewFence[] {
   return fences
 }
 
+/** Returns a function that tells where the note has a part of one line of the fence's source. */
+export function spansInFence(note: string, { from, to, yaml }: ViewFence): (part: Span) => Span {
+  // A line of the source is the end of its line in the note, which may begin with the marks of quotes and lists.
+  const ends = Array.from(note.slice(from, to).matchAll(/\n|\r(?!\n)/g), ({ index }) => from + index)
+  return (part) => {
+    const end = ends[yaml.slice(0, part.from).split('\n').length] ?? 0
+    const shift = end - yaml.indexOf('\n', part.from)
+    return { from: part.from + shift, to: part.to + shift }
+  }
+}
+
 /** Removes the fences of views, because a reader sees rows there and not their source. */
 export function withoutViewFences(text: string): string {
   return viewFencesIn(text).reduceRight(

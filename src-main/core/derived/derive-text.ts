@@ -17,6 +17,7 @@ import { fileLinksIn } from '../../../src-shared/notes/evicted-text.ts'
 import { TextMemo } from '../../../src-shared/notes/text-memo.ts'
 import { type InlineField, inlineFieldsOf } from '../../logic/evaluator/dataview/inline-fields.ts'
 import type { QueriedTask } from '../../logic/evaluator/dataview/queried-task.ts'
+import { viewLinksIn } from '../../logic/evaluator/view-links.ts'
 import { prominentWordsOf } from '../../logic/text/prominent-words.ts'
 import { signatureOf } from '../../logic/text/signature.ts'
 import { allTasksOf } from './all-tasks.ts'
@@ -26,7 +27,7 @@ import { openTasksOf, type TextTask } from './note-tasks.ts'
  * Increment it whenever the data derived from a text may change, also through a change in the Markdown dialect, in titles or in a
  * library. Stored results are then dropped. test/core/derived/rules.test.ts notices most such changes.
  */
-export const rulesVersion = 21
+export const rulesVersion = 22
 
 /** In UTF-16 units. A longer text gets no signature: it would match nearly every query, and be slow to compute. */
 export const signedLengthMax = 256 * 1024
@@ -39,6 +40,8 @@ export interface TextFacts extends TextInfo, TextNames {
   readonly frontMatter: string
   /** Those of `links` that are embedded. */
   readonly embeds: readonly string[]
+  /** The names of notes in its view specs and queries, packed like `links`. They are no backlinks. */
+  readonly viewLinks: readonly string[]
   /** How many more bytes the text has in UTF-8 than units in UTF-16. */
   readonly extraBytes: number
   /** The open tasks. */
@@ -87,6 +90,7 @@ export function deriveText(text: string): ParsedText {
       ...textNamesOf(text),
       frontMatter: text.slice(0, frontMatterOf(text)?.end ?? 0),
       embeds: packLinks(links, ({ isEmbed }) => isEmbed),
+      viewLinks: info.hasBase ? packLinks(viewLinksIn(text, null, parse)) : [],
       extraBytes: utf8Length(text) - text.length,
       tasks: info.hasOpenTasks ? openTasksOf(text, parse) : [],
       allTasks: isSigned ? allTasksOf(text, parse) : null,

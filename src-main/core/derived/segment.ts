@@ -58,6 +58,7 @@ const noFacts: TextFacts = {
   embeds: none,
   extraBytes: 0,
   hasBase: false,
+  viewLinks: none,
   cut: none,
 }
 

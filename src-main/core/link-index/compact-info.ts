@@ -1,7 +1,11 @@
 import type { TextInfo } from '../../../src-shared/links/note-links.ts'
+import type { TextFacts } from '../derived/derive-text.ts'
+
+export interface IndexedText extends TextInfo, Pick<TextFacts, 'viewLinks'> {}
 
 const none: readonly never[] = []
-const noInfo: TextInfo = {
+const noInfo: IndexedText = {
+  viewLinks: none,
   links: none,
   tags: none,
   propertyTags: none,
@@ -12,11 +16,11 @@ const noInfo: TextInfo = {
 }
 
 /** The part of a `TextInfo` that the index keeps for every note. Empty values are shared, to save memory. */
-export function infoIn(facts: TextInfo | null): TextInfo {
+export function infoIn(facts: IndexedText | null): IndexedText {
   if (facts === null) return noInfo
-  const { links, tags, propertyTags, propertyNames, hasOpenTasks, hasBase, cut } = facts
+  const { links, viewLinks, tags, propertyTags, propertyNames, hasOpenTasks, hasBase, cut } = facts
   if (
-    links.length + tags.length + propertyNames.length + cut.length === 0 &&
+    links.length + viewLinks.length + tags.length + propertyNames.length + cut.length === 0 &&
     !hasOpenTasks &&
     !hasBase
   )
@@ -24,6 +28,7 @@ export function infoIn(facts: TextInfo | null): TextInfo {
   const orNone = <T>(list: readonly T[]) => (list.length === 0 ? none : list)
   return {
     links: orNone(links),
+    viewLinks: orNone(viewLinks),
     tags: orNone(tags),
     propertyTags: orNone(propertyTags),
     propertyNames: orNone(propertyNames),
@@ -31,4 +36,10 @@ export function infoIn(facts: TextInfo | null): TextInfo {
     hasBase,
     cut: orNone(cut),
   }
+}
+
+/** Also compares what was cut. Null: a text that is not read yet. */
+export function hasSameTags(one: TextInfo | null, other: TextInfo): boolean {
+  const tagsIn = ({ tags, propertyTags, cut }: TextInfo) => JSON.stringify([tags, propertyTags, cut])
+  return tagsIn(one ?? noInfo) === tagsIn(other)
 }

@@ -8,7 +8,7 @@ import { sleep, timeSlices } from '../../../src-shared/basics/time-slices.ts'
 import type { LinksChanged } from '../../../src-shared/ipc/links.ts'
 import { searchForm } from '../../../src-shared/links/name-ranking.ts'
 import { keysOf, linkKey, NameTable } from '../../../src-shared/links/name-table.ts'
-import { deepCopy, type TextInfo } from '../../../src-shared/links/note-links.ts'
+import { deepCopy } from '../../../src-shared/links/note-links.ts'
 import { type NoteNames, namesOf } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, type TextNames } from '../../../src-shared/links/text-names.ts'
 import { QuietTimer } from '../../logic/scheduling/quiet-timer.ts'
@@ -17,10 +17,10 @@ import type { NoteObserver } from '../notes/note-observer.ts'
 import { Groupings } from '../notes/reading/groupings.ts'
 import type { HostPorts } from '../ports/host-ports.ts'
 import { AgendaDays } from './agenda-days.ts'
-import { infoIn } from './compact-info.ts'
+import { hasSameTags, type IndexedText, infoIn } from './compact-info.ts'
 import { DataLinks, type DataLinksPorts } from './data-links.ts'
 import { Linkers } from './linkers.ts'
-import type { NoteReader, ReadNote } from './note-reader.ts'
+import { factsToIndex, type NoteReader, type ReadNote } from './note-reader.ts'
 import { type TaskOutline, taskOutlineOf } from './task-outline.ts'
 import { UnreadLinks, unreadScannedMax } from './unread-links.ts'
 import { sliceMs, WorkQueue } from './work-queue.ts'
@@ -48,7 +48,7 @@ export interface IndexedNote {
   trashed: boolean
   updatedAt: string
   /** Null: not read yet. */
-  text: TextInfo | null
+  text: IndexedText | null
   /** Null: it has no open task. */
   tasks: TaskOutline | null
   /** Of the texts that the aliases and `text` come from. */
@@ -69,6 +69,7 @@ export class LinkIndex implements NoteObserver {
   readonly #ports: LinkIndexPorts
   readonly #notes = new Map<NoteId, IndexedNote>()
   readonly #linkers = new Linkers()
+  readonly #viewLinkers = new Linkers()
   readonly #agendaDays = new AgendaDays()
   readonly #unnamed = new WorkQueue((id) => this.#name(id))
   readonly #unread = new WorkQueue((id) => this.#read(id))
@@ -183,16 +184,21 @@ export class LinkIndex implements NoteObserver {
 
   /** The notes, in the trash or not, with a link that has one of these keys. */
   linkersWith(keys: ReadonlySet<string>): ReadonlySet<NoteId> {
-    return new Set([...keys].flatMap((key) => this.#linkers.of(key)))
+    return this.#linkers.ofAny(keys)
   }
 
-  /** Whether a link, also in the trash, may mean one of these. Answers at once, and errs towards true. */
+  /** The same, and those with such a name in a view spec or a query. */
+  namersWith(keys: ReadonlySet<string>): ReadonlySet<NoteId> {
+    return this.linkersWith(keys).union(this.#viewLinkers.ofAny(keys))
+  }
+
+  /** Whether a link or a view, also in the trash, may mean one of these. Answers at once, and errs towards true. */
   mayBeLinked(targets: readonly NoteNames[]): boolean {
     this.#fill()
     if (this.#unreadLinks.mayExist()) return true
-    return (
-      !this.#linkers.isEmpty && [...this.#keysOf(targets)].some((key) => this.#linkers.has(key))
-    )
+    if (this.#linkers.isEmpty && this.#viewLinkers.isEmpty) return false
+    const keys = [...this.#keysOf(targets)]
+    return keys.some((key) => this.#linkers.has(key) || this.#viewLinkers.has(key))
   }
 
   /** Makes the names current, if that is quick. False: it takes `waitForNames`. */
@@ -358,7 +364,7 @@ export class LinkIndex implements NoteObserver {
     if (naming !== null) return naming.then(() => this.#read(id) ?? undefined)
     const stamp = notes.note(id)?.stamp
     if (stamp === undefined || this.#notes.get(id)?.textStamp === stamp) return null
-    const facts = notes.facts(id)
+    const facts = factsToIndex(notes, id)
     if (!(facts instanceof Promise)) return this.#setText(id, facts, stamp)
     const resets = this.#resets
     return facts.then(
@@ -373,9 +379,8 @@ export class LinkIndex implements NoteObserver {
     const info = infoIn(facts)
     this.#agendaDays.update(id, facts)
     this.#linkers.update(id, note.text?.links ?? none, info.links)
-    const tagsIn = (text: TextInfo | null) =>
-      JSON.stringify([text?.tags ?? none, text?.propertyTags ?? none, text?.cut ?? none])
-    const isRetagged = tagsIn(note.text) !== tagsIn(info)
+    this.#viewLinkers.update(id, note.text?.viewLinks ?? none, info.viewLinks)
+    const isRetagged = !hasSameTags(note.text, info)
     note.text = info
     note.tasks = facts?.hasOpenTasks ? taskOutlineOf(facts.tasks) : null
     note.textStamp = stamp

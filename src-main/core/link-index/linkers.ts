@@ -14,9 +14,8 @@ export class Linkers {
     return this.#byKey.has(key)
   }
 
-  of(key: string): readonly NoteId[] {
-    const held = this.#byKey.get(key) ?? []
-    return typeof held === 'string' ? [held] : held
+  ofAny(keys: Iterable<string>): ReadonlySet<NoteId> {
+    return new Set([...keys].flatMap((key) => this.#byKey.get(key) ?? []))
   }
 
   /** `before` and `after` are the note's packed links. */

@@ -1,13 +1,16 @@
 /** The notes as this device shows them, for the link index. Evicted texts stay evicted. */
 
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
+import { deepCopy, packLinks } from '../../../src-shared/links/note-links.ts'
 import type { NamingInfo } from '../../../src-shared/links/note-names.ts'
 import { noTextNames, type TextNames, textNamesOf } from '../../../src-shared/links/text-names.ts'
 import { isLoaded } from '../../../src-shared/notes/evicted-text.ts'
 import type { Note } from '../../../src-shared/notes/replicated/note.ts'
 import { displayTitleOf } from '../../../src-shared/notes/title.ts'
 import { type Document, shownNoteOf } from '../../logic/edits/document.ts'
+import { viewLinksIn } from '../../logic/evaluator/view-links.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
 import { slowLengthMin, type TextFacts } from '../derived/derive-text.ts'
 import type { DerivedCache } from '../derived/derived-cache.ts'
@@ -95,6 +98,15 @@ export function createNoteReader({ state, documents, derived }: NoteReaderPorts)
     load: () => derived.load(),
     textNames,
   }
+}
+
+/** Nothing is derived from a note that is a view spec, so the names in it are read from its text. */
+export function factsToIndex(notes: NoteReader, id: NoteId): ReturnType<NoteReader['facts']> {
+  if (dataKindOf(notes.note(id)?.fields) !== 'base') return notes.facts(id)
+  return Promise.all([notes.facts(id), notes.text(id)]).then(
+    ([facts, yaml]) =>
+      facts && { ...facts, viewLinks: deepCopy(packLinks(viewLinksIn(yaml ?? '', 'base'))) },
+  )
 }
 
 /** Views and renames read every note, and a title takes a parse of the front matter. A changed note is a new object. */

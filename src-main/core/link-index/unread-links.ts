@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
+import { viewLinkSign } from '../../logic/evaluator/view-links.ts'
 import type { NoteReader } from './note-reader.ts'
 import type { WorkQueue } from './work-queue.ts'
 
@@ -27,7 +28,7 @@ export class UnreadLinks {
     for (const id of this.#unread.ids()) {
       if (this.#linkless.has(id)) continue
       const text = this.#notes.heldText(id)
-      if (text === null || /\[\[|\][(:]/.test(text)) return true
+      if (text === null || /\][(:]/.test(text) || viewLinkSign.test(text)) return true
       this.#linkless.add(id)
     }
     return false

@@ -5,13 +5,16 @@
 
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { textOf } from '../../../src-shared/canvas/canvas.ts'
-import { asMarkdown, cardAt, projectCanvas } from '../../../src-shared/canvas/projection.ts'
+import { asMarkdown, cardAt, projectCanvas, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { byTarget } from '../../../src-shared/files/links.ts'
+import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
 import { allLinksOf, areHeld, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import { parseOnce } from '../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
 import { markOf } from '../../logic/edits/rewrites/records.ts'
+import { withViewLinks } from '../../logic/evaluator/view-links.ts'
 import { eachNamingLink } from './meanings.ts'
 
 export interface Anchor {
@@ -47,9 +50,26 @@ const evidence = [
   [],
 ]
 
+/** The text in which a note's links are found: its Markdown, or the YAML of a view spec. */
+export function linkedText(kind: DataKind | null, text: string): string {
+  return kind === 'base' ? text : asMarkdown(kind, text)
+}
+
+/** Turns edits of `linkedText(kind, text)` into edits of `text`. */
+export function editsInNote(kind: DataKind | null, text: string, edits: readonly Edit[]): readonly Edit[] {
+  return kind === 'base' ? edits : sourceEdits(kind, text, edits)
+}
+
+/** The links of a `linkedText`, with the names in its views. */
+export function linksWithViews(markdown: string, kind: DataKind | null): Iterable<MarkdownLink> {
+  const parse = parseOnce()
+  const all = kind === 'base' ? [] : allLinksOf(markdown, parse)
+  return areHeld(all) ? withViewLinks(all, markdown, kind, parse) : all
+}
+
 /** None in a note with more than `noteLinksMax` links. */
-export function sitesIn(markdown: string): readonly Site[] {
-  const all = allLinksOf(markdown)
+export function sitesIn(markdown: string, kind: DataKind | null = null): readonly Site[] {
+  const all = linksWithViews(markdown, kind)
   if (!areHeld(all)) return []
   const links = [...eachNamingLink(all)].filter(({ path }) => path !== '').sort(byTarget)
   // Paths and labels are left out of the words, so that a rewritten link does not change the anchors beside it.
@@ -72,9 +92,9 @@ export function sitesIn(markdown: string): readonly Site[] {
   }))
 }
 
-/** The sites in `asMarkdown(kind, text)`. A file's card has no words around its link, so the card's id counts as a part of the line. */
+/** The sites in `linkedText(kind, text)`. A file's card has no words around its link, so the card's id counts as a part of the line. */
 export function sitesInNote(kind: DataKind | null, text: string): readonly Site[] {
-  const sites = sitesIn(asMarkdown(kind, text))
+  const sites = sitesIn(linkedText(kind, text), kind)
   if (kind !== 'canvas') return sites
   const { cards } = projectCanvas(text)
   return sites.map((site) => {
@@ -154,9 +174,9 @@ function pairAlike<Earlier extends Anchor, Later extends Anchor>(
   return pairs
 }
 
-/** Links, and the marks that turn them into code or a comment. */
+/** Links, names in views, and the marks that turn them into code or a comment. */
 const linkLike =
-  /`+|~~~|%%|<!--|-->|\[\[.*?\]\]|\]\((?:.*\)|.*)|\]:.*|(?:src|href|poster|data)\s*=\s*(?:"[^"\n]*|'[^'\n]*|\S*)/gi
+  /`+|~~~|%%|<!--|-->|\[\[.*?\]\]|\]\((?:.*\)|.*)|\]:.*|(?:link|file|linksTo)\(.*|(?:src|href|poster|data)\s*=\s*(?:"[^"\n]*|'[^'\n]*|\S*)/gi
 
 /** False if the lines that the edit has touched show the same links. Much faster than a parse, but blind to indented code. */
 export function mayChangeLinks(before: string, after: string): boolean {

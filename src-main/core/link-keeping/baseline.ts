@@ -58,7 +58,8 @@ export class Baseline {
       const added = new Set(attachments.naming.unshared.map(({ hash }) => hash))
       if (notes.size + added.size > 0) this.groupView = viewBefore(this.#ports, notes, added)
     }
-    if (!this.arrived.has(id)) this.arrived.set(id, index.get(id)?.text?.links ?? [])
+    const { links = [], viewLinks = [] } = index.get(id)?.text ?? {}
+    if (!this.arrived.has(id)) this.arrived.set(id, [...links, ...viewLinks])
   }
 }
 

@@ -1,11 +1,10 @@
 /** Finds the targets of links without a pin. */
 import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { textHash } from '../../../src-shared/notes/replicated/forgetting.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
-import { type Site, sitesInNote } from './anchors.ts'
+import { linkedText, type Site, sitesInNote } from './anchors.ts'
 import type { Baseline } from './baseline.ts'
 import type { Meaning } from './meanings.ts'
 import type { Memory } from './memory.ts'
@@ -35,7 +34,7 @@ export async function readSites(
 ): Promise<{ readonly markdown: string; readonly sites: readonly Site[] }> {
   const text = (await notes.text(id)) ?? ''
   const kind = dataKindOf(notes.note(id)?.fields ?? {})
-  return { markdown: asMarkdown(kind, text), sites: sitesInNote(kind, text) }
+  return { markdown: linkedText(kind, text), sites: sitesInNote(kind, text) }
 }
 
 /** A link without a pin gets an inferred one, for what it opens now. */
@@ -46,7 +45,8 @@ export async function pinsOfAllLinks(memory: Memory, id: NoteId): Promise<readon
   const view = new NameView(ports)
   return sites.flatMap((site): Pin | [] => {
     const { link, mark, around } = site
-    const target = found.get(site)?.target ?? targetOf(view.meaningWithTrash(id, link))
+    const meaning = view.dependsOnRow(id, link) ? undefined : view.meaningWithTrash(id, link)
+    const target = found.get(site)?.target ?? targetOf(meaning)
     return target ? { mark, around, target, rank: found.get(site)?.rank ?? inferred } : []
   })
 }
@@ -95,13 +95,22 @@ async function missedTarget(inquiry: Inquiry, link: MarkdownLink): Promise<Targe
   const { view, arrived } = baseline
   const earlier = baseline.viewOf(id, link)
   if (earlier === null) return undefined
-  const now = new NameView(ports).meaningWithTrash(id, link)
+  const present = new NameView(ports)
+  const now = present.meaningWithTrash(id, link)
   const target = targetOf(earlier.meaningWithTrash(id, link))
-  if (!target || opens(ports, now, target) || isMergedInto(ports, target, now)) return undefined
+  const isKept = target && opens(ports, now, target) && !isNewlyShared(id, link, earlier, present)
+  if (!target || isKept || isMergedInto(ports, target, now)) return undefined
+  // The rows of a view spec read its names as before, wherever the view's own note goes.
+  const isViewMoved = isMove(earlier.notes.get(id) ?? null, indexedNames(ports.index, id))
+  if (isViewMoved && earlier.dependsOnRow(id, link)) return undefined
   // The name may have been half of a word. Only the device on which it was typed can tell.
   const hasMoved = isMove(view.notes.get(target) ?? null, indexedNames(ports.index, target))
   if (now === undefined && arrived.has(target) && !hasMoved) return undefined
   return (await awaitsImport(inquiry, target, now, earlier)) ? undefined : target
+}
+
+function isNewlyShared(id: NoteId, link: MarkdownLink, earlier: NameView, now: NameView): boolean {
+  return now.dependsOnRow(id, link) && !earlier.dependsOnRow(id, link)
 }
 
 /** An import may come in several parts. Its links mean what they mean in its folder, and not what they open until the rest is there. */

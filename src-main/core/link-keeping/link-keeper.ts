@@ -2,7 +2,6 @@
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import { fileNameOf } from '../../../src-shared/basics/paths.ts'
-import { asMarkdown } from '../../../src-shared/canvas/projection.ts'
 import type { NamedFile } from '../../../src-shared/files/file.ts'
 import type { AssistantConnection } from '../../../src-shared/ipc/assistants.ts'
 import { deepCopy } from '../../../src-shared/links/note-links.ts'
@@ -14,8 +13,7 @@ import type { NoteHistory } from '../../storage/history-files/note-history.ts'
 import { readDocument } from '../link-index/note-reader.ts'
 import type { NoteObserver } from '../notes/note-observer.ts'
 import type { NoteChange } from '../notes/writes/recorder.ts'
-import { markdownOfDocument } from '../notes/writes/replacements.ts'
-import { mayChangeLinks, type Site } from './anchors.ts'
+import { linkedText, mayChangeLinks, type Site } from './anchors.ts'
 import { handOver } from './handover.ts'
 import { readSites } from './inference.ts'
 import type { NamedNote } from './meanings-file.ts'
@@ -139,8 +137,9 @@ export class LinkKeeper implements NoteObserver {
 
   #pin(after: Document, write: Required<TextWrite>, isLater: boolean): Document {
     const { index, clock } = this.#ports
-    const before = asMarkdown(dataKindOfDocument(after), write.before)
-    if (this.#unpinned.has(after.noteId) || !mayChangeLinks(before, markdownOfDocument(after)))
+    const kind = dataKindOfDocument(after)
+    const before = linkedText(kind, write.before)
+    if (this.#unpinned.has(after.noteId) || !mayChangeLinks(before, linkedText(kind, after.text)))
       return after
     if (isLater || !index.hasNames()) {
       this.#unpinned.set(after.noteId, write)

@@ -5,6 +5,7 @@ import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { type FileRecord, fileKey } from '../../../src-shared/files/file.ts'
 import {
   eachTarget,
+  escapeForLink,
   type FileNames,
   fileLinkOf,
   type LinkHome,
@@ -19,7 +20,6 @@ import {
 import { fileLinkOfName, linkNameOf } from '../../../src-shared/links/note-links.ts'
 import type { NoteNames } from '../../../src-shared/links/note-names.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
-import { escapeForQuote } from '../../../src-shared/markdown/front-matter-links.ts'
 import { eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { resolveInFolder } from '../../../src-shared/markdown/paths.ts'
 import { splitNoteEnding } from '../../../src-shared/notes/file-names.ts'
@@ -54,6 +54,21 @@ export function meaningOf(link: MarkdownLink | LinkName, place: LinkPlace): Mean
     place.home,
   )
   return file?.note ?? file ?? id
+}
+
+/** Each row of a view spec reads a name from its own notebook. True if a row beside a namesake would find another note than the view's own does. */
+export function dependsOnRow(link: MarkdownLink, { names, location }: LinkPlace): boolean {
+  if (!link.inView?.isInSpec) return false
+  const name = { form: 'wiki', name: link.path } as const
+  const meant = names.resolve(location, name)?.note
+  const others = names.with([])
+  for (let found = meant; found !== undefined; found = others.resolve(location, name)?.note) {
+    const beside = { id: '', source: location.source, folder: found.folder }
+    if (names.resolve(beside, name)?.note.id !== meant?.id) return true
+    if (others.get(found.id) === undefined) break
+    others.hide(found.id)
+  }
+  return false
 }
 
 export function idOf(to: Destination): NoteId | undefined {
@@ -110,7 +125,7 @@ export function movedTextEdits(
 export function pathEdit(link: MarkdownLink, path: string, destination: Destination): Edit {
   const { from, to } = link.pathSpan
   const source = link.kind === 'wiki' && 'id' in destination ? path : fileLinkSource(link, path)
-  return { from, to, insert: escapeForQuote(source, link.quote) }
+  return { from, to, insert: escapeForLink(source, link) }
 }
 
 /** A note that no path reaches gets its id, and such a file its whole path. */
@@ -141,7 +156,9 @@ export function reaching(
 ): (path: string) => boolean {
   return (path) => {
     const destination = fileLinkSource(link, path)
-    return leadsTo(meaningOf({ ...link, path, destination }, place), to)
+    const respelled = { ...link, path, destination }
+    if (link.inView?.barred.test(path) || dependsOnRow(respelled, place)) return false
+    return leadsTo(meaningOf(respelled, place), to)
   }
 }
 

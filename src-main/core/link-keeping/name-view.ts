@@ -5,7 +5,7 @@ import { type LinkName, NameTable } from '../../../src-shared/links/name-table.t
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { IndexedNotes } from '../link-index/indexed-notes.ts'
 import { homeOfNote } from '../notes/note-home.ts'
-import { type LinkPlace, type Meaning, meaningOf } from './meanings.ts'
+import { dependsOnRow, type LinkPlace, type Meaning, meaningOf } from './meanings.ts'
 import type { NamedNote } from './meanings-file.ts'
 import { indexedNames } from './name-changes.ts'
 
@@ -44,6 +44,10 @@ export class NameView {
   /** `id`: the note that holds the link. */
   meaning(id: NoteId, link: MarkdownLink | LinkName): Meaning | undefined {
     return meaningOf(link, this.place(id))
+  }
+
+  dependsOnRow(id: NoteId, link: MarkdownLink): boolean {
+    return link.inView !== undefined && dependsOnRow(link, this.place(id))
   }
 
   /** What the link opens, or else the note in Trash that it waits for. */

@@ -1,13 +1,12 @@
 /** Compares the links of one note with their pins, and respells or reports those that miss. README.md has the table. */
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
-import { sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
-import { allLinksOf, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { type Document, dataKindOfDocument, requireMerge } from '../../logic/edits/document.ts'
 import type { Edited } from '../notes/writes/planned-edit.ts'
-import { markdownOfDocument } from '../notes/writes/replacements.ts'
 import { withRepairs } from '../notes/writes/rewrites.ts'
+import { editsInNote, linkedText, linksWithViews } from './anchors.ts'
 import { readSites } from './inference.ts'
 import { leadsTo } from './meanings.ts'
 import type { Memory } from './memory.ts'
@@ -83,7 +82,8 @@ export function judge(
   view = new NameView(ports),
 ): Verdict {
   const now = view.meaning(id, link)
-  if (target === null || opens(ports, now, target)) return 'right'
+  const dependsOnRow = view.dependsOnRow(id, link)
+  if (target === null || (opens(ports, now, target) && !dependsOnRow)) return 'right'
   const to = destinationOf(ports, target)
   if (to === undefined) {
     const isTaken = now !== undefined && isDeleted(ports, target)
@@ -92,22 +92,24 @@ export function judge(
   // The link is the first line that names its own note. Rewriting it would replace what the user typed.
   const isFirstLine = !/\S.*\n/.test(markdown.slice(0, link.from))
   const isOwnName = now === id && isFirstLine && ports.index.get(id)?.names.isDerived
-  if (isOwnName || leadsTo(now, to)) return 'right'
+  if (isOwnName || (leadsTo(now, to) && !dependsOnRow)) return 'right'
   return respellingOf(markdown, link, to, view.place(id)) ?? 'missing'
 }
 
 /** `refused`: the note is full, or the new paths would be read as other Markdown. */
 async function write(memory: Memory, { id, markdown }: NoteText, edits: readonly Edit[]) {
   const { ports } = memory
-  const countLinks = (text: string): number => [...allLinksOf(text)].length
   let result = 'changed' as 'done' | 'changed' | 'refused'
   const repair = (document: Document, at: string): Edited => {
-    if (markdownOfDocument(document) !== markdown || ports.notes.note(id)?.trashed)
+    const kind = dataKindOfDocument(document)
+    const countLinks = ({ text }: Document): number =>
+      [...linksWithViews(linkedText(kind, text), kind)].length
+    if (linkedText(kind, document.text) !== markdown || ports.notes.note(id)?.trashed)
       return ok(document)
-    const inSource = sourceEdits(dataKindOfDocument(document), document.text, edits)
+    const inSource = editsInNote(kind, document.text, edits)
     const rewritten = edits.length === 0 ? ok(document) : withRepairs(document, inSource, at)
     const isWhole =
-      rewritten.ok && countLinks(markdownOfDocument(rewritten.value)) === countLinks(markdown)
+      rewritten.ok && countLinks(rewritten.value) === countLinks(document)
     result = isWhole ? 'done' : 'refused'
     if (!isWhole) return ok(document)
     // Mapped by characters, a label that two devices add would stand twice.

@@ -1,7 +1,6 @@
 /** The links in a text that comes back from History were written for the names of that version. Its pins are in History too. */
 import { type DataKind, dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
-import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { withField } from '../../../src-shared/notes/replicated/field-map.ts'
 import { splice } from '../../../src-shared/notes/replicated/splice.ts'
@@ -12,7 +11,7 @@ import {
   type PastSetting,
   textAt,
 } from '../../storage/history-files/note-history.ts'
-import { pairLinks, type Site, sitesInNote } from './anchors.ts'
+import { editsInNote, linkedText, pairLinks, type Site, sitesInNote } from './anchors.ts'
 import { indexedNames } from './name-changes.ts'
 import { NameView } from './name-view.ts'
 import { holdsPin, isPinField, NotePins, type Pin } from './pins.ts'
@@ -75,7 +74,7 @@ export class ReturningLinks {
    */
   respelled(text: string, current = ''): string {
     const misses = this.#missesIn(text, current)
-    const edits = sourceEdits(
+    const edits = editsInNote(
       this.#kind,
       text,
       misses.flatMap((each) => each.edits),
@@ -104,7 +103,7 @@ export class ReturningLinks {
     const sites = text === version ? earlier : sitesInNote(this.#kind, text)
     const staying = pairLinks(text === version ? [] : sitesInNote(this.#kind, current), sites)
     const pins = this.#pinsOf(earlier)
-    const note = { id: this.#history.note.id, markdown: asMarkdown(this.#kind, text) }
+    const note = { id: this.#history.note.id, markdown: linkedText(this.#kind, text) }
     const view = this.#viewAfter()
     const isRestored = (id: unknown) =>
       typeof id === 'string' && this.#surroundings.restored?.has(id)
@@ -173,9 +172,9 @@ export class ReturningLinks {
     const steps = changesBetween(this.#history, from, to)
     if (text === null || steps === null) return false
     for (const changes of steps) {
-      if (!asMarkdown(this.#kind, text).includes(spelling)) return false
+      if (!linkedText(this.#kind, text).includes(spelling)) return false
       text = splice(text, changes)
     }
-    return asMarkdown(this.#kind, text).includes(spelling)
+    return linkedText(this.#kind, text).includes(spelling)
   }
 }

@@ -87,7 +87,7 @@ async function pinUnsent(memory: Memory, earlier: readonly Baseline[]) {
   if (renamed.length === 0 || renamed.length > pinnedNotesMax) return
   await index.read(Array.from(documents.withPending(), ({ noteId }) => noteId))
   const keys = new Set(keysOfNotes(...renamed.map((id) => indexedNames(index, id))))
-  for (const id of [...renamed, ...index.linkersWith(keys)]) if (isUnsent(id)) memory.unsent.add(id)
+  for (const id of [...renamed, ...index.namersWith(keys)]) if (isUnsent(id)) memory.unsent.add(id)
 }
 
 /** The notes with pending changes that link to a file which the mirror has just added. Another device may give its name to other content. */

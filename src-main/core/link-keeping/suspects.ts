@@ -30,7 +30,7 @@ export async function findSuspects(ports: KeepingPorts, earlier: NameView): Prom
     if (mayRedirect(index, before, now)) for (const key of keysOfNotes(before, now)) keys.add(key)
   }
   if (keys.size > 0) await index.read()
-  for (const id of index.linkersWith(keys)) suspects.add(id)
+  for (const id of index.namersWith(keys)) suspects.add(id)
   for (const id of fileKeys.size > 0 ? new Set(notes.ids()) : []) {
     const paths = filesOf(ports, id, () => notes.note(id)?.origin ?? null).flatMap(pathsOf)
     if (paths.some((path) => fileKeys.has(nameKeyOf(path)))) suspects.add(id)

@@ -66,7 +66,7 @@ export class SavedLinks {
     const links = inNote.flatMap((site, at): Omit<Pin, 'rank'> | [] => {
       const { link } = inFile[at] ?? site
       const found = known.has(site) ? null : this.#findSeen(link, path, texts.modifiedAt)
-      if (found === null) return []
+      if (found === null || this.#dependsOnRow(link, found)) return []
       const { mark, around } = site
       const meaning = this.#moved.get(found) ?? meaningAt(this.#session, found)
       if (meaning !== undefined) return { mark, around, target: targetOf(meaning) }
@@ -81,6 +81,13 @@ export class SavedLinks {
   leadsToNew(link: MarkdownLink, from: string): boolean {
     const isNamed = spellingsOf(link).some((path) => this.#newNames.has(nameOf(path)))
     return isNamed && this.#newPaths.has(this.#find(link, from) ?? '')
+  }
+
+  /** Each row of a view spec finds the nearest file of a name, so a name that files share has no one target. */
+  #dependsOnRow(link: MarkdownLink, found: string): boolean {
+    if (!link.inView?.isInSpec) return false
+    const namesakes = [...(this.#files?.findByName(fileNameOf(found)) ?? [])]
+    return namesakes.some(({ item: path }) => this.#find(link, path) !== found)
   }
 
   /** The file that another editor finds. */

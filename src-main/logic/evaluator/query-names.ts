@@ -4,7 +4,7 @@ import { inlineQueryOf, mayHaveInlineQuery } from '../../../src-shared/markdown/
 import { type Parse, parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { eachNode } from '../../../src-shared/markdown/syntax-nodes.ts'
-import { viewFencesIn } from '../../../src-shared/markdown/view-fences.ts'
+import { spansInFence, viewFencesIn } from '../../../src-shared/markdown/view-fences.ts'
 import { attempt, Fault } from '../../../src-shared/views/faults.ts'
 import { linkLiteral } from './dataview/parse-expression.ts'
 import { parseInline, parseQuery } from './dataview/parse-query.ts'
@@ -37,19 +37,9 @@ export interface QueryName extends Use, Span {
 }
 
 export function* eachQuery(note: string, parse: Parse = parseMarkdown): Generator<PlacedQuery> {
-  for (const { from, to, language, yaml: source } of viewFencesIn(note)) {
-    if (language === 'base') continue
-    // A line of the source is the end of its line in the note, which may begin with the marks of quotes and lists.
-    const ends = Array.from(
-      note.slice(from, to).matchAll(/\n|\r(?!\n)/g),
-      ({ index }) => from + index,
-    )
-    const spanOf = (part: Span): Span => {
-      const end = ends[source.slice(0, part.from).split('\n').length] ?? 0
-      const shift = end - source.indexOf('\n', part.from)
-      return { from: part.from + shift, to: part.to + shift }
-    }
-    yield { language, source, spanOf }
+  for (const fence of viewFencesIn(note)) {
+    const { language, yaml: source } = fence
+    if (language !== 'base') yield { language, source, spanOf: spansInFence(note, fence) }
   }
   if (!mayHaveInlineQuery(note)) return
   for (const { node } of eachNode(parse(note), ({ name }) => name === 'InlineCode')) {

@@ -5,11 +5,8 @@
  */
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
-import {
-  escapeInQuotes,
-  stringLiteral,
-  withTexts,
-} from '../../../src-shared/views/editing/view-spec-texts.ts'
+import { stringLiteral, withTexts } from '../../../src-shared/views/editing/view-spec-texts.ts'
+import { escapeInQuotes } from '../../../src-shared/views/quoting.ts'
 import { type Expression, parseExpression } from './expression.ts'
 
 export type Named = 'notebook' | 'tag' | 'note'

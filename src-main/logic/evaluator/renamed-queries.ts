@@ -6,7 +6,7 @@
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { foldName, isSameName } from '../../../src-shared/notes/scope.ts'
-import { escapeInQuotes } from '../../../src-shared/views/editing/view-spec-texts.ts'
+import { escapeInQuotes } from '../../../src-shared/views/quoting.ts'
 import { attempt, Fault } from '../../../src-shared/views/faults.ts'
 import { isWithin, tagName } from './equality.ts'
 import { compilePattern } from './patterns.ts'

@@ -59,8 +59,3 @@ function betweenQuotes(start: number, before: string, after: string): readonly E
 
 /** A string in an expression, with its quotes. */
 export const stringLiteral = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/gs
-
-/** The text as it stands between these quotes in an expression. */
-export function escapeInQuotes(quote: string, text: string): string {
-  return text.replaceAll('\\', '\\\\').replaceAll(quote, `\\${quote}`)
-}

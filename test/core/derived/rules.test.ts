@@ -37,8 +37,8 @@ test('`rulesVersion` changes whenever sample texts give other results', () => {
   const nodes = JSON.stringify([dialect], ['defineNodes', 'parseInline', 'parseBlock', 'name'])
   const trees = samples.map((text) => String(parseMarkdown(text)))
   expect([rulesVersion, fingerprintOf(JSON.stringify([results, nodes, trees]))]).toEqual([
-    21,
-    '159fa6b83e04d465',
+    22,
+    'f5033d9dc5b50232',
   ])
 })
 

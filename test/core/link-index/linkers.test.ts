@@ -18,7 +18,7 @@ test('after any edits, a key has each note with such a link once, and no other',
       const ids = [...notes.keys()].filter((id) =>
         notes.get(id).some((it) => keyOfLink[it] === key),
       )
-      expect(linkers.of(key).toSorted()).toEqual(ids.sort())
+      expect([...linkers.ofAny([key])].toSorted()).toEqual(ids.sort())
       expect(linkers.has(key)).toBe(ids.length > 0)
     }
     expect(linkers.isEmpty).toBe([...notes.values()].flat().length === 0)

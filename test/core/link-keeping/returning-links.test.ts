@@ -256,12 +256,17 @@ test('a restored notebook keeps the targets outside it, and the spelling of link
     expect(await openedBy(on, id)).toEqual([plan, ideas])
   }))
 
-const steps = fc.array(fc.constantFrom('add', 'add', 'delete', 'reuse', 'restore'), {
+const views = {
+  query: '```dataview\nLIST FROM [[Plan]]\n```\n',
+  spec: '```base\nfilters: file.hasLink("[[Plan]]")\n```\n',
+}
+
+const steps = fc.array(fc.constantFrom('add', 'add', 'query', 'spec', 'delete', 'reuse', 'restore'), {
   minLength: 6,
   maxLength: 10,
 })
 
-test('after any story, the links of each restored version open what they opened in it', () =>
+test('after any story, the links and views of each restored version open what they opened in it', () =>
   fc.assert(
     fc.asyncProperty(steps, (story) =>
       withGroup(1, async (_, on) => {
@@ -271,7 +276,8 @@ test('after any story, the links of each restored version open what they opened 
         for (const [at, step] of [...story, 'reuse'].entries()) {
           const text = await on.textOf(id)
           if (step === 'add') await write(on, id, `${text}See [[Plan]].\n`)
-          if (step === 'delete') await write(on, id, text.replace(/.*\n/, ''))
+          if (step in views) await write(on, id, text + views[step])
+          if (step === 'delete') await write(on, id, text.replace(/```[^`]*```\n|.*\n/, ''))
           if (step === 'reuse') plan = await reuseName(on, plan, `Old ${at}`)
           if (step === 'restore') await restore(on, id, 1)
           opened.set(await newestOf(on, id), await openedBy(on, id))
