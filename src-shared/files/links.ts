@@ -22,6 +22,7 @@ import { plainSigns } from '../markdown/wiki-spelling.ts'
 import { type FileRecord, fileKey, sourceOf } from './file.ts'
 
 export type { LinkHome } from '../markdown/paths.ts'
+
 import { escapeInQuotes } from '../views/quoting.ts'
 
 /** `source` and `path` come from the note's origin. Both are "" for a note created in the app. */

@@ -44,7 +44,10 @@ export function viewFencesIn(note: string): readonly ViewFence[] {
 /** Returns a function that tells where the note has a part of one line of the fence's source. */
 export function spansInFence(note: string, { from, to, yaml }: ViewFence): (part: Span) => Span {
   // A line of the source is the end of its line in the note, which may begin with the marks of quotes and lists.
-  const ends = Array.from(note.slice(from, to).matchAll(/\n|\r(?!\n)/g), ({ index }) => from + index)
+  const ends = Array.from(
+    note.slice(from, to).matchAll(/\n|\r(?!\n)/g),
+    ({ index }) => from + index,
+  )
   return (part) => {
     const end = ends[yaml.slice(0, part.from).split('\n').length] ?? 0
     const shift = end - yaml.indexOf('\n', part.from)

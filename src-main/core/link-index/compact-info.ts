@@ -40,6 +40,7 @@ export function infoIn(facts: IndexedText | null): IndexedText {
 
 /** Also compares what was cut. Null: a text that is not read yet. */
 export function hasSameTags(one: TextInfo | null, other: TextInfo): boolean {
-  const tagsIn = ({ tags, propertyTags, cut }: TextInfo) => JSON.stringify([tags, propertyTags, cut])
+  const tagsIn = ({ tags, propertyTags, cut }: TextInfo) =>
+    JSON.stringify([tags, propertyTags, cut])
   return tagsIn(one ?? noInfo) === tagsIn(other)
 }

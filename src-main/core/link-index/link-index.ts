@@ -165,8 +165,7 @@ export class LinkIndex implements NoteObserver {
 
   /** The notes outside the trash with a link that may mean one of these. */
   linkersOf(targets: readonly NoteNames[]): ReadonlySet<NoteId> {
-    const all = this.allLinkersOf(targets)
-    return new Set([...all].filter((id) => this.#notes.get(id)?.trashed === false))
+    return new Set([...this.allLinkersOf(targets)].filter((id) => this.get(id)?.trashed === false))
   }
 
   /** The same, with those in the trash. */

@@ -5,7 +5,12 @@
 
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { textOf } from '../../../src-shared/canvas/canvas.ts'
-import { asMarkdown, cardAt, projectCanvas, sourceEdits } from '../../../src-shared/canvas/projection.ts'
+import {
+  asMarkdown,
+  cardAt,
+  projectCanvas,
+  sourceEdits,
+} from '../../../src-shared/canvas/projection.ts'
 import { byTarget } from '../../../src-shared/files/links.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
@@ -56,14 +61,22 @@ export function linkedText(kind: DataKind | null, text: string): string {
 }
 
 /** Turns edits of `linkedText(kind, text)` into edits of `text`. */
-export function editsInNote(kind: DataKind | null, text: string, edits: readonly Edit[]): readonly Edit[] {
+export function editsInNote(
+  kind: DataKind | null,
+  text: string,
+  edits: readonly Edit[],
+): readonly Edit[] {
   return kind === 'base' ? edits : sourceEdits(kind, text, edits)
 }
 
-/** The links of a `linkedText`, with the names in its views. */
-export function linksWithViews(markdown: string, kind: DataKind | null): Iterable<MarkdownLink> {
+/** The links of a `linkedText`, with the names in its views. `parsed`: the result of `allLinksOf`, if it is known. */
+export function linksWithViews(
+  markdown: string,
+  kind: DataKind | null,
+  parsed?: Iterable<MarkdownLink>,
+): Iterable<MarkdownLink> {
   const parse = parseOnce()
-  const all = kind === 'base' ? [] : allLinksOf(markdown, parse)
+  const all = kind === 'base' ? [] : (parsed ?? allLinksOf(markdown, parse))
   return areHeld(all) ? withViewLinks(all, markdown, kind, parse) : all
 }
 

@@ -44,7 +44,8 @@ export function withNewPins(
     const isSame = origin?.mark === site.mark
     // Most links of a text have not changed, and need no look-up.
     const mayChange = !isSame || write.kind === 'restoration'
-    const target = mayChange && !view.dependsOnRow(id, site.link) ? targetOf(view.meaning(id, site.link)) : null
+    const target =
+      mayChange && !view.dependsOnRow(id, site.link) ? targetOf(view.meaning(id, site.link)) : null
     const isVoid = write.kind === 'restoration' && pin && target && pin.target !== target
     if (isSame && !isVoid) return pin && pins.own.includes(pin) ? kept : undefined
     if (origin === undefined || write.kind !== 'rewrite' || !pins.isRewrite(origin.mark, site.mark))

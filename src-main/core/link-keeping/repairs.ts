@@ -108,8 +108,7 @@ async function write(memory: Memory, { id, markdown }: NoteText, edits: readonly
       return ok(document)
     const inSource = editsInNote(kind, document.text, edits)
     const rewritten = edits.length === 0 ? ok(document) : withRepairs(document, inSource, at)
-    const isWhole =
-      rewritten.ok && countLinks(rewritten.value) === countLinks(document)
+    const isWhole = rewritten.ok && countLinks(rewritten.value) === countLinks(document)
     result = isWhole ? 'done' : 'refused'
     if (!isWhole) return ok(document)
     // Mapped by characters, a label that two devices add would stand twice.

@@ -24,10 +24,13 @@ export function respellingOf(
 ): readonly Edit[] | null {
   // Another import's file at the same path can hide an attachment. A path that it had before then reaches it, or its whole path.
   const lastResorts =
-    'id' in to ? pathsInView(link, to, place) : [...(to.note ? [] : (to.formerPaths ?? [])), wholePathOf(to)]
+    'id' in to
+      ? pathsInView(link, to, place)
+      : [...(to.note ? [] : (to.formerPaths ?? [])), wholePathOf(to)]
   const path = [pathTo(to, link, place), ...lastResorts].find(reaching(to, link, place))
   if (path === undefined) return null
-  const mayHaveLabel = link.kind === 'wiki' && !link.isEmbed && !link.inView && link.labelSpan === null
+  const mayHaveLabel =
+    link.kind === 'wiki' && !link.isEmbed && !link.inView && link.labelSpan === null
   const needsLabel = 'id' in to && (noteInLink(path) !== null || isByAlias(link, to, place))
   return [
     pathEdit(link, path, to),

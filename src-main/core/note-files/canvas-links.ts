@@ -2,6 +2,7 @@
  * [I18] Translates the links of a canvas: the paths of its file cards and backgrounds, and the links in its text cards. Only the targets
  * change, and undoing the changes gives back every byte, also the escapes of the JSON.
  */
+import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { cardAt, projectCanvas } from '../../../src-shared/canvas/projection.ts'
 import { storedNodesOf, stringEdits } from '../../../src-shared/canvas/stored-values.ts'
 import { byTarget, eachTarget, linkTo, targetOf } from '../../../src-shared/files/links.ts'
@@ -10,7 +11,7 @@ import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
-import type { ChangedLink, ExportLinks } from './export-links.ts'
+import { type ChangedLink, type ExportLinks, withOriginalLinks } from './export-links.ts'
 import type { SavedFile } from './export-names.ts'
 import type { ExportedNote, ExportPath } from './export-paths.ts'
 
@@ -80,6 +81,12 @@ export function canvasInQuire(
     }
   }
   return { text: withOriginalCards(text, links), links }
+}
+
+/** Undoes the recorded changes of links in the text of the file at `path`, also if it was edited since. */
+export function withNoteLinks(path: string, text: string, links: readonly ChangedLink[]): string {
+  const kind = dataKindOfPath(path)
+  return kind === 'canvas' ? withOriginalCards(text, links) : withOriginalLinks(text, links, kind)
 }
 
 /** Undoes the recorded changes, also in a canvas that was edited since. */

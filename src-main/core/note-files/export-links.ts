@@ -1,3 +1,4 @@
+import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
 import { runSteps, type Steps } from '../../../src-shared/basics/time-slices.ts'
@@ -23,7 +24,7 @@ import { encodeDestination, fragmentStart } from '../../../src-shared/markdown/d
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
 import { escapeForQuote } from '../../../src-shared/markdown/front-matter-links.ts'
 import { isFileValue } from '../../../src-shared/markdown/link.ts'
-import { allLinksOf, eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import { parseMarkdown } from '../../../src-shared/markdown/parse.ts'
 import {
   exactPath,
@@ -36,6 +37,8 @@ import {
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { hasOddSpace } from '../../../src-shared/markdown/wiki-spelling.ts'
 import { presentId } from '../../../src-shared/notes/restored-id.ts'
+import { viewLinkSign } from '../../logic/evaluator/view-links.ts'
+import { linksWithViews } from '../link-keeping/anchors.ts'
 import { homeOfNote } from '../notes/note-home.ts'
 import { type ExportedFile, hasOriginalPaths, isWikiPathTo } from './export-files.ts'
 import { ExportNames, type SavedFile } from './export-names.ts'
@@ -87,19 +90,20 @@ export class ExportLinks {
 
   /** Does in steps what `textOf` would do at once for the first text with a link. */
   *prepareFor({ body }: ExportedNote): Steps<void> {
-    if (/[[<]/.test(body)) this.#knownNames ??= yield* ExportNames.of(this.#notes)
+    if (/[[<]/.test(body) || viewLinkSign.test(body))
+      this.#knownNames ??= yield* ExportNames.of(this.#notes)
   }
 
   /** The text to export, and what `withOriginalLinks` needs to undo the changes. */
   textOf(exported: ExportPath<ExportedNote>): { text: string; links: ChangedLink[] } {
-    const { body, dataKind } = exported.note
-    if (dataKind !== undefined) return { text: body, links: [] }
+    const { body, dataKind = null, parsedLinks } = exported.note
+    if (dataKind === 'canvas') return { text: body, links: [] }
     const hasAddress = noteAddress.test(body)
     const mayChange = hasAddress || this.mayMissNotes(body) || this.#inQuire.mayBeLinkedFrom(body)
     if (!mayChange) return { text: body, links: [] }
-    const links = exported.note.parsedLinks ?? allLinksOf(body)
+    const links = linksWithViews(body, dataKind, parsedLinks)
     /** Edits that replace a whole link by a Markdown link. */
-    const replaced = hasAddress ? this.#autolinkEdits(exported) : []
+    const replaced = hasAddress && dataKind === null ? this.#autolinkEdits(exported) : []
     const replacedLinks = new Set<number>()
     const edits: Edit[] = []
     const written = new Map<number, string>()
@@ -139,12 +143,14 @@ export class ExportLinks {
 
   /** False if each link of the text finds the same note in Quire and in another editor. Much faster than a parse. */
   mayMissNotes(text: string): boolean {
-    return /\[|href/i.test(text) && (this.#names.isAnyDiffering || hasOddSpace(text))
+    const mayLink = /\[|href/i.test(text) || viewLinkSign.test(text)
+    return mayLink && (this.#names.isAnyDiffering || hasOddSpace(text))
   }
 
   /** Null: the link stays as it is. */
   targetInExport(link: MarkdownLink, exported: ExportPath<ExportedNote>): NewTarget | null {
     if (link.isExternal) return this.#toNote(link, exported.path)
+    if (link.inView) return this.#toNameInView(link, exported)
     return this.#toFile(link, exported) ?? this.#toName(link, exported)
   }
 
@@ -185,6 +191,12 @@ export class ExportLinks {
     const target = link.path.startsWith('./') ? exactPath(relative) : relative
     if (link.kind === 'html') return attributeSource(target) + fragmentOf(link)
     return encodeDestination(target, link.isAngled) + fragmentOf(link)
+  }
+
+  /** A view has no other form of link, so a name stays if the path cannot be written there. */
+  #toNameInView(link: MarkdownLink, exported: ExportPath<ExportedNote>): string | null {
+    const target = this.#toFile(link, exported) ?? this.#toName(link, exported)
+    return typeof target === 'string' && !link.inView?.barred.test(target) ? target : null
   }
 
   /** Relative to the note at `from`. Null if the address names no note of this export. */
@@ -259,8 +271,16 @@ function fitsFormerPath({ file, path: written }: FileMatch, folder: string): boo
 /** Sets file values apart from links with the same words, which may mean a note. */
 const valueMark = ': '
 
+/** The same for names in views. Records from before these were translated have none. */
+const viewMark = '|view|'
+
+function markOf(link: MarkdownLink): string {
+  if (link.inView) return viewMark
+  return isFileValue(link) ? valueMark : ''
+}
+
 export function recordedTarget(link: MarkdownLink): string {
-  return (isFileValue(link) ? valueMark : '') + targetOf(link).text
+  return markOf(link) + targetOf(link).text
 }
 
 /** `written`: the link's new target, if any. A replaced link may come out the same as this whole link, so `withWhole` lists that too. */
@@ -281,7 +301,7 @@ function pairsOf(
 
 /** A file value that gets quotes for the export is recorded whole, so that it loses them again. */
 function changeOf(body: string, link: MarkdownLink, written: string): ChangedLink {
-  if (!isFileValue(link)) return [written, recordedTarget(link)]
+  if (!isFileValue(link)) return [markOf(link) + written, recordedTarget(link)]
   const source = body.slice(link.from, link.to)
   const { insert } = targetEdit(link, written)
   const isRequoted = written !== link.path && insert.startsWith('"') && !/^["']/.test(source)
@@ -307,7 +327,11 @@ function quotable(path: string): string {
 }
 
 /** Undoes the changes of an export, also in a text that was edited since. */
-export function withOriginalLinks(text: string, links: readonly ChangedLink[]): string {
+export function withOriginalLinks(
+  text: string,
+  links: readonly ChangedLink[],
+  kind: DataKind | null = null,
+): string {
   if (links.length === 0) return text
   const originals = new Map<string, string[]>(links.map(([written]) => [written, []]))
   for (const [written, original] of links.toReversed()) originals.get(written)?.push(original)
@@ -319,17 +343,17 @@ export function withOriginalLinks(text: string, links: readonly ChangedLink[]): 
     const { from, to } = wholeSpanOf(link)
     return originals.has(recordedTarget(link)) || originals.has(text.slice(from, to))
   }
-  const found = eachTarget(eachLink(text)).filter(mayBeChanged).toArray()
+  const found = eachTarget(linksWithViews(text, kind)).filter(mayBeChanged).toArray()
   const edits = found.sort(byTarget).flatMap((link) => {
     const { from, to } = wholeSpanOf(link)
     const source = text.slice(from, to)
     const isUnquotedValue = isFileValue(link) && !source.startsWith('"')
-    const whole = isUnquotedValue ? source : originalOf(source)
+    const whole = isUnquotedValue || link.inView ? source : originalOf(source)
     if (whole !== source) return { from, to, insert: whole }
     const target = recordedTarget(link)
     const original = originalOf(target)
     if (original === target) return []
-    return targetEdit(link, isFileValue(link) ? original.slice(valueMark.length) : original)
+    return targetEdit(link, original.slice(markOf(link).length))
   })
   return applyEdits(text, edits)
 }

@@ -87,6 +87,8 @@ export class ExportNames {
     const isPlain = isPlainPath(this.#inQuire, from, name, meant.note)
     // A relative link has to work as a plain path, and not only in editors that search for its name.
     const found = this.#find(isPlain ? { ...name, name: exactPath(name.name) } : name, path)
+    if (link.inView?.isInSpec && this.#hasForeignNamesake(name, meant.note))
+      return this.#paths.get(id) ?? null
     if (found === id) return null
     const isByPath = meant.by !== 'title' && meant.by !== 'alias'
     const isForQuireOnly = meant.by === 'former' || meant.by === 'number' || meant.by === 'id'
@@ -109,6 +111,15 @@ export class ExportNames {
       return wikiLinkTo(this.#inQuire, from, note)
     const { ending } = splitNoteEnding(name.name)
     return pathLink(this.#inQuire, from, note, { like: name, ending })
+  }
+
+  /** Whether a row of a view spec would find another import's note by this name, if its file lay beside that one. */
+  #hasForeignNamesake(name: LinkName, { id, source }: NoteNames): boolean {
+    return [...this.#inExport.findByName(fileNameOf(this.#paths.get(id) ?? ''))].some(
+      ({ item }) =>
+        this.#inQuire.get(item)?.source !== source &&
+        this.#find(name, this.#paths.get(item) ?? '') !== id,
+    )
   }
 
   #locationOf({ path, noteId, source }: SavedFile): LinkLocation {

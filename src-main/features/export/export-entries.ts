@@ -30,7 +30,7 @@ export interface ExportInput {
   readonly files: ExportedFiles
   /** Loads the note that an outline stands for. */
   whole(note: ExportedNote): Promise<ExportedNote>
-  /** Loads a canvas that is among the files, but not among the notes. */
+  /** Loads a canvas or a view spec that is among the files, but not among the notes. */
   readonly canvas?: (id: NoteId) => Promise<ExportedNote | null>
   readonly slice: Slice
   /** The texts of further files, by their paths. */
@@ -83,14 +83,16 @@ export async function* exportEntries(input: ExportInput): AsyncGenerator<ExportE
     yield { path, mtime: timeOf(outline.updatedAt), compress: true, content }
   }
   const dataNotes = new Map(all.filter(({ dataKind }) => dataKind).map((note) => [note.id, note]))
-  /** Records the changed links in `listed`. A canvas that is still an attachment stays as it is. */
+  /** Records the changed links in `listed`. A canvas or a view spec that is still an attachment stays as it is. */
   const contentOf = async (file: FileRecord, listed: ManifestFile) => {
-    const id = dataKindOfPath(file.path) === 'canvas' ? file.note : undefined
-    const canvas = id && (dataNotes.get(id) ?? (await input.canvas?.(id)))
-    if (!canvas) return files.stream(file)
-    const note = { ...canvas, body: await textOfFile(files, file) }
+    const id = dataKindOfPath(file.path) === null ? undefined : file.note
+    const dataNote = id && (dataNotes.get(id) ?? (await input.canvas?.(id)))
+    if (!dataNote) return files.stream(file)
+    const note = { ...dataNote, body: await textOfFile(files, file) }
     await runStepsInSlices(linking.prepareFor(note), slice)
-    const { text, links } = canvasInFolder(linking, { path: listed.path, note })
+    const exported = { path: listed.path, note }
+    const { text, links } =
+      note.dataKind === 'base' ? linking.textOf(exported) : canvasInFolder(linking, exported)
     if (links.length > 0) listed.links = [...links]
     return [toUtf8(text)]
   }

@@ -4,6 +4,7 @@ import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { foldCase } from '../../../src-shared/basics/fold.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { fileNameOf, folderOf } from '../../../src-shared/basics/paths.ts'
+import { withNoteLinks } from '../../core/note-files/canvas-links.ts'
 import { splitEnding } from '../../core/note-files/export-paths.ts'
 import { beginningOf } from '../../logic/matching/common-version.ts'
 import type { NoteToMatch } from '../../logic/matching/match-files.ts'
@@ -14,7 +15,6 @@ import type { NoteFile } from './note-files.ts'
 import type { Entry } from './record-codec.ts'
 import type { Difference } from './scanner.ts'
 import type { Session } from './session.ts'
-import { withNoteLinks } from './translated-links.ts'
 
 export interface Suspect extends NoteToMatch {
   readonly id: NoteId

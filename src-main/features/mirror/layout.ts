@@ -16,7 +16,8 @@ import { presentId } from '../../../src-shared/notes/restored-id.ts'
 import { foldName } from '../../../src-shared/notes/scope.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { type DataFile, isDataFile } from '../../core/attachments/data-notes/data-files.ts'
-import { canvasInFolder, canvasInQuire } from '../../core/note-files/canvas-links.ts'
+import { linkedText, linksWithViews } from '../../core/link-keeping/anchors.ts'
+import { canvasInFolder, canvasInQuire, withNoteLinks } from '../../core/note-files/canvas-links.ts'
 import { type ExportedFile, exportFiles } from '../../core/note-files/export-files.ts'
 import { ExportLinks } from '../../core/note-files/export-links.ts'
 import { namesOfExported, type SavedFile } from '../../core/note-files/export-names.ts'
@@ -184,7 +185,8 @@ export class Layout {
   noteTextOf(text: string, saved: SavedFile, seen: Base): Base {
     const kind = dataKindOfPath(saved.path)
     if (kind === null) return markdownInQuire(this.#links, text, saved, seen)
-    if (kind === 'base') return { text, links: [] }
+    if (kind === 'base')
+      return { text: withNoteLinks(saved.path, text, seen.links), links: seen.links }
     const outline = this.#outlines.get(saved.noteId ?? '')
     const { source } = outline === undefined ? saved : namesOfExported(outline)
     return canvasInQuire(this.#links, text, { ...saved, source }, seen)
@@ -211,7 +213,9 @@ export class Layout {
       tags: [],
     }
     if (markdown.toLowerCase().includes(noteScheme)) this.#linking.add(id)
-    const internal = Iterator.from(parsedLinks).filter((link) => !link.isExternal)
+    const kind = note.dataKind ?? null
+    const links = linksWithViews(linkedText(kind, note.body), kind, parsedLinks)
+    const internal = Iterator.from(links).filter((link) => !link.isExternal)
     const targets = [...new Set(internal.map((link) => linkKey(link.path)))]
     if (targets.length > 0) this.#targets.set(id, copyString(targets.join('\n')))
     if (before === undefined && targets.length === 0 && !this.#linking.has(id))

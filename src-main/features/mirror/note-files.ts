@@ -9,6 +9,7 @@ import { tooLong } from '../../../src-shared/notes/file-path.ts'
 import { mergedBodyBytesMax } from '../../../src-shared/notes/replicated/limits.ts'
 import { derivedTitle } from '../../../src-shared/notes/title.ts'
 import { isDefaultData } from '../../core/attachments/data-notes/file-identity.ts'
+import { withNoteLinks } from '../../core/note-files/canvas-links.ts'
 import type { MarkdownText } from '../../core/note-files/markdown-file.ts'
 import type { FileToMatch } from '../../logic/matching/match-files.ts'
 import { mirrorSource } from '../../logic/matching/mirrored-files.ts'
@@ -25,7 +26,6 @@ import type { SaveBase } from './mirrored-notes.ts'
 import type { Base } from './record-codec.ts'
 import type { NewEntry } from './records.ts'
 import type { Session } from './session.ts'
-import { withNoteLinks } from './translated-links.ts'
 
 const byteOrderMarkBytes = 3
 const noteBytesMax = mergedBodyBytesMax + byteOrderMarkBytes
@@ -226,12 +226,15 @@ async function findSaveBase(
     return { ...same, isUnsure: false }
   const text = withNoteLinks(path, saved.text, (same ?? last).links)
   const mayUndo = isLatest && !isOlderThan(last)
+  // One text may have been written twice, with other paths in its links.
+  const linksOf = (base: Base) =>
+    (entries.findLast((entry) => entry.text === base.text) ?? base).links
   const kind = dataKindOfPath(path)
   if (kind !== null) {
     ensureWhole(path, last.text, text)
     const { index, isUnsure, staleText } = chooseDataBase(kind, entries, text, mayUndo)
     const base = entries[index] ?? last
-    return { ...base, isUnsure: isUnsure || isOlderThan(base), staleText }
+    return { ...base, links: linksOf(base), isUnsure: isUnsure || isOlderThan(base), staleText }
   }
   const ofDrawing = chooseDrawingBase(entries, text, mayUndo)
   const chosen = ofDrawing ?? chooseBase(entries, text, mayUndo)
@@ -241,8 +244,7 @@ async function findSaveBase(
   const newer = mayUndo && !ofDrawing ? baseIfTypedAgain(entries, older, text) : null
   const base = entries[Math.max(newer ?? 0, chosen.index)] ?? last
   const staleText = entries[newer === null ? (chosen.undoneIndex ?? -1) : older]?.text
-  // One text may have been written twice, with other paths in its links.
-  const { links } = entries.findLast((entry) => entry.text === base.text) ?? base
+  const links = linksOf(base)
   const isUnsure = chosen.isUnsure || isOlderThan(base)
   return { text: isUnsure ? withoutScene(base.text, text) : base.text, links, isUnsure, staleText }
 }

@@ -1,9 +1,7 @@
 /** [I18] Gives the links of a saved file the targets that they have in Quire. */
-import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { eachTarget, targetOf } from '../../../src-shared/files/links.ts'
 import { eachLink } from '../../../src-shared/markdown/links.ts'
 import { pairLinks, sitesIn } from '../../core/link-keeping/anchors.ts'
-import { withOriginalCards } from '../../core/note-files/canvas-links.ts'
 import {
   type ChangedLink,
   type ExportLinks,
@@ -12,12 +10,6 @@ import {
 } from '../../core/note-files/export-links.ts'
 import type { SavedFile } from '../../core/note-files/export-names.ts'
 import type { Base } from './record-codec.ts'
-
-/** Undoes the recorded changes of links in the text of the file at `path`, also if it was edited since. */
-export function withNoteLinks(path: string, text: string, links: Base['links']): string {
-  const undo = dataKindOfPath(path) === 'canvas' ? withOriginalCards : withOriginalLinks
-  return undo(text, links)
-}
 
 /** The links of `seen`, which the save started from, get back what they were. A new link means the note whose file it leads to. */
 export function markdownInQuire(

@@ -6,7 +6,11 @@ import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.t
 import { applyEdits, disjointEdits } from '../../../src-shared/markdown/edits.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
-import { stringLiteral, viewSpecFenceEdits, withTexts } from '../../../src-shared/views/editing/view-spec-texts.ts'
+import {
+  stringLiteral,
+  viewSpecFenceEdits,
+  withTexts,
+} from '../../../src-shared/views/editing/view-spec-texts.ts'
 import { escapeInQuotes } from '../../../src-shared/views/quoting.ts'
 import {
   namesInQuery,

@@ -261,10 +261,13 @@ const views = {
   spec: '```base\nfilters: file.hasLink("[[Plan]]")\n```\n',
 }
 
-const steps = fc.array(fc.constantFrom('add', 'add', 'query', 'spec', 'delete', 'reuse', 'restore'), {
-  minLength: 6,
-  maxLength: 10,
-})
+const steps = fc.array(
+  fc.constantFrom('add', 'add', 'query', 'spec', 'delete', 'reuse', 'restore'),
+  {
+    minLength: 6,
+    maxLength: 10,
+  },
+)
 
 test('after any story, the links and views of each restored version open what they opened in it', () =>
   fc.assert(

@@ -2,11 +2,13 @@
 import { expect, test } from 'vitest'
 import { viewLinksIn } from '../../../src-main/logic/evaluator/view-links.ts'
 import type { Computer } from '../../sim/clashes/computer.ts'
+import { rootOf } from '../../sim/clashes/world.ts'
 // It loads what the device would load on demand.
 import '../../sim/renames/screen.ts'
 import { create, idWith, importFolder, reportsOn, rest, revOf, withGroup } from './support.ts'
 
-const specOf = (filter: string) => `filters:\n  and:\n    - ${filter}\nviews:\n  - type: table\n    name: All\n`
+const specOf = (filter: string) =>
+  `filters:\n  and:\n    - ${filter}\nviews:\n  - type: table\n    name: All\n`
 const fence = (language: string, source: string) => `\`\`\`${language}\n${source}\`\`\`\n`
 const spec = specOf('categories.contains(link("Books"))')
 const query = 'LIST FROM [[Books]]\n'
@@ -48,7 +50,8 @@ test.for([
 test('a name that only views use is kept, also after an import, and is no backlink', () =>
   withGroup(1, async (cast, on) => {
     const books = await create(on, 'Categories/Books')
-    const textFor = (name: string) => `\`= [[${name}]].size\`\n\n> \`\`\`dataview\n> LIST FROM [[${name}]]\n> \`\`\`\n`
+    const textFor = (name: string) =>
+      `\`= [[${name}]].size\`\n\n> \`\`\`dataview\n> LIST FROM [[${name}]]\n> \`\`\`\n`
     await importFolder(on, 'Vault', { 'Shelf.md': textFor('Books'), 'Shelf.base': spec })
     await rest(cast)
     await create(on, 'Books')
@@ -98,4 +101,43 @@ test('a name that was written for each row’s own neighbor stays', () =>
     await create(on, 'C/Books')
     await rest(cast)
     expect(await revOf(on, id)).toBe(rev)
+  }))
+
+test('the mirror’s files name the note that an imported view means, and a save there changes no name', () =>
+  withGroup(1, async (cast, on) => {
+    const text = fence('base', spec) + fence('dataview', query)
+    const texts = { 'Home/Table.md': text, 'Home/Shelf.base': `${spec}# A file\n` }
+    await importFolder(on, 'Vault', { ...texts, 'Categories/Books.md': '' })
+    await on.chooseMirror()
+    await rest(cast, 4_000)
+    await create(on, 'Home/Books')
+    await rest(cast, 4_000)
+    const ids = [await idWith(on, 'LIST'), await idWith(on, '# A file')]
+    for (const id of ids) expect(Object.values(texts)).toContain(await on.textOf(id))
+
+    for (const [at, [path, before]] of Object.entries(texts).entries()) {
+      const file = `${rootOf(on.machine)}/${path}`
+      const translated = before.replaceAll('Books', 'Categories/Books')
+      expect(cast.world.files.text(file)).toBe(translated)
+      cast.world.files.save(file, `${translated}# Saved ${at}\n`)
+      await rest(cast, 4_000)
+      expect(await on.textOf(ids[at])).toBe(`${before}# Saved ${at}\n`)
+    }
+  }))
+
+test('a folder whose view spec names each row’s own neighbor is taken in unchanged', () =>
+  withGroup(1, async (cast, on) => {
+    await on.chooseMirror()
+    await rest(cast)
+    const texts = {
+      'A/Books.md': 'A',
+      'B/Books.md': 'B',
+      'Shelf.base': spec,
+      'Table.md': fence('base', spec),
+    }
+    const fileAt = (path: string) => `${rootOf(on.machine)}/${path}`
+    for (const [path, text] of Object.entries(texts)) cast.world.files.save(fileAt(path), text)
+    await rest(cast, 6_000)
+    for (const [path, text] of Object.entries(texts))
+      expect(cast.world.files.text(fileAt(path))).toBe(text)
   }))

@@ -1,6 +1,7 @@
 import { buffer } from 'node:stream/consumers'
 import { unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
+import { withNoteLinks } from '../../../src-main/core/note-files/canvas-links.ts'
 import { zipOfNotes } from '../../../src-main/features/export/write-zip.ts'
 import { exampleNote } from '../../core/note-files/example-notes.ts'
 
@@ -27,6 +28,21 @@ test('without a list of files, as in a salvage, canvases and bases are written u
     notes: [{ id: linking.id }],
     files: [{ name: 'Books (2).base' }, { name: 'Books.base' }, { name: 'Work/Plan.canvas' }],
   })
+})
+
+test('the names in views are written as the files are called, and can be changed back', async () => {
+  const spec = (name: string) => `filters: 'file.hasLink("${name}")'\n`
+  const text = (name: string) => `[[A b]]\n\`\`\`dataview\nLIST FROM [[${name}]]\n\`\`\`\n`
+  const notes = [
+    exampleNote(1, { title: 'A: b', body: text('A: b') }),
+    exampleNote(2, { title: 'Books', dataKind: 'base', body: spec('A: b') }),
+  ]
+  const unpacked = unzipSync(await buffer(zipOfNotes(notes)))
+  const read = (path: string) => String(Buffer.from(unpacked[path]))
+  expect([read('A b.md'), read('Books.base')]).toEqual([text('A b'), spec('A b')])
+  const listed = JSON.parse(read('quire.json'))
+  expect(withNoteLinks('A b.md', text('A b'), listed.notes[0].links)).toBe(text('A: b'))
+  expect(withNoteLinks('Books.base', spec('A b'), listed.files[0].links)).toBe(spec('A: b'))
 })
 
 test('a note from before 1970 is exported, with its date in the manifest', async () => {

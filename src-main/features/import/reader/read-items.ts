@@ -5,7 +5,7 @@ import { canvasLengthMax } from '../../../../src-shared/canvas/canvas.ts'
 import { causeOf } from '../../../../src-shared/i18n/fields.ts'
 import { manifestName } from '../../../../src-shared/notes/file-names.ts'
 import { normalizePath } from '../../../../src-shared/notes/file-path.ts'
-import { withOriginalCards } from '../../../core/note-files/canvas-links.ts'
+import { withNoteLinks } from '../../../core/note-files/canvas-links.ts'
 import type { ChangedLink } from '../../../core/note-files/export-links.ts'
 import {
   damagedManifest,
@@ -79,13 +79,13 @@ function asListed(item: AttachmentItem, manifest: Manifest): AttachmentItem {
   const listed = manifest.files.get(normalizeIfValid(item.file.path))
   if (listed === undefined) return item
   const { links, ...exported } = listed
-  const bytes = links === undefined ? item.file.bytes : originalCanvas(item.file.bytes, links)
+  const bytes = links === undefined ? item.file.bytes : originalDataFile(item.file, links)
   return { ...item, file: { ...item.file, bytes }, exported }
 }
 
 /** Undoes the export's changes of links. A file that has become too large for a canvas, or is no UTF-8, stays as it is. */
-async function* originalCanvas(
-  bytes: InputAttachment['bytes'],
+async function* originalDataFile(
+  { path, bytes }: InputAttachment,
   links: readonly ChangedLink[],
 ): AsyncGenerator<Uint8Array> {
   const held: Uint8Array[] = []
@@ -98,7 +98,7 @@ async function* originalCanvas(
   }
   if (held.length === 0) return
   const whole = Buffer.concat(held)
-  yield isUtf8(whole) ? Buffer.from(withOriginalCards(whole.toString(), links)) : whole
+  yield isUtf8(whole) ? Buffer.from(withNoteLinks(path, whole.toString(), links)) : whole
 }
 
 function readFile(file: InputFile, manifest: Manifest, decoder: SourceDecoder): ReadItem {
