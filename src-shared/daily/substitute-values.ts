@@ -4,6 +4,7 @@
  */
 import type { SyntaxNode } from '@lezer/common'
 import { isScalar, parseDocument, visit } from 'yaml'
+import { escapeInQuotes } from '../basics/quoting.ts'
 import { escapeMarkdown, linkDestination } from '../html/escape.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
 import { frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
@@ -13,7 +14,6 @@ import { isTooDeep } from '../markdown/yaml/depth.ts'
 import { withoutLoneCr } from '../markdown/yaml/values.ts'
 import { rewrite } from '../views/editing/rewrite.ts'
 import { stringLiteral, viewSpecFenceEdits, withTexts } from '../views/editing/view-spec-texts.ts'
-import { escapeInQuotes } from '../views/quoting.ts'
 
 export interface Value {
   readonly text: string

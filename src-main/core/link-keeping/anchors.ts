@@ -14,12 +14,11 @@ import {
 import { byTarget } from '../../../src-shared/files/links.ts'
 import type { Edit } from '../../../src-shared/markdown/edits.ts'
 import { frontMatterOf } from '../../../src-shared/markdown/front-matter.ts'
-import { allLinksOf, areHeld, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
-import { parseOnce } from '../../../src-shared/markdown/parse.ts'
+import { areHeld, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { commonEnd, commonStart } from '../../../src-shared/merging/common-ends.ts'
 import { markOf } from '../../logic/edits/rewrites/records.ts'
-import { withViewLinks } from '../../logic/evaluator/view-links.ts'
+import { linksWithViews } from '../../logic/evaluator/view-links.ts'
 import { eachNamingLink } from './meanings.ts'
 
 export interface Anchor {
@@ -67,17 +66,6 @@ export function editsInNote(
   edits: readonly Edit[],
 ): readonly Edit[] {
   return kind === 'base' ? edits : sourceEdits(kind, text, edits)
-}
-
-/** The links of a `linkedText`, with the names in its views. `parsed`: the result of `allLinksOf`, if it is known. */
-export function linksWithViews(
-  markdown: string,
-  kind: DataKind | null,
-  parsed?: Iterable<MarkdownLink>,
-): Iterable<MarkdownLink> {
-  const parse = parseOnce()
-  const all = kind === 'base' ? [] : (parsed ?? allLinksOf(markdown, parse))
-  return areHeld(all) ? withViewLinks(all, markdown, kind, parse) : all
 }
 
 /** None in a note with more than `noteLinksMax` links. */

@@ -2,6 +2,7 @@
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { folderOf } from '../../../src-shared/basics/paths.ts'
+import { escapeInQuotes } from '../../../src-shared/basics/quoting.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { applyEdits, disjointEdits } from '../../../src-shared/markdown/edits.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
@@ -11,7 +12,6 @@ import {
   viewSpecFenceEdits,
   withTexts,
 } from '../../../src-shared/views/editing/view-spec-texts.ts'
-import { escapeInQuotes } from '../../../src-shared/views/quoting.ts'
 import {
   namesInQuery,
   type Query,

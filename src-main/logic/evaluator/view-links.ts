@@ -3,7 +3,8 @@ import { isCollection, parseDocument, type Scalar, visit } from 'yaml'
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { baseLengthMax } from '../../../src-shared/ipc/views.ts'
 import { createLink, type MarkdownLink, type ViewForm } from '../../../src-shared/markdown/link.ts'
-import { type Parse, parseMarkdown } from '../../../src-shared/markdown/parse.ts'
+import { allLinksOf, areHeld } from '../../../src-shared/markdown/links.ts'
+import { type Parse, parseMarkdown, parseOnce } from '../../../src-shared/markdown/parse.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { spansInFence, viewSpecFencesIn } from '../../../src-shared/markdown/view-fences.ts'
 import { isTooDeep } from '../../../src-shared/markdown/yaml/depth.ts'
@@ -30,15 +31,18 @@ export function viewLinksIn(
   return [...inSpecs, ...linksInQueries(text, parse)]
 }
 
-/** The text's own links, and those of its views. What only looks like a fence, as in a block of HTML, may hold ordinary links. */
-export function withViewLinks(
-  links: readonly MarkdownLink[],
+/** The text's own links, and the names in its views, unless it has more than `noteLinksMax`. `parsed`: its `allLinksOf`, if known. */
+export function linksWithViews(
   text: string,
-  kind: DataKind | null = null,
-  parse: Parse = parseMarkdown,
-): readonly MarkdownLink[] {
+  kind: DataKind | null,
+  parsed?: Iterable<MarkdownLink>,
+): Iterable<MarkdownLink> {
+  const parse = parseOnce()
+  const links = kind === 'base' ? [] : (parsed ?? allLinksOf(text, parse))
+  if (!areHeld(links)) return links
   const inViews = viewLinksIn(text, kind, parse)
   if (inViews.length === 0) return links
+  // What only looks like a fence, as in a block of HTML, may hold ordinary links.
   const starts = new Set(links.map(({ pathSpan }) => pathSpan.from))
   return [...links, ...inViews.filter(({ pathSpan }) => !starts.has(pathSpan.from))]
 }
