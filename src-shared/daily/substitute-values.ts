@@ -4,11 +4,11 @@
  */
 import type { SyntaxNode } from '@lezer/common'
 import { isScalar, parseDocument, visit } from 'yaml'
-import { escapeInQuotes } from '../basics/quoting.ts'
 import { escapeMarkdown, linkDestination } from '../html/escape.ts'
 import { applyEdits, type Edit } from '../markdown/edits.ts'
 import { frontMatterOf, linesOfField } from '../markdown/front-matter.ts'
 import { parseMarkdown } from '../markdown/parse.ts'
+import { escapeInQuotes } from '../markdown/quoting.ts'
 import { wikiSpelling } from '../markdown/wiki-spelling.ts'
 import { isTooDeep } from '../markdown/yaml/depth.ts'
 import { withoutLoneCr } from '../markdown/yaml/values.ts'

@@ -23,7 +23,7 @@ import { type FileRecord, fileKey, sourceOf } from './file.ts'
 
 export type { LinkHome } from '../markdown/paths.ts'
 
-import { escapeInQuotes } from '../basics/quoting.ts'
+import { escapeInQuotes } from '../markdown/quoting.ts'
 
 /** `source` and `path` come from the note's origin. Both are "" for a note created in the app. */
 export function homeOf(source: string, path: string): LinkHome {

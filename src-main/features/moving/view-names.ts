@@ -2,9 +2,9 @@
 import type { DataKind } from '../../../src-shared/basics/data-kind.ts'
 import { fail, type Outcome, ok } from '../../../src-shared/basics/outcome.ts'
 import { folderOf } from '../../../src-shared/basics/paths.ts'
-import { escapeInQuotes } from '../../../src-shared/basics/quoting.ts'
 import { asMarkdown, sourceEdits } from '../../../src-shared/canvas/projection.ts'
 import { applyEdits, disjointEdits } from '../../../src-shared/markdown/edits.ts'
+import { escapeInQuotes } from '../../../src-shared/markdown/quoting.ts'
 import { isInNotebook } from '../../../src-shared/notes/scope.ts'
 import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
 import {

@@ -4,8 +4,8 @@
  * [Y5] Only a link, or a string that an expression uses as such a name, is changed, and it then evaluates to the new name.
  */
 
-import { escapeInQuotes } from '../../../src-shared/basics/quoting.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
+import { escapeInQuotes } from '../../../src-shared/markdown/quoting.ts'
 import { rewrite } from '../../../src-shared/views/editing/rewrite.ts'
 import { stringLiteral, withTexts } from '../../../src-shared/views/editing/view-spec-texts.ts'
 import { type Expression, parseExpression } from './expression.ts'

@@ -4,8 +4,8 @@
  * [Y6] Each name in a query finds what it found, or the query is reported. Only a merge adds to that, and only names change.
  */
 
-import { escapeInQuotes } from '../../../src-shared/basics/quoting.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
+import { escapeInQuotes } from '../../../src-shared/markdown/quoting.ts'
 import { type NameChange, nameAfterRename } from '../../../src-shared/notes/replicated/renaming.ts'
 import { foldName, isSameName } from '../../../src-shared/notes/scope.ts'
 import { attempt, Fault } from '../../../src-shared/views/faults.ts'
