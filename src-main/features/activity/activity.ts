@@ -15,6 +15,7 @@ import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import { Coalesced } from '../../logic/scheduling/coalesce.ts'
 import { ActivityFile } from './activity-file.ts'
 import { type ArrivalParts, Arrivals } from './arrivals.ts'
+import { reportsCopy } from './conflict-copies.ts'
 import { occurrenceOf, pathsByFileId } from './dropped-changes.ts'
 import { EventList, type Occurrence, type StoredEvent } from './event-list.ts'
 import {
@@ -84,6 +85,7 @@ export class Activity {
     if (parts === this.#followed?.parts) return
     this.#waiting.push(...this.#takeArrivals())
     this.#followed = { parts, arrivals: new Arrivals(parts), situation: startingSituation(parts) }
+    this.#followed.arrivals.recallCopies()
     this.#stopAwaiting()
     this.#stopAwaiting = this.#ports.clock.after(absenceMs, () => {
       void this.#inTurn(() => this.#recordAbsent())
@@ -253,7 +255,7 @@ export class Activity {
     this.#unsaved.clear()
     try {
       await this.#file.save(changed, all)
-      if (isDurable) await this.#file.sync()
+      if (isDurable || changed.some(reportsCopy)) await this.#file.sync()
       this.#isFailing = false
     } catch (error) {
       for (const { id } of changed) this.#unsaved.add(id)

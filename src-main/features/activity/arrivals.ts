@@ -1,7 +1,7 @@
 /** Collects what other devices did, as the log is applied. This is on the write path: it only fills maps. */
 
 import type { DeviceId, NoteId } from '../../../src-shared/basics/ids.ts'
-import { fileKey } from '../../../src-shared/files/file.ts'
+import type { FileRecord } from '../../../src-shared/files/file.ts'
 import type { NoteKind } from '../../../src-shared/ipc/activity.ts'
 import { isTrashRecord } from '../../../src-shared/notes/edited-in-trash.ts'
 import type { HeldNote } from '../../../src-shared/notes/evicted-text.ts'
@@ -14,7 +14,7 @@ import type { PendingNote } from '../../logic/edits/pending.ts'
 import { unsealedOf } from '../../logic/edits/queue.ts'
 import type { Applied } from '../../logic/replicated/apply-entry.ts'
 import type { NotesState } from '../../logic/replicated/state.ts'
-import { occurrenceOf } from './dropped-changes.ts'
+import { conflictCopiesSince, occurrenceOfCopy } from './conflict-copies.ts'
 import type { Occurrence } from './event-list.ts'
 
 export interface ArrivalParts {
@@ -40,8 +40,8 @@ const kindsOfCommands: Partial<Record<NoteCommand['kind'], NoteKind>> = {
 export class Arrivals {
   readonly #parts: ArrivalParts
   readonly #batches = new Map<string, Batch>()
-  /** The log index of each conflict copy that a replacement has left, by the copy's key. */
-  readonly #conflictCopies = new Map<string, number>()
+  /** The conflict copies that replacements have left, by their log index. */
+  readonly #conflictCopies = new Map<number, FileRecord>()
   #index: number
 
   constructor(parts: ArrivalParts) {
@@ -51,6 +51,12 @@ export class Arrivals {
 
   get isEmpty(): boolean {
     return this.#batches.size === 0 && this.#conflictCopies.size === 0
+  }
+
+  /** Collects the conflict copies that this membership may not have reported: those made during its join or its start, or just before a crash. */
+  recallCopies(): void {
+    const { selfId, machine } = this.#parts
+    this.#collectCopiesSince(machine.state.members.get(selfId)?.addedAt ?? machine.index)
   }
 
   /** Call before the pending edits are merged with the entry. A bundle's command has an earlier index than the entry that applies it. */
@@ -63,7 +69,7 @@ export class Arrivals {
       if (command.kind === 'files.mark') return
       const [, former] = result.changed
       if (command.kind === 'files.replace' && former?.state === 'active')
-        this.#conflictCopies.set(fileKey(former), index)
+        this.#conflictCopies.set(index, former)
       const author = this.#authorOf(command)
       if (author === selfId) return
       const added = result.changed.filter((file) => !isRenameMarker(file))
@@ -95,6 +101,7 @@ export class Arrivals {
     const { selfId, machine } = this.#parts
     const since = this.#index
     this.#index = machine.index
+    this.#collectCopiesSince(since)
     for (const note of machine.state.notes.values()) {
       if (note.index <= since) continue
       for (const [id, { index, at }] of Object.entries(note.seqs)) {
@@ -117,11 +124,8 @@ export class Arrivals {
     const batches = [...this.#batches.values()]
     this.#batches.clear()
     const copies = [...this.#conflictCopies]
-      .filter(([, index]) => index > reportedIndex)
-      .map(([key]) => ({
-        ...occurrenceOf({ action: 'name', reason: 'file-changed', key }),
-        position,
-      }))
+      .filter(([index]) => index > reportedIndex)
+      .map(([, copy]) => ({ ...occurrenceOfCopy(copy), position }))
     this.#conflictCopies.clear()
     const arrived = batches.flatMap(({ kind, device, indexes }): Occurrence[] => {
       const ids = [...indexes].filter(([, index]) => index > reportedIndex).map(([id]) => id)
@@ -136,6 +140,11 @@ export class Arrivals {
       ]
     })
     return [...arrived, ...copies]
+  }
+
+  #collectCopiesSince(index: number): void {
+    for (const copy of conflictCopiesSince(this.#parts.machine.state.files, index))
+      this.#conflictCopies.set(copy.changedAt, copy)
   }
 
   #authorOf(stamp: Pick<Stamp, 'client' | 'at'>): DeviceId {

@@ -48,7 +48,7 @@ test.each([false, true])('the same file on both is no problem (carried: %s)', as
   expect(await problemsOfBoth(world)).toEqual([])
 })
 
-test('when both devices have replaced a file, Activity names the conflict copy', async () => {
+test('when both devices have replaced a file, Activity names the conflict copy on both', async () => {
   const world = await Pair.on(group)
   await world.put('scan.png', 'First')
   await world.put('scan.png', 'Second')
@@ -64,5 +64,6 @@ test('when both devices have replaced a file, Activity names the conflict copy',
   await world.settle()
   const copy = Object.keys(await world.files()).find((path) => path !== 'scan.png')
   const sentence = `A file was replaced in two places. The other version is kept as “${copy}”`
-  expect(new Set(await problemsOfBoth(world))).toEqual(new Set([sentence]))
+  expect(await world.problems()).toEqual([sentence])
+  expect(await world.problems(world.other)).toEqual([sentence])
 })

@@ -32,7 +32,7 @@ function start(disk: LyingDisk, index = 0, members: readonly object[] = []) {
     linkIn: async ([id], linkId) => links.get(`${id} ${linkId}`),
     changed: () => undefined,
   })
-  const group = { members: new Map(), confState: { voters: [] } }
+  const group = { members: new Map(), files: new Map(), confState: { voters: [] } }
   const machine = { index, state: { notes: new Map(), purged: new Map(), ...group } }
   const arrivals = { joining: [] as string[] }
   activity.follow({

@@ -50,6 +50,7 @@ const names = Object.keys(stories)
 const house = new Household()
 const written = new Set<string>()
 const notes: string[] = []
+let host: Device
 let joiner: Device
 
 const committed = (device) =>
@@ -111,7 +112,8 @@ beforeAll(async () => {
   await act(joiner, 'joiner')
   const body = `${await textOf(joiner, notes[0])}A word\n`
   applied(await joiner.notes.putText(notes[0], { body, baseRev: null }, wait))
-  await house.pair(await house.start('A', dirOfA), joiner, true)
+  host = await house.start('A', dirOfA)
+  await house.pair(host, joiner, true)
   await committed(joiner)
   await until('B has all bytes', () => hasAll(joiner))
   await until('all is sent', async () => (await joiner.status()).outbox.pending === 0)
@@ -137,4 +139,17 @@ test.each(names)('[E25] links open the replacement, and no content is lost: %s',
   )
   const others = files.filter(({ path, isTrashed }) => !isTrashed && !opens.startsWith(path))
   expect(await Promise.all(others.map(contentOf))).toEqual(beside.map((each) => `${name} ${each}`))
+})
+
+test('Activity names the conflict copies on both devices', async () => {
+  const files = await joiner.files.list({ note: null, unused: null })
+  const copies = files.map(({ path }) => path).filter((path) => path.includes('(conflict'))
+  expect(copies).toHaveLength(2)
+  const reported = async (device) => {
+    const { events } = await device.activity.list()
+    const twice = events.filter(({ kind }) => kind === 'file-name-taken')
+    return twice.flatMap(({ reason, path }) => (reason === 'file-changed' ? path : [])).sort()
+  }
+  for (const device of [host, joiner])
+    await expect.poll(() => reported(device), { timeout: wait.ms }).toEqual(copies.toSorted())
 })
