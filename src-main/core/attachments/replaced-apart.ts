@@ -1,8 +1,9 @@
 /**
  * Finds the attachments that two groups with a common past hold with different contents, because one or both have replaced them. A replaced
- * content keeps its record as a copy, and a renamed file its tombstone, so the two file tables tell which side went on from the other's content.
+ * content keeps its record as a copy, also after a purge, so the two file tables tell which side went on from the other's content.
  *
  * [E25] A content that only one side has replaced gives way to the replacement. If both have, one content stays as a conflict copy.
+ * [P24] A file is paired only with itself, and a content gives way only to a side that has had it.
  */
 
 import { pushTo } from '../../../src-shared/basics/collections.ts'
@@ -14,7 +15,7 @@ import {
   fileKey,
 } from '../../../src-shared/files/file.ts'
 import { copyKindOf, isFormerContent } from '../../../src-shared/files/replacing.ts'
-import { FormerPaths, shownFiles } from './former-paths.ts'
+import { shownFiles } from './former-paths.ts'
 
 /** One file, as the joining device and the group have it. */
 export interface ReplacedFile {
@@ -31,7 +32,7 @@ interface Lineage {
   readonly file: FileRecord
   /** The contents that it had before a replacement, also those that are purged. */
   readonly copies: readonly FileRecord[]
-  /** The file, its copies, and its records under former paths. */
+  /** The file and its copies. */
   readonly records: readonly FileRecord[]
 }
 
@@ -56,7 +57,8 @@ export function findReplacedFiles(
     if (equal !== undefined) paired.add(equal)
     if (equal !== undefined || namesakes.length === 0) return []
     const ours = ourLineageOf(file)
-    const candidates = namesakes.map(theirLineageOf)
+    const twin = namesakes.find((each) => areRenamedAlike(file, each))
+    const candidates = (twin === undefined ? namesakes : [twin]).map(theirLineageOf)
     const isChanged = file.changedAt > index
     const theirs =
       candidates.find((each) => follows(each, ours) || (isChanged && follows(ours, each))) ??
@@ -84,12 +86,17 @@ function comparedFiles(table: FileTable): readonly FileRecord[] {
     .toSorted((a, b) => Number(a.formerPaths === undefined) - Number(b.formerPaths === undefined))
 }
 
+/** A newer file may have a former path of theirs, and its copies would then pass for copies of both. */
+function areRenamedAlike(one: FileRecord, other: FileRecord): boolean {
+  const areRenamed = one.formerPaths !== undefined && other.formerPaths !== undefined
+  return areRenamed && fileKey(one) === fileKey(other)
+}
+
 function keysOf({ source, path, formerPaths = [] }: FileRecord): readonly string[] {
   return [path, ...formerPaths].map((each) => fileKey({ source, path: each }))
 }
 
 function createTracer(table: FileTable): (file: FileRecord) => Lineage {
-  const paths = new FormerPaths(table)
   const labeled = [...table.values()].filter(({ path }) => path.includes(' ('))
   return (file) => {
     const addresses = [file.path, ...(file.formerPaths ?? [])].map((path) =>
@@ -98,10 +105,7 @@ function createTracer(table: FileTable): (file: FileRecord) => Lineage {
     const copies = labeled.filter((copy) =>
       addresses.some((address) => copyKindOf(addressOf(copy), address) !== null),
     )
-    const leftovers = keysOf(file)
-      .flatMap((key) => table.get(key) ?? [])
-      .filter((record) => record.state === 'purged' || paths.isHidden(record))
-    return { file, copies, records: [file, ...copies, ...leftovers] }
+    return { file, copies, records: [file, ...copies] }
   }
 }
 
