@@ -12,9 +12,9 @@ export function conflictCopiesSince(files: FileTable, index: number): readonly F
   // One command changes both. If it has added both, as an import may, they have the same date.
   const isDisplacedBy = (copy: FileRecord, file: FileRecord): boolean =>
     file.changedAt === copy.changedAt && file.at !== copy.at && isConflictCopy(copy.path, file.path)
-  return changed.filter(
-    (copy) => copy.path.includes(' (conflict ') && changed.some((file) => isDisplacedBy(copy, file)),
-  )
+  return changed
+    .filter(({ path }) => path.includes(' (conflict '))
+    .filter((copy) => changed.some((file) => isDisplacedBy(copy, file)))
 }
 
 export function occurrenceOfCopy(copy: FileRecord): Occurrence {
