@@ -147,7 +147,7 @@ export const remedies: readonly (readonly [ManualSection, ...codes: string[]])[]
   ['lostHost', 'activity.older-copy', 'lost.phones'],
   ['conflict', 'activity.conflict'],
   ['nameClash', 'activity.link-changed', 'activity.gone-link-changed', 'activity.file-name-taken'],
-  ['droppedChange', 'activity.file-not-'],
+  ['droppedChange', 'activity.file-not-', 'activity.file-replaced-twice'],
   ['importEncodings', 'import.unknown-encoding', 'import.encoding-'],
   ['importPhone', 'import.copy-'],
   [
