@@ -70,7 +70,7 @@ test('Activity opens an assistant’s changes, and undoes one note and then all'
   await expect(added).toHaveText(['lantern', 'map'])
   await expect(dialog.locator('.cm-deletedLine', { hasText: 'stove' })).toHaveCount(0)
   await api.call('DELETE /v1/notes/{id}', { id: packing })
-  await expect(dialog.getByRole('option').first()).toHaveText(/Packing list.*Moved to Trash/)
+  await expect(dialog.getByRole('option').first()).toHaveText(/Packing list.*In Trash/)
 
   await button('Undo for this note').press('Enter')
   await expect(dialog.getByRole('status')).toHaveText('1 of 4 notes undone.')

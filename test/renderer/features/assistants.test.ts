@@ -4,7 +4,7 @@ import { parse as parseToml } from 'smol-toml'
 import { expect, test } from 'vitest'
 import { deviceOptionsOf, type ServeOptions } from '../../../src-main/entry/serve/options.ts'
 import { clientLines, clients } from '../../../src-renderer/features/assistants/client-lines.ts'
-import { fieldChanges } from '../../../src-renderer/features/history/assistant/wording.ts'
+import { fieldChanges, stateLabel } from '../../../src-renderer/features/history/assistant/wording.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { testOnLinux } from '../../support/skipping.ts'
 
@@ -95,4 +95,9 @@ test('the review names each change besides the text', () => {
     'Put into the notebook “Inbox”',
     'Tags added: old and both',
   ])
+})
+
+test('the review does not say that the assistant moved a note which is in Trash', () => {
+  const note = { id: 'a', title: 'A', isCreated: false, undo: null }
+  expect([stateLabel(note, false), stateLabel(note, true)]).toEqual(['Changed', 'In Trash'])
 })

@@ -9,14 +9,12 @@ import { stateLabel } from './wording.ts'
 
 interface ChangedNoteListProps {
   readonly notes: readonly ChangedNote[]
-  /** False for a replacement, whose notes in Trash were there before. */
-  readonly mayTrash: boolean
   readonly chosen: number
   readonly onChoose: (at: number) => void
 }
 
 /** Lists the notes that an assistant has changed, each with the result of its undo, if any. */
-export function ChangedNoteList({ notes, mayTrash, chosen, onChoose }: ChangedNoteListProps) {
+export function ChangedNoteList({ notes, chosen, onChoose }: ChangedNoteListProps) {
   const { byId } = useStore(useNoteStore())
   const { list, option } = useListbox(t('Changed notes'), notes.length, chosen, onChoose)
   return (
@@ -32,7 +30,7 @@ export function ChangedNoteList({ notes, mayTrash, chosen, onChoose }: ChangedNo
             ) : (
               note.undo !== null && <Check size={13} aria-hidden />
             )}
-            {stateLabel(note, mayTrash && byId.get(note.id)?.trashed === true)}
+            {stateLabel(note, byId.get(note.id)?.trashed === true)}
           </span>
         </div>
       ))}

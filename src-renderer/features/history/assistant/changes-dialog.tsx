@@ -103,7 +103,6 @@ function Review({ changes, onClose }: DialogProps & { readonly changes: Connecti
         <div className="history-list">
           <ChangedNoteList
             notes={notes}
-            mayTrash={!isReplacement({ id: connection })}
             chosen={notes.indexOf(chosen)}
             onChoose={(at) => choose(notes[at]?.id ?? null)}
           />

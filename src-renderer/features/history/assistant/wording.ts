@@ -16,7 +16,8 @@ import { formatList } from '../../../ui/number-format.ts'
 export function stateLabel({ undo, isCreated }: ChangedNote, isTrashed: boolean): string {
   switch (undo) {
     case null:
-      if (isTrashed) return t('Moved to Trash')
+      // Somebody else may have put it there, before or after the change.
+      if (isTrashed) return t('In Trash')
       return isCreated ? t('Newly created') : t('Changed')
     case 'undone':
       return t('Undone')
