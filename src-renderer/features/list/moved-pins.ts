@@ -7,11 +7,8 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { hasName, isInNotebook } from '../../../src-shared/notes/scope.ts'
 import type { NoteChange, NotesById } from '../../notes/note-map.ts'
 import type { Readable } from '../../ui/store.ts'
-import { changesBetween, namesOf } from './note-changes.ts'
+import { changesBetween, movePauseMs, namesOf } from './note-changes.ts'
 import { addPinAfter, type Pin, pins } from './sidebar-pins.ts'
-
-/** A restoration moves its notes in several steps. Moves that are further apart than this are unrelated. */
-export const movePauseMs = 10_000
 
 /** The notes of a pinned name that have got another, by that name. */
 type Moves = Map<string, Set<NoteId>>

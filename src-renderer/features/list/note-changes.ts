@@ -3,6 +3,9 @@ import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
 import { tagsOf } from '../../../src-shared/notes/scope.ts'
 import { type NoteChange, NoteMap, type NotesById } from '../../notes/note-map.ts'
 
+/** A restoration moves its notes in several steps. Moves that are further apart than this are unrelated. */
+export const movePauseMs = 10_000
+
 export function changesBetween(from: NotesById, to: NotesById): readonly NoteChange[] {
   return (
     NoteMap.changes(from, to) ??

@@ -21,6 +21,7 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
   /** The same for what this window shows. */
   let shownIds: readonly unknown[] = []
   let known: readonly NameChange[] = []
+  let ownRenames = 0
   const lock = new Lock()
   /** One window at a time, so that the one which renames is the one which can undo what has followed. */
   const inTurn = <T>(work: () => Promise<T>): Promise<T> =>
@@ -54,16 +55,17 @@ export function followRenames({ bridge, status, store, browse, organize }: Ports
     if (query !== browse.get().query) browse.search(query)
   }
 
-  organize.renameWith((change, onRenamed) =>
-    inTurn(async () => {
+  organize.renameWith((change, onRenamed) => {
+    ownRenames++
+    return inTurn(async () => {
       const error = await store.renameAll(change, onRenamed)
       if (error === null) await catchUp(change).catch(unlessLost)
       return error
-    }),
-  )
+    }).finally(() => ownRenames--)
+  })
   watchRevertedRenames(
     store,
-    () => known,
+    () => (ownRenames > 0 ? null : known),
     (change) => organize.follow(change.what, renamer(change), change),
   )
   const refresh = (): Promise<void> => inTurn(() => catchUp())

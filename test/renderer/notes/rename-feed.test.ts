@@ -1,5 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { afterEach, expect, test, vi } from 'vitest'
+import { movePauseMs } from '../../../src-renderer/features/list/note-changes.ts'
 import { followRenames } from '../../../src-renderer/features/list/rename-feed.ts'
 import { followRenamedNotes } from '../../../src-renderer/features/list/renamed-notes.ts'
 import { createSavedSearches } from '../../../src-renderer/features/list/saved-searches.ts'
@@ -8,7 +9,10 @@ import { createOrganize } from '../../../src-renderer/notes/organize.ts'
 import { createNotices } from '../../../src-renderer/ui/announce.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
 
-afterEach(() => vi.unstubAllGlobals())
+afterEach(() => {
+  vi.unstubAllGlobals()
+  vi.useRealTimers()
+})
 
 const search = (notebook: string, tag = 'trip') => ({
   query: `#${tag}/rail`,
@@ -172,4 +176,41 @@ test.each([
   const { shown } = await open()
   put('plan', { title })
   expect([saved().query, shown().query]).toEqual([expected, expected])
+})
+
+/** The notes `a` and `b` and the saved search are in Job, which was Work. */
+async function afterRename() {
+  const device = start(everywhere('notebook:Work'))
+  const { organize } = await device.open()
+  await device.rename('notebook', 'Work', 'Job')
+  for (const id of ['a', 'b']) device.put(id, { title: id, notebook: 'Job' })
+  return { ...device, organize }
+}
+
+test('a saved search follows a notebook into the one whose name it had', async () => {
+  const { put, rename, saved } = await afterRename()
+  for (const id of ['a', 'b']) put(id, { notebook: 'Work/Job' })
+  await rename('notebook', 'Job', 'Work/Job')
+  expect(saved().query).toBe('notebook:Work/Job')
+})
+
+test.each([
+  [movePauseMs, 'notebook:Work'],
+  [movePauseMs + 1, 'notebook:Job'],
+])('a notebook is emptied %i ms after a note went to its old name: %s', async (ms, query) => {
+  vi.useFakeTimers({ toFake: ['Date'] })
+  const { put, saved } = await afterRename()
+  put('a', { notebook: 'Work' })
+  vi.setSystemTime(Date.now() + ms)
+  put('b', { notebook: 'Firm' })
+  expect(saved().query).toBe(query)
+})
+
+test('a window’s own rename to a former name is left to the action that can undo it', async () => {
+  const { put, organize, saved } = await afterRename()
+  const renaming = organize.renameNotebook('Job', 'Work')
+  for (const id of ['a', 'b']) put(id, { notebook: 'Work' })
+  expect(saved().query).toBe('notebook:Job')
+  await renaming
+  expect(saved().query).toBe('notebook:Work')
 })

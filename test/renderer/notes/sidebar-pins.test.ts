@@ -1,4 +1,5 @@
 import { afterAll, expect, test, vi } from 'vitest'
+import { movePauseMs } from '../../../src-renderer/features/list/note-changes.ts'
 import { NoteMap } from '../../../src-renderer/notes/note-map.ts'
 import { createStore } from '../../../src-renderer/ui/store.ts'
 import type { NoteSummary } from '../../../src-shared/ipc/contract.ts'
@@ -8,9 +9,7 @@ vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(stored), setItem: 
 const { followPins, pins, togglePin } = await import(
   '../../../src-renderer/features/list/sidebar-pins.ts'
 )
-const { followMovedPins, movePauseMs } = await import(
-  '../../../src-renderer/features/list/moved-pins.ts'
-)
+const { followMovedPins } = await import('../../../src-renderer/features/list/moved-pins.ts')
 afterAll(() => vi.unstubAllGlobals())
 
 const shown = () => pins.get().map(({ kind, path }) => (kind === 'tag' ? `#${path}` : path))
