@@ -98,8 +98,15 @@ async function missedTarget(inquiry: Inquiry, link: MarkdownLink): Promise<Targe
   const present = new NameView(ports)
   const now = present.meaningWithTrash(id, link)
   const target = targetOf(earlier.meaningWithTrash(id, link))
-  const isKept = target && opens(ports, now, target) && !isNewlyShared(id, link, earlier, present)
-  if (!target || isKept || isMergedInto(ports, target, now)) return undefined
+  if (!target) return undefined
+  if (opens(ports, now, target)) {
+    // Only some rows of a view spec may miss the target. A namesake from the same folder was always meant for those.
+    const rival = present.rivalInRows(id, link)
+    if (rival === null || earlier.dependsOnRow(id, link)) return undefined
+    if (hasOneImporter(ports, id, rival)) return undefined
+    return (await awaitsImport(inquiry, target, rival, earlier)) ? undefined : target
+  }
+  if (isMergedInto(ports, target, now)) return undefined
   // The rows of a view spec read its names as before, wherever the view's own note goes.
   const isViewMoved = isMove(earlier.notes.get(id) ?? null, indexedNames(ports.index, id))
   if (isViewMoved && earlier.dependsOnRow(id, link)) return undefined
@@ -107,10 +114,6 @@ async function missedTarget(inquiry: Inquiry, link: MarkdownLink): Promise<Targe
   const hasMoved = isMove(view.notes.get(target) ?? null, indexedNames(ports.index, target))
   if (now === undefined && arrived.has(target) && !hasMoved) return undefined
   return (await awaitsImport(inquiry, target, now, earlier)) ? undefined : target
-}
-
-function isNewlyShared(id: NoteId, link: MarkdownLink, earlier: NameView, now: NameView): boolean {
-  return now.dependsOnRow(id, link) && !earlier.dependsOnRow(id, link)
 }
 
 /** An import may come in several parts. Its links mean what they mean in its folder, and not what they open until the rest is there. */

@@ -56,19 +56,20 @@ export function meaningOf(link: MarkdownLink | LinkName, place: LinkPlace): Mean
   return file?.note ?? file ?? id
 }
 
-/** Each row of a view spec reads a name from its own notebook. True if a row beside a namesake would find another note than the view's own does. */
-export function dependsOnRow(link: MarkdownLink, { names, location }: LinkPlace): boolean {
-  if (!link.inView?.isInSpec) return false
+/** Each row of a view spec reads a name from its own notebook. This is a note that some row would find, and the view's own note does not. */
+export function rivalInRows(link: MarkdownLink, { names, location }: LinkPlace): NoteId | null {
+  if (!link.inView?.isInSpec) return null
   const name = { form: 'wiki', name: link.path } as const
   const meant = names.resolve(location, name)?.note
   const others = names.with([])
   for (let found = meant; found !== undefined; found = others.resolve(location, name)?.note) {
     const beside = { id: '', source: location.source, folder: found.folder }
-    if (names.resolve(beside, name)?.note.id !== meant?.id) return true
+    const inRow = names.resolve(beside, name)?.note.id
+    if (inRow !== meant?.id) return inRow ?? found.id
     if (others.get(found.id) === undefined) break
     others.hide(found.id)
   }
-  return false
+  return null
 }
 
 export function idOf(to: Destination): NoteId | undefined {
@@ -157,7 +158,7 @@ export function reaching(
   return (path) => {
     const destination = fileLinkSource(link, path)
     const respelled = { ...link, path, destination }
-    if (link.inView?.barred.test(path) || dependsOnRow(respelled, place)) return false
+    if (link.inView?.barred.test(path) || rivalInRows(respelled, place) !== null) return false
     return leadsTo(meaningOf(respelled, place), to)
   }
 }

@@ -5,7 +5,7 @@ import { type LinkName, NameTable } from '../../../src-shared/links/name-table.t
 import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { IndexedNotes } from '../link-index/indexed-notes.ts'
 import { homeOfNote } from '../notes/note-home.ts'
-import { dependsOnRow, type LinkPlace, type Meaning, meaningOf } from './meanings.ts'
+import { type LinkPlace, type Meaning, meaningOf, rivalInRows } from './meanings.ts'
 import type { NamedNote } from './meanings-file.ts'
 import { indexedNames } from './name-changes.ts'
 
@@ -46,8 +46,12 @@ export class NameView {
     return meaningOf(link, this.place(id))
   }
 
+  rivalInRows(id: NoteId, link: MarkdownLink): NoteId | null {
+    return link.inView === undefined ? null : rivalInRows(link, this.place(id))
+  }
+
   dependsOnRow(id: NoteId, link: MarkdownLink): boolean {
-    return link.inView !== undefined && dependsOnRow(link, this.place(id))
+    return this.rivalInRows(id, link) !== null
   }
 
   /** What the link opens, or else the note in Trash that it waits for. */

@@ -31,3 +31,17 @@ test.for([0, 1])('a later import without a source takes no link, made on device 
     expect(await openedBy(laptop, id)).toEqual(before)
   }),
 )
+
+test.for(['Vault', ''])('a view spec for each row’s own neighbor stays, from %j', (source) =>
+  withGroup(2, async (cast, laptop, nas) => {
+    const shelf = '```base\nfilters: file.hasLink("Books")\n```\n'
+    const { links } = await laptop.done('the member', laptop.device.member())
+    await links.keeper.inBatch(async () => {
+      await importFolder(laptop, source, { 'Shelf.md': shelf, 'A/Books.md': 'A' })
+      await cast.world.run(10_000)
+      await importFolder(laptop, source, { 'B/Books.md': 'B' })
+    })
+    await rest(cast, 10_000)
+    for (const on of [laptop, nas]) expect(await on.textOf(await idWith(on, 'hasLink'))).toBe(shelf)
+  }),
+)
