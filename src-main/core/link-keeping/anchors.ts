@@ -177,7 +177,7 @@ function pairAlike<Earlier extends Anchor, Later extends Anchor>(
 
 /** Links, names in views, and the marks that turn them into code or a comment. */
 const linkLike =
-  /`+|~~~|%%|<!--|-->|\[\[.*?\]\]|\]\((?:.*\)|.*)|\]:.*|(?:link|file|linksTo)\(.*|(?:src|href|poster|data)\s*=\s*(?:"[^"\n]*|'[^'\n]*|\S*)/gi
+  /`+|~~~|%%|<!--|-->|\[\[.*?\]\]|\]\((?:.*\)|.*)|\]:.*|(?:link|file|linksTo)\(\s*\\?["'].*|(?:src|href|poster|data)\s*=\s*(?:"[^"\n]*|'[^'\n]*|\S*)/gi
 
 /** False if the lines that the edit has touched show the same links. Much faster than a parse, but blind to indented code. */
 export function mayChangeLinks(before: string, after: string): boolean {

@@ -100,6 +100,8 @@ test.for([
   ['words beside a link', 'See [[Plan]]', 'Please see [[Plan]]', false],
   ['words after a link', 'See [it](Plan.md)', 'See [it](Plan.md) soon', false],
   ['a line without links', '[[Plan]]\nOne', '[[Plan]]\nOne more', false],
+  ['words after a call without a name', 'Send the file(s)', 'Send the file(s) soon', false],
+  ['a name in a view', 'file.hasLink("Plan")', 'file.hasLink("Plans")', true],
   ['a wiki link’s name', 'See [[Plan]]', 'See [[Plans]]', true],
   ['closing brackets', 'See [[Plan', 'See [[Plan]]', true],
   ['a destination', '[it](Plan.md)', '[it](Trip.md)', true],
