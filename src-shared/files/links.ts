@@ -17,13 +17,12 @@ import { escapeForQuote } from '../markdown/front-matter-links.ts'
 import { isFileValue } from '../markdown/link.ts'
 import { eachLink, type MarkdownLink } from '../markdown/links.ts'
 import { type LinkHome, nameKey, PathIndex, type VaultPath } from '../markdown/paths.ts'
+import { escapeInQuotes } from '../markdown/quoting.ts'
 import type { Span } from '../markdown/span.ts'
 import { plainSigns } from '../markdown/wiki-spelling.ts'
 import { type FileRecord, fileKey, sourceOf } from './file.ts'
 
 export type { LinkHome } from '../markdown/paths.ts'
-
-import { escapeInQuotes } from '../markdown/quoting.ts'
 
 /** `source` and `path` come from the note's origin. Both are "" for a note created in the app. */
 export function homeOf(source: string, path: string): LinkHome {

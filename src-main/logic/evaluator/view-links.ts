@@ -104,12 +104,15 @@ function withoutEscapes(text: string, quote: ViewForm['quote'], apostrophe: stri
 }
 
 function linkAt(
-  span: Span,
+  { from, to }: Span,
   name: string,
   inView: ViewForm,
   quote: ViewForm['quote'],
 ): MarkdownLink {
-  const destination = { text: name, from: span.from }
+  // The spaces around a name are no part of its path, and have to outlast a translation.
+  const start = from + name.length - name.trimStart().length
+  const span = { from: start, to: Math.max(start, to - name.length + name.trimEnd().length) }
+  const destination = { text: name, from }
   const source = { kind: 'wiki', isEmbed: false, isLoose: false, label: null } as const
   const link = createLink({ ...span, ...source, destination })
   return { ...link, pathSpan: span, destinationSpan: span, quote, inView }

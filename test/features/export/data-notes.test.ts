@@ -45,6 +45,19 @@ test('the names in views are written as the files are called, and can be changed
   expect(withNoteLinks('Books.base', spec('A b'), listed.files[0].links)).toBe(spec('A: b'))
 })
 
+test('the spaces around a name in a view outlast an export', async () => {
+  const spec = (name: string) => `filters: 'kind == "[[ ${name} |b]]"'\n`
+  const notes = [
+    exampleNote(1, { title: 'A: b', body: '' }),
+    exampleNote(2, { title: 'Books', dataKind: 'base', body: spec('A: b') }),
+  ]
+  const unpacked = unzipSync(await buffer(zipOfNotes(notes)))
+  const read = (path: string) => String(Buffer.from(unpacked[path]))
+  const { links } = JSON.parse(read('quire.json')).files[0]
+  expect(read('Books.base')).toBe(spec('A b'))
+  expect(withNoteLinks('Books.base', spec('A b'), links)).toBe(spec('A: b'))
+})
+
 test('a note from before 1970 is exported, with its date in the manifest', async () => {
   const updatedAt = '1969-07-20T20:17:00.000Z'
   const old = exampleNote(1, { title: 'Moon', body: 'Landed', updatedAt })
