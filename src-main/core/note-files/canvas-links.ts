@@ -1,17 +1,24 @@
 /**
- * [I18] Translates the links of a canvas: the paths of its file cards and backgrounds, and the links in its text cards. Only the targets
+ * [I18] Translates the links of a canvas: the paths of its file cards and backgrounds, and the links and views in its text cards. Only the targets
  * change, and undoing the changes gives back every byte, also the escapes of the JSON.
  */
 import { dataKindOfPath } from '../../../src-shared/basics/data-kind.ts'
 import { cardAt, projectCanvas } from '../../../src-shared/canvas/projection.ts'
 import { storedNodesOf, stringEdits } from '../../../src-shared/canvas/stored-values.ts'
-import { byTarget, eachTarget, linkTo, targetOf } from '../../../src-shared/files/links.ts'
+import {
+  byTarget,
+  eachTarget,
+  escapeForLink,
+  linkTo,
+  targetOf,
+} from '../../../src-shared/files/links.ts'
 import { noteInLink } from '../../../src-shared/ipc/note-link.ts'
 import { applyEdits, type Edit } from '../../../src-shared/markdown/edits.ts'
-import { eachLink, type MarkdownLink } from '../../../src-shared/markdown/links.ts'
+import type { MarkdownLink } from '../../../src-shared/markdown/links.ts'
 import type { Span } from '../../../src-shared/markdown/span.ts'
 import { isNoteFile } from '../../../src-shared/notes/file-names.ts'
-import { type ChangedLink, type ExportLinks, withOriginalLinks } from './export-links.ts'
+import { linksWithViews } from '../../logic/evaluator/view-links.ts'
+import { type ChangedLink, type ExportLinks, viewMark, withOriginalLinks } from './export-links.ts'
 import type { SavedFile } from './export-names.ts'
 import type { ExportedNote, ExportPath } from './export-paths.ts'
 
@@ -29,7 +36,7 @@ interface Target extends Span {
   readonly value: string
   /** The value as the JSON spells it. */
   readonly source: string
-  /** The card's id and the value, on two lines. A recorded pair has this key in the file, and the source in the note. */
+  /** The card's id and the value, on two lines. In a view, the id has `viewMark`. A recorded pair has this key in the file, and the source in the note. */
   readonly key: string
 }
 
@@ -46,7 +53,7 @@ export function canvasInFolder(
     if (written === null || written === value) return []
     // A wiki link to an attachment has such a path with percent signs too.
     const target = typeof written === 'string' ? written : linkTo(written.unspellablePath)
-    return { from, to, insert: sourceOf(target) }
+    return { from, to, insert: sourceOf(escapeForLink(target, link)) }
   })
   if (edits.length === 0) return { text: body, links: [] }
   const text = applyEdits(body, edits)
@@ -73,7 +80,8 @@ export function canvasInQuire(
     for (const { key, source } of targetsIn(seen.text))
       if (!originals.has(cardOf(key) + source)) known.add(key)
     for (const { key, link, isPath, value } of targetsIn(text)) {
-      if (known.has(key)) continue
+      // The link keeper sees to a new name in a view, as in a note.
+      if (known.has(key) || link.inView) continue
       const original = linking.targetInQuire(isPath ? { ...link, path: value } : link, saved)
       if (original === null) continue
       const lacksEnding = isPath && !isNoteFile(original) && noteInLink(original) === null
@@ -104,7 +112,7 @@ export function withOriginalCards(text: string, links: readonly ChangedLink[]): 
 /** In the order of the text. None in a canvas that cannot be read. */
 function targetsIn(text: string): readonly Target[] {
   const { markdown, cards } = projectCanvas(text)
-  const links = eachTarget(eachLink(markdown)).toArray().sort(byTarget)
+  const links = eachTarget(linksWithViews(markdown, null)).toArray().sort(byTarget)
   const stored = links.length === 0 ? [] : storedNodesOf(text)
   return [...Map.groupBy(links, (link) => cardAt(cards, targetOf(link)))].flatMap(([card, own]) => {
     if (card === undefined || card.kind === 'link') return []
@@ -121,8 +129,9 @@ function targetsIn(text: string): readonly Target[] {
     return spans.map(({ from, to }, at): Target => {
       const source = text.slice(from, to)
       const value = JSON.parse(`"${source}"`) as string
-      const key = `${JSON.stringify(card.node.id)}\n${value}`
-      return { from, to, link: own[at] as MarkdownLink, isPath, value, source, key }
+      const link = own[at] as MarkdownLink
+      const key = `${JSON.stringify(card.node.id)}${link.inView ? viewMark : ''}\n${value}`
+      return { from, to, link, isPath, value, source, key }
     })
   })
 }

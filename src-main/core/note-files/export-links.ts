@@ -271,7 +271,7 @@ function fitsFormerPath({ file, path: written }: FileMatch, folder: string): boo
 const valueMark = ': '
 
 /** The same for names in views. Records from before these were translated have none. */
-const viewMark = '|view|'
+export const viewMark = '|view|'
 
 function markOf(link: MarkdownLink): string {
   if (link.inView) return viewMark

@@ -44,6 +44,16 @@ const cards = [
   ['text', '[[Café]] [[café]] `[[Café]]`', '[[Café (2)]] [[Café (2)]] `[[Café]]`'],
   ['text', '![[map.png|200]]', '![[map (2).png|200]]'],
   ['text', '[[Plan]]', '[[C%23/Plan%20%282%29.md]]'],
+  [
+    'text',
+    '[[Café]]\n```dataview\nLIST FROM [[Café]] OR [[Café (2)]]\n```',
+    '[[Café (2)]]\n```dataview\nLIST FROM [[Café (2)]] OR [[Café]]\n```',
+  ],
+  [
+    'text',
+    '```base\nfilters: file.hasLink("Café")\n```',
+    '```base\nfilters: file.hasLink("Café (2)")\n```',
+  ],
   ['text', 'Plain words', 'Plain words'],
 ]
 const layouts = [
@@ -81,3 +91,11 @@ test('only the targets of a canvas change, and a save gives back every byte', ()
     }),
     cases(100),
   ))
+
+test('the record of a card’s link leaves the same name in its view alone', () => {
+  const textWith = (name: string) =>
+    canvasText([card('c', { text: `\`= [[Café (2)]].size\` [[${name}]]` })])
+  expect(withOriginalCards(textWith('Café (2)'), [['"c"\nCafé (2)', 'Café']])).toBe(
+    textWith('Café'),
+  )
+})
