@@ -1,10 +1,12 @@
-/** "Restore this version": writes an old text as a new version, with its links on the targets that they had then. */
+/** "Restore this version": writes an old text as a new version, with its links and views on the targets that they had then. */
 
+import { dataKindOf } from '../../../src-shared/basics/data-kind.ts'
 import type { NoteId } from '../../../src-shared/basics/ids.ts'
 import { ok } from '../../../src-shared/basics/outcome.ts'
 import type { RestorePreview } from '../../../src-shared/ipc/history.ts'
 import type { LinkKeeper } from '../../core/link-keeping/link-keeper.ts'
 import type { ReturningLinks } from '../../core/link-keeping/returning-links.ts'
+import type { BulkRenames } from '../../core/notes/renaming/bulk-renames.ts'
 import type { Written } from '../../core/notes/writes/write-requests.ts'
 import type { Result } from '../../core/requests/errors.ts'
 import type { HistoryView, VersionOption } from './history-view.ts'
@@ -12,6 +14,7 @@ import type { HistoryView, VersionOption } from './history-view.ts'
 interface RestorePorts {
   readonly historyView: Pick<HistoryView, 'versionInHistory' | 'document'>
   readonly links: { readonly keeper: Pick<LinkKeeper, 'returningFrom'> }
+  readonly renames: Pick<BulkRenames, 'withPresentNames'>
 }
 
 type Version = { readonly rev: number } & VersionOption
@@ -24,8 +27,8 @@ export async function restoreVersion(
 ): Result<Written> {
   const found = await readReturning(ports, id, version)
   if (!found.ok) return found
-  const { text, returning } = found.value
-  const written = await write(returning.respelled(text))
+  const { returning, restoredText } = found.value
+  const written = await write(await restoredText())
   if (written.ok) await returning.pinMissing()
   return written
 }
@@ -38,8 +41,8 @@ export async function previewRestore(
 ): Result<RestorePreview> {
   const found = await readReturning(ports, id, version)
   if (!found.ok) return found
-  const { returning } = found.value
-  const text = returning.respelled(found.value.text)
+  const { returning, restoredText } = found.value
+  const text = await restoredText()
   return ok({ text, hasMissingLinks: returning.hasMissing })
 }
 
@@ -59,12 +62,18 @@ export async function pinRestoredPassage(
 }
 
 async function readReturning(
-  { historyView, links }: RestorePorts,
+  { historyView, links, renames }: RestorePorts,
   id: NoteId,
   { rev, ...option }: Version,
-): Result<{ readonly text: string; readonly returning: ReturningLinks }> {
+): Result<{ readonly returning: ReturningLinks; restoredText(): Promise<string> }> {
   const found = await historyView.versionInHistory(id, rev, option)
   if (!found.ok) return found
   const { history, version } = found.value
-  return ok({ text: version.text, returning: await links.keeper.returningFrom(history, rev) })
+  const returning = await links.keeper.returningFrom(history, rev)
+  const { index = 0, pending = false } = history.known.get(rev)?.version ?? {}
+  const since = pending ? Number.POSITIVE_INFINITY : index
+  const kind = dataKindOf(history.note.fields)
+  const restoredText = () =>
+    renames.withPresentNames(kind, returning.respelled(version.text), since)
+  return ok({ returning, restoredText })
 }

@@ -141,3 +141,40 @@ test('a folder whose view spec names each row’s own neighbor is taken in uncha
     for (const [path, text] of Object.entries(texts))
       expect(cast.world.files.text(fileAt(path))).toBe(text)
   }))
+
+test('the views of a restored version follow the tags and notebooks that were renamed since', () =>
+  withGroup(1, async (cast, on) => {
+    const textFor = (notebook: string, tag: string) =>
+      fence('dataview', `LIST FROM #${tag} OR "${notebook}" OR "Garden"\n`) +
+      fence('tasks', `path includes ${notebook}/Plan\n`) +
+      fence('base', specOf(`file.inFolder("${notebook}") && file.hasTag("${tag}")`))
+    await create(on, 'Work/Plan', 'For a #client')
+    await create(on, 'Garden/Roses')
+    const id = await create(on, 'Hub', textFor('Work', 'client'))
+    for (const [what, from, to] of [
+      ['notebook', 'Work', 'Job'],
+      ['tag', 'client', 'customer'],
+      ['notebook', 'Job', 'Office'],
+      ['notebook', 'Garden', 'Yard'],
+      ['notebook', 'Yard', 'Garden'],
+    ]) {
+      await on.call('names/rename', { what, from, to })
+      await rest(cast)
+    }
+    await on.typeIn(id, () => 'No views')
+    await rest(cast)
+    await on.call('notes/restore-version', { id, rev: 1, pending: true })
+    await rest(cast)
+    expect(await on.textOf(id)).toBe(textFor('Office', 'customer'))
+  }))
+
+test('a restored query stays with the tag that comes back beside it', () =>
+  withGroup(1, async (cast, on) => {
+    const text = `- [ ] Call #client\n\n${fence('tasks', 'tags include #client\n')}`
+    const id = await create(on, 'Hub', text)
+    await on.call('names/rename', { what: 'tag', from: 'client', to: 'customer' })
+    await rest(cast)
+    await on.call('notes/restore-version', { id, rev: 1, pending: true })
+    await rest(cast)
+    expect(await on.textOf(id)).toBe(text)
+  }))

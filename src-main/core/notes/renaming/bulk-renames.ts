@@ -1,4 +1,5 @@
 import type { Clock } from '../../../../src-shared/basics/clock.ts'
+import type { DataKind } from '../../../../src-shared/basics/data-kind.ts'
 import { type NoteId, newEpoch } from '../../../../src-shared/basics/ids.ts'
 import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { fail, ok } from '../../../../src-shared/basics/outcome.ts'
@@ -171,6 +172,15 @@ export class BulkRenames {
       return edited.every((each) => documents.pending(each) === null)
     }
     return (await conditions.until(isApplied, wait.ms)) ? applied() : null
+  }
+
+  /** A text that was written at the log index `since`, with the present names of notebooks and tags in its views. */
+  async withPresentNames(kind: DataKind | null, text: string, since: number): Promise<string> {
+    const { texts } = this
+    if (texts === null) return text
+    const logged = this.#ports.state().renames.filter(({ index }) => index > since)
+    const later = [...logged, ...this.unsent]
+    return this.lateTexts.withRenamedViews(kind, text, later, (what) => texts.namesInUse(what))
   }
 
   tick(): void {

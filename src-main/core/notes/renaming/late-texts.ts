@@ -5,26 +5,20 @@ import { Lock } from '../../../../src-shared/basics/lock.ts'
 import { ok } from '../../../../src-shared/basics/outcome.ts'
 import { folderOf } from '../../../../src-shared/basics/paths.ts'
 import { asMarkdown, sourceEdits } from '../../../../src-shared/canvas/projection.ts'
-import {
-  isInlineTag,
-  renameInlineTag,
-  retaggingEdits,
-} from '../../../../src-shared/links/inline-tags.ts'
-import type { Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
+import { isInlineTag, retaggingEdits } from '../../../../src-shared/links/inline-tags.ts'
+import { applyEdits, type Edit as TextEdit } from '../../../../src-shared/markdown/edits.ts'
 import type { NameChange, Rename } from '../../../../src-shared/notes/replicated/renaming.ts'
-import { isSameName, isUnderTag } from '../../../../src-shared/notes/scope.ts'
-import { viewSpecFenceEdits } from '../../../../src-shared/views/editing/view-spec-texts.ts'
+import { isUnderTag } from '../../../../src-shared/notes/scope.ts'
 import { type Document, dataKindOfDocument, shownNoteOf } from '../../../logic/edits/document.ts'
 import { hasTextEdits } from '../../../logic/edits/queue.ts'
-import { type Query, queryEdits } from '../../../logic/evaluator/query-names.ts'
 import type { QueriedNames } from '../../../logic/evaluator/renamed-queries.ts'
 import type { NotesState } from '../../../logic/replicated/state.ts'
 import type { Documents } from '../documents/documents.ts'
 import type { Edit } from '../writes/planned-edit.ts'
-import { lineEdits } from '../writes/replacements.ts'
 import { isStepMade, withRewrites } from '../writes/rewrites.ts'
 import type { Writes } from '../writes/writes.ts'
 import type { RenameEntry } from './rename-job.ts'
+import { loadViewRewriter, mayHaveViews, renameOnce } from './renamed-views.ts'
 import { crossingsOf, shortcutsOf } from './sequels.ts'
 
 export interface LateTextsPorts {
@@ -119,6 +113,28 @@ export class LateTexts {
     }
   }
 
+  /**
+   * For a text from before these renames. In its views, each name that they have left unused follows. A name that is in use again
+   * stays, since the rename may have been undone. Link keeping sees to the names of notes.
+   */
+  async withRenamedViews(
+    kind: DataKind | null,
+    text: string,
+    renames: readonly NameChange[],
+    namesInUse: (what: NameChange['what']) => Promise<readonly string[]>,
+  ): Promise<string> {
+    let followed = text
+    for (const change of mayHaveViews(kind, text) ? shortcutsOf(renames) : []) {
+      const names = await namesInUse(change.what)
+      // The text brings its own `#tags` back, and its queries may be for those.
+      const isInText = change.what === 'tag' && editsFor(asMarkdown(kind, text), change).length > 0
+      if (isInText || names.some((each) => isUnderTag(each, change.from))) continue
+      const rewrite = await loadViewRewriter(change, this.#ports.otherNames, (path) => path)
+      followed = applyEdits(followed, rewrite(kind, followed).edits)
+    }
+    return followed
+  }
+
   /** Tells the notes in which a later rename of this device has written the old name again. There it means something else now. */
   #reusesNameOf({ what, from }: NameChange): (document: Document) => boolean {
     const steps = [...this.#own.values()]
@@ -177,31 +193,11 @@ export class LateTexts {
     notes: ReadonlyMap<NoteId, string>,
     isLeft?: (document: Document) => boolean,
   ): Promise<void> {
-    const { renameInViewSpec } = await import('../../../logic/evaluator/renamed-names.ts')
-    const { createQueryRenamer } = await import('../../../logic/evaluator/renamed-queries.ts')
-    const renameQuery = createQueryRenamer(await this.#ports.otherNames(rename))
     const inLink = (path: string): string =>
       rename.what === 'notebook' && isUnderTag(folderOf(path), rename.from)
         ? renameOnce(path, rename)
         : path
-    const inQuery = (query: Query): string =>
-      isNested(rename) ? query.source : renameQuery(query, inLink).source
-    const rewrite = (kind: DataKind | null, text: string) => {
-      let count = 0
-      const inViewSpec = (yaml: string): string =>
-        renameInViewSpec(yaml, rename.what, (name) => {
-          const renamed = renameOnce(name, rename)
-          if (renamed !== name) count++
-          return renamed
-        })
-      const markdown = asMarkdown(kind, text)
-      const inQueries = queryEdits(markdown, inQuery)
-      const edits =
-        kind === 'base'
-          ? lineEdits(text, inViewSpec(text))
-          : sourceEdits(kind, text, [...viewSpecFenceEdits(markdown, inViewSpec), ...inQueries])
-      return { edits, count: count + inQueries.length }
-    }
+    const rewrite = await loadViewRewriter(rename, this.#ports.otherNames, inLink)
     for (const [id, known] of notes) {
       const edit: Edit = (document, at) => {
         const kind = dataKindOfDocument(document)
@@ -246,14 +242,4 @@ function retagEdit(rename: Rename): Edit {
 
 function editsFor(text: string, rename: NameChange): readonly TextEdit[] {
   return retaggingEdits(text, (tag) => renameOnce(tag, rename), isInlineTag(rename.to))
-}
-
-/** After a rename of `a` to `a/b`, an `a/b` in a text may be its result, and so stays. */
-function renameOnce(tag: string, change: NameChange): string {
-  const { from, to } = change
-  return isNested(change) && isUnderTag(tag, to) ? tag : renameInlineTag(tag, from, to)
-}
-
-function isNested({ from, to }: NameChange): boolean {
-  return isUnderTag(to, from) && !isSameName(to, from)
 }
