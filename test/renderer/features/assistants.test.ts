@@ -4,7 +4,10 @@ import { parse as parseToml } from 'smol-toml'
 import { expect, test } from 'vitest'
 import { deviceOptionsOf, type ServeOptions } from '../../../src-main/entry/serve/options.ts'
 import { clientLines, clients } from '../../../src-renderer/features/assistants/client-lines.ts'
-import { fieldChanges, stateLabel } from '../../../src-renderer/features/history/assistant/wording.ts'
+import {
+  fieldChanges,
+  stateLabel,
+} from '../../../src-renderer/features/history/assistant/wording.ts'
 import { fieldsWithDefaults } from '../../../src-shared/notes/fields.ts'
 import { testOnLinux } from '../../support/skipping.ts'
 
