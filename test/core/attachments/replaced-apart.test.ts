@@ -118,7 +118,7 @@ const storyOf =
     for (const { name, file, content } of all) side[name](file, content)
   }
 
-test('[P24] a file is paired with itself, and a content gives way only to a side that has had it', () => {
+test('[P24] a file is paired with itself, and a content gives way only to a side that has had it', async () => {
   const property = fc.property(steps, steps, steps, (before, atJoiner, atGroup) => {
     const { ours, theirs, found } = play(storyOf(before), storyOf(atJoiner), storyOf(atGroup))
     const differing = [0, 1].filter((at) => ours.recordOf(at).hash !== theirs.recordOf(at).hash)
@@ -132,7 +132,7 @@ test('[P24] a file is paired with itself, and a content gives way only to a side
       if (pair.replacedBy === 'us') expect(ours.had[file]).toContain(pair.theirs.hash)
     }
   })
-  fc.assert(property, cases(300))
+  await fc.assert(property, cases(300))
 })
 
 test('[P24] the group may go back to the content that a file had when it was renamed', () => {

@@ -20,7 +20,8 @@ beforeEach(async () => {
 })
 afterEach(() => all.close())
 
-const sand = 'GIF89a of sand'
+// A header of 13 bytes and the end mark, from which a move has nothing to remove.
+const sand = 'GIF89a sandy ;'
 const sea = 'GIF89a of the sea'
 
 const soon = (read: () => unknown) => expect.poll(read, { timeout: wait.ms })
