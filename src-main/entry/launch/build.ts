@@ -148,7 +148,7 @@ async function build(into: string): Promise<void> {
           // V8 keeps the source in memory, with two bytes for every character if a single one is beyond Latin-1.
           // The names of functions and classes stay, for the stacks in the log.
           minify: {
-            compress: false,
+            compress: { keepNames: { function: true, class: true } },
             mangle: { keepNames: true },
             codegen: { removeWhitespace: true, asciiOnly: true },
           },
