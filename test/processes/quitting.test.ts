@@ -9,6 +9,7 @@ import {
   startGroup,
   until,
 } from '../support/headless-device.ts'
+import { unassignedPort } from '../support/tcp-proxy.ts'
 
 let group: Group
 beforeAll(async () => {
@@ -66,11 +67,15 @@ test('adding a device while the leader is stopped is 409, and the same code work
 })
 
 test('a device reuses its HTTP port after any exit, and picks another when it is taken', async () => {
-  const box = await new HeadlessDevice('Box', join(group.device(0).dataDir, '../Box')).start()
-  const { api } = box.ready
+  const dataDir = join(group.device(0).dataDir, '../Box')
+  // Only the first start names a port. The system could give one that it had chosen to another test between two starts.
+  const named = ['--api-port', String(await unassignedPort())]
+  const first = await new HeadlessDevice('Box', dataDir, named).start()
+  const { api } = first.ready
+  const box = new HeadlessDevice('Box', dataDir)
   const blocker = createServer()
   try {
-    await box.end('SIGKILL')
+    await first.end('SIGKILL')
     expect((await box.start()).ready.api).toBe(api)
     expect(await box.end('SIGTERM')).toBe(0)
     expect((await box.start()).ready.api).toBe(api)
