@@ -21,6 +21,8 @@ import type { MovingParts } from './parts.ts'
 /** A picture is cleaned in memory. */
 export const cleanedBytesMax = 256 * 1024 * 1024
 const svgType = 'image/svg+xml'
+/** The metadata of such a PNG is the drawing that its editor opens. A suffix may follow the editor's name. */
+const editableDrawingName = /\.(?:excalidraw|drawio)\b[^/]*\.png$/i
 
 export interface Pictures {
   readonly cleanable: ReadonlySet<FileRecord>
@@ -38,6 +40,7 @@ export function cleaningOf(
   file: Pick<NamedFile, 'path' | 'type' | 'size'>,
 ): 'needless' | 'possible' | 'impossible' {
   if (keepsMetadata(file) || file.type === 'video/mp4') return 'impossible'
+  if (editableDrawingName.test(file.path)) return 'impossible'
   if (!file.type.startsWith('image/')) return 'needless'
   return file.size <= cleanedBytesMax ? 'possible' : 'impossible'
 }

@@ -140,6 +140,12 @@ test('a picture of up to `cleanedBytesMax` is cleaned', () => {
   expect([of(cleanedBytesMax), of(cleanedBytesMax + 1)]).toEqual(['possible', 'impossible'])
 })
 
+test('a picture that holds an editable drawing is not cleaned, which would remove that drawing', () => {
+  const paths = ['Plan.excalidraw.png', 'Net.Drawio.PNG', 'Net.drawio-6e9fcfa724.png', 'drawio.png']
+  const cleanings = paths.map((path) => cleaningOf({ path, type: 'image/png', size: 9 }))
+  expect(cleanings).toEqual(['impossible', 'impossible', 'impossible', 'possible'])
+})
+
 test('a picture that is not read as it was stored is not sent', async () => {
   const file = { path: 'a.jpg', type: 'image/jpeg', hash: '0'.repeat(64) }
   const parts = { attachments: { forExport: { stream: () => [photo] } } }
